@@ -29,14 +29,14 @@ final class Tally implements Runnable {
     private @Nullable IOException failure;
 
     /**
-     * @param cap how many bytes to keep
+     * @param cap how many bytes to keep at most
      * @param room from which it takes what it keeps beyond {@value #OWN_BYTES} bytes
      * @param begin what stands before the first byte that counts; empty if all count
      * @param changed called when something was read and at the end
      */
     Tally(InputStream stream, int cap, Room room, String begin, Runnable changed) {
         this.stream = stream;
-        this.cap = cap;
+        this.cap = (int) Math.min(cap, OWN_BYTES + room.bytesOfOneAnswer());
         this.room = room;
         this.changed = changed;
         this.digest = digest();

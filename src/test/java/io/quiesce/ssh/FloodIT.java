@@ -44,6 +44,18 @@ class FloodIT {
         });
     }
 
+    /** A command may print a binary file. Each byte that is no UTF-8 takes two bytes as text. */
+    @Test
+    void soItIsOfBytesThatAreNoText() {
+        String line = Floods.zeroes(30 * MEBIBYTE) + " | tr '\\0' '\\377'";
+
+        assertThat(floods.of(1, "read", 120, 64, line)).singleElement().satisfies(answer -> {
+            assertThat(answer.outcome()).isEqualTo("Exited");
+            assertThat(answer.bytes()).isEqualTo(30 * MEBIBYTE);
+            assertThat(answer.truncated()).isTrue();
+        });
+    }
+
     @Test
     void soItIsOfAnAct() {
         List<Floods.Answer> answers = floods.of(1, "act", 120, 64, Floods.zeroes(100 * MEBIBYTE));

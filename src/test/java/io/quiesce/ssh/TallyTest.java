@@ -7,6 +7,7 @@ import io.quiesce.command.Output;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -73,22 +74,38 @@ final class TallyTest {
 
     @Test
     void keepsALongAnswerWholeWhereThereIsRoom() {
-        assertThat(read(5 << 20, new Room(4 << 20)).output().truncated()).isFalse();
+        assertThat(read(5 << 20, new Room(16 << 20)).output().truncated()).isFalse();
+    }
+
+    @Test
+    void takesAQuarterOfTheRoomAtMost() {
+        Output output = read(5 << 20, new Room(4 << 20)).output();
+
+        assertThat(output.text().length()).isEqualTo(Tally.OWN_BYTES + (1 << 20));
+        assertThat(output.truncated()).isTrue();
     }
 
     /** Hosts that print without end must not fill the heap. */
     @Test
-    void sharesTheRoomForLongAnswersWithAllOthers() {
+    void keepsOnlyItsOwnBytesWhileOthersFillTheRoom() {
         Room room = new Room(4 << 20);
-        Tally first = read(4 << 20, room);
-        Tally second = read(4 << 20, room);
+        fill(room);
 
-        assertThat(first.output().truncated()).isFalse();
-        assertThat(second.output().text()).hasSize(2 * Tally.OWN_BYTES);
-        assertThat(second.output().truncated()).isTrue();
+        Output output = read(2 << 20, room).output();
 
-        first.release();
-        second.release();
-        assertThat(read(5 << 20, room).output().truncated()).isFalse();
+        assertThat(output.text().length()).isEqualTo(Tally.OWN_BYTES);
+        assertThat(output.truncated()).isTrue();
+    }
+
+    @Test
+    void takesTheRoomThatAnotherHasReleased() {
+        Room room = new Room(4 << 20);
+        fill(room).get(0).release();
+
+        assertThat(read(2 << 20, room).output().truncated()).isFalse();
+    }
+
+    private static List<Tally> fill(Room room) {
+        return IntStream.range(0, 4).mapToObj(i -> read(3 << 20, room)).toList();
     }
 }
