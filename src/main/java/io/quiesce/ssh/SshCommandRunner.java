@@ -329,13 +329,20 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         return tally == null ? Output.EMPTY : tally.output();
     }
 
-    /** What no act has taken along until now. */
-    private void removeWhatIsDue() {
-        for (Endpoint endpoint : forgotten.due(System.nanoTime())) {
-            connections.inBackground(() -> {
-                removeForgotten(endpoint);
-                return endpoint;
-            });
+    /**
+     * Begins to remove the directories of forgotten acts, and does not wait for the nodes. The runner also does this by
+     * itself, at least every ten seconds.
+     */
+    public void removeWhatIsDue() {
+        try {
+            for (Endpoint endpoint : forgotten.due(System.nanoTime())) {
+                connections.inBackground(() -> {
+                    removeForgotten(endpoint);
+                    return endpoint;
+                });
+            }
+        } catch (RejectedExecutionException closed) {
+            log.debug("the next engine removes the directories of forgotten acts");
         }
     }
 

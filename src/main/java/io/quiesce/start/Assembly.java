@@ -10,6 +10,7 @@ import io.quiesce.lab.Lab;
 import io.quiesce.plan.Moments;
 import io.quiesce.power.PowerControls;
 import io.quiesce.power.PoweredRunner;
+import io.quiesce.runbooks.RunOver;
 import io.quiesce.ssh.SshCommandRunner;
 import io.quiesce.ssh.SshSettings;
 import io.quiesce.steps.StackSupport;
@@ -112,6 +113,12 @@ class Assembly {
     @Bean(destroyMethod = "close", defaultCandidate = false)
     SshCommandRunner shells(Inventory inventory, Transcript transcript, Presence presence) {
         return new SshCommandRunner(inventory, SshSettings.DEFAULTS, transcript::removed, presence::mayAct);
+    }
+
+    /** Each act removes the directories of the acts before it. After the last act of a run none follows. */
+    @Bean
+    RunOver removeJobDirectories(@Qualifier("shells") SshCommandRunner shells) {
+        return rootId -> shells.removeWhatIsDue();
     }
 
     @Bean

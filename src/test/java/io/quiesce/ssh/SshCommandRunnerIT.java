@@ -324,6 +324,20 @@ final class SshCommandRunnerIT extends RealNodeContract {
     }
 
     @Test
+    void removesAForgottenActOnRequest() {
+        Command act = Command.act(newId(), "true", PATIENT);
+        runner.run(NODE, act);
+        try (SshCommandRunner another = new SshCommandRunner(servers::find, settings(Duration.ofSeconds(90)))) {
+            another.forget(NODE, act.id());
+
+            another.removeWhatIsDue();
+
+            // a new runner would begin by itself after ten seconds
+            await().atMost(9, TimeUnit.SECONDS).until(() -> server.kept().isEmpty());
+        }
+    }
+
+    @Test
     void aForgottenActIsRemovedSoonAlsoWhereOnlyReadsFollow() {
         try (SshCommandRunner busy = new SshCommandRunner(servers::find, settings(Duration.ofSeconds(3)))) {
             Command act = Command.act(newId(), "true", PATIENT);
