@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Tells every group that has an address, at once, whoever may answer. Works in the caller's transaction. */
+/** Alerts all groups that have an address at once, not just those who may answer. Uses the caller's transaction. */
 @Component
 public final class Alarm {
 
@@ -35,11 +35,11 @@ public final class Alarm {
     }
 
     /**
-     * Writes the messages down; they are sent soon.
+     * Queues the messages. {@link Delivery} sends them shortly afterwards.
      *
-     * @param subject 58 characters at most. Of the same one people are told once
-     * @param run the run that it is about; empty if there is none
-     * @return false if people were told before
+     * @param subject a key of at most 58 characters; each key raises only one alarm
+     * @param run the id of the run that the alarm is about; empty if there is none
+     * @return false if an alarm with this subject was raised before
      */
     public boolean raise(String subject, String run, String cluster, String what, String detail) {
         Instant now = Instant.now(clock);

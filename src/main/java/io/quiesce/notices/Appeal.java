@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Tells one group of a question that no run asks, once. Works in the caller's transaction. */
+/** Notifies one group, once, of a question that belongs to no run. Uses the caller's transaction. */
 @Component
 public final class Appeal {
 
@@ -34,11 +34,11 @@ public final class Appeal {
     }
 
     /**
-     * Writes the message down; it is sent soon.
+     * Queues the message. {@link Delivery} sends it shortly afterwards.
      *
-     * @param subject 64 characters at most; the question has it alone
-     * @param question what is asked, in one sentence without the cluster
-     * @param page on which it is answered, such as {@code runs}
+     * @param subject the unique key of the question, at most 64 characters
+     * @param question one sentence that does not name the cluster
+     * @param page the page on which people answer, such as {@code runs}
      */
     public void ask(String subject, String group, String cluster, String question, String detail, String page) {
         Instant now = Instant.now(clock);
@@ -62,7 +62,7 @@ public final class Appeal {
         receivers.ways(List.of(group)).forEach(way -> notices.insert(matter, way, notice));
     }
 
-    /** Nobody needs to answer any more. */
+    /** Closes a question that no longer needs an answer. */
     public void over(String subject, String how) {
         rows.of(subject).ifPresent(matter -> matters.close(matter, how, Instant.now(clock)));
     }

@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Tells groups what a runbook says to them, once. */
+/** Queues a message from a runbook for the groups that it names. The same message is queued only once. */
 @Component
 final class Bulletin implements Messenger {
 

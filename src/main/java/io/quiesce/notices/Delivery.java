@@ -30,15 +30,15 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Sends what {@link Matters} has written down, on threads of its own. Each receiver gets one message at a time, so one that hangs keeps
- * nobody else waiting.
+ * Sends the queued notices on background threads. Each receiver gets one message at a time, on a separate thread. A
+ * receiver that hangs therefore delays no other receiver.
  */
 @Component
 final class Delivery implements DisposableBean {
 
     private static final Logger log = LoggerFactory.getLogger(Delivery.class);
 
-    /** With the default pauses that is a day. */
+    /** With the default pauses, these tries take about a day. */
     private static final int MOST_TRIES = 30;
 
     private static final Duration FAREWELL = Duration.ofSeconds(3);
@@ -58,7 +58,7 @@ final class Delivery implements DisposableBean {
         return thread;
     });
 
-    /** Who is being sent something: a webhook, or if empty the mail server. */
+    /** The receivers to which a thread is sending. An empty value stands for the mail server. */
     private final Set<Optional<Webhook>> busy = ConcurrentHashMap.newKeySet();
 
     private volatile boolean ready;
@@ -107,7 +107,7 @@ final class Delivery implements DisposableBean {
                             notice -> receivers.webhook(notice.way()), LinkedHashMap::new, Collectors.toList()));
             due.forEach(this::begin);
         } catch (RuntimeException e) {
-            // whoever looks after the work says once that the database is away
+            // the class Work already logs a database outage, once
             if (DatabaseTrouble.of(e).isEmpty()) {
                 log.warn("looking after notices failed and is tried again: {}", e.toString());
             }
@@ -131,7 +131,7 @@ final class Delivery implements DisposableBean {
         }
     }
 
-    /** One after the other. Whoever does not take one would not take the next either: it waits for the next look. */
+    /** Sends in order until one notice fails. The rest would fail too, and wait for the next {@link #look}. */
     private void deliver(List<Waiting> notices) {
         try {
             for (Waiting notice : notices) {
@@ -177,19 +177,19 @@ final class Delivery implements DisposableBean {
         });
     }
 
-    /** An alarm may be about no run. */
+    /** Adds a note to the run's transcript. Some notices, such as alarms, may have no run. */
     private void note(Waiting notice, String text) {
         if (!notice.notice().run().isEmpty()) {
             transcript.note(notice.notice().run(), text);
         }
     }
 
-    /** Does something on a thread that may wait for a server. */
+    /** Runs the task on a delivery thread, where it may block while waiting for a server. */
     void execute(Runnable task) {
         threads.execute(task);
     }
 
-    /** How long to wait after so many tries. */
+    /** Returns the pause after this number of tries. The last pause of the list repeats. */
     static Duration pause(List<Duration> pauses, int tries) {
         return pauses.get(Math.min(tries, pauses.size()) - 1);
     }
@@ -197,7 +197,7 @@ final class Delivery implements DisposableBean {
     /**
      * Sends one message now, on the caller's thread.
      *
-     * @return to whom, as far as that is no secret; empty or in brackets
+     * @return the mail addresses in brackets, for the transcript; empty for a webhook, whose address is secret
      */
     String send(Way way, Notice notice, String id) throws NotDelivered {
         if (way.means() == Means.WEBHOOK) {

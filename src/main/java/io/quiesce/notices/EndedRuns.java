@@ -14,8 +14,8 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
- * Writes down that a run has ended, in the engine's own transaction: it is told only if that is true. The engine says so to its
- * history for every end, also when somebody deletes the run in Cockpit.
+ * Records the end of a run in the engine's transaction, so that people hear only of a committed end. Listens to history
+ * events, because the engine fires one for every end, including a deletion in Cockpit.
  */
 @Component
 final class EndedRuns extends AbstractProcessEnginePlugin {
@@ -39,7 +39,7 @@ final class EndedRuns extends AbstractProcessEnginePlugin {
         }
     }
 
-    /** No bean: the engine's starter would take it up once more. */
+    /** Must not be a bean: Camunda's Spring Boot starter would register it a second time. */
     private final class Listener implements HistoryEventHandler {
 
         @Override

@@ -6,7 +6,7 @@ import java.util.List;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
-/** The address at which people reach Quiesce, such as {@code https://quiesce.example.org}. Nobody but the administrator knows it. */
+/** The URL at which people reach Quiesce, such as {@code https://quiesce.example.org}. The administrator sets it. */
 @Component
 public final class HomeAddress {
 
@@ -25,22 +25,22 @@ public final class HomeAddress {
         return !address.isEmpty();
     }
 
-    /** Opens the question, with a button for each answer; empty without an address. */
+    /** Returns the link to the question and its answer buttons; empty if no address is set. */
     String ofQuestion(String run, String task) {
         return isSet() ? ofRun(run) + "#question-" + task : "";
     }
 
-    /** Opens the page of the run; empty without an address. */
+    /** Returns the link to the run's page; empty if no address is set. */
     String ofRun(String run) {
         return ofPage("runs/" + run);
     }
 
-    /** Opens the front page; empty without an address. */
+    /** Returns the link to the front page; empty if no address is set. */
     String ofFrontPage() {
         return ofPage("");
     }
 
-    /** Opens one of the pages, such as {@code runs}; empty without an address. */
+    /** Returns the link to a page such as {@code runs}; empty if no address is set. */
     String ofPage(String page) {
         return isSet() ? address + "/" + page : "";
     }

@@ -2,35 +2,35 @@ package io.quiesce.notices;
 
 import java.util.Optional;
 
-/** Tells what a run is called and how it ended, in the words of its page. Whoever shows runs hands one in. */
+/** Describes runs in the same words as the run pages. The package {@code runs} implements this interface. */
 public interface KnownRuns {
 
-    /** Empty if nothing is known of it any more. */
+    /** Returns empty if the run is no longer stored. */
     Optional<KnownRun> of(String run);
 
     /**
-     * What a question asks. It is always told: if its form cannot be read, the name of its task stands for it.
+     * Returns the wording of a question. Falls back to the task's name if the form cannot be read.
      *
-     * @param name of the task
+     * @param name the name of the task
      */
     KnownQuestion question(String task, String name, String cluster);
 
-    /** What the diagram of this definition calls a step. */
+    /** Returns the name of a step in the diagram of this process definition. */
     String step(String definition, String activity);
 
     /**
-     * What people know of a run.
+     * A run as its page describes it.
      *
      * @param node empty if the run is about the whole cluster
-     * @param ending how it ended; empty while it is on
+     * @param ending how the run ended; empty while it is in progress
      */
     record KnownRun(String cluster, String node, String runbook, String ending) {}
 
     /**
-     * What people are asked.
+     * The wording of a question.
      *
-     * @param sentence what is asked, without the cluster
-     * @param detail what the form says first; empty if nothing
+     * @param sentence the question, without the name of the cluster
+     * @param detail the opening text of the form; empty if there is none
      */
     record KnownQuestion(String sentence, String detail) {}
 }

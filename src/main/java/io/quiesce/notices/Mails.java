@@ -17,7 +17,7 @@ import org.springframework.mail.javamail.JavaMailSenderImpl;
 import org.springframework.mail.javamail.MimeMessageHelper;
 import org.springframework.stereotype.Component;
 
-/** Sends notices by the mail server of {@code spring.mail}. Plain text: so no text of a user or host can be markup. */
+/** Sends notices through {@code spring.mail}. Mails are plain text, so that no user or host can inject markup. */
 @Component
 final class Mails {
 
@@ -36,7 +36,7 @@ final class Mails {
         });
     }
 
-    /** By itself the library waits for ever. One address that is refused must not keep the others from their mail. */
+    /** Sets timeouts, which JavaMail lacks by default. Lets a mail go out even if one address is refused. */
     private static void limit(JavaMailSenderImpl smtp, String millis) {
         Properties properties = smtp.getJavaMailProperties();
         String prefix = "mail." + (smtp.getProtocol() == null ? "smtp" : smtp.getProtocol()) + ".";
@@ -48,9 +48,9 @@ final class Mails {
     /**
      * Sends one mail to all of these addresses.
      *
-     * @param id the same when the same mail is sent again, so that a mailbox can leave out the second
-     * @return the addresses that the server refused while it took others
-     * @throws NotDelivered if the server took it for nobody
+     * @param id stays the same when the mail is sent again, so that a mailbox can drop the duplicate
+     * @return the addresses that the server refused while it accepted others
+     * @throws NotDelivered if the server accepted the mail for none of the addresses
      */
     List<String> send(Notice notice, List<String> to, String id) throws NotDelivered {
         JavaMailSender sender = server.getIfAvailable();
@@ -73,7 +73,7 @@ final class Mails {
         helper.setTo(to.toArray(String[]::new));
         helper.setSubject(Wording.title(notice));
         helper.setText(text(notice));
-        // RFC 3834: nobody's absence is answered to it
+        // suppresses out-of-office replies (RFC 3834)
         mail.setHeader("Auto-Submitted", "auto-generated");
         mail.setHeader("Message-ID", "<" + id + "@quiesce>");
         return mail;
@@ -99,7 +99,7 @@ final class Mails {
         throw new NotDelivered(why(problem));
     }
 
-    /** The server's own words, which come last. */
+    /** Returns the message of the root cause, which holds the server's own reply. */
     private static String why(Exception problem) {
         Throwable last = problem instanceof MailSendException sending && sending.getMessageExceptions().length > 0
                 ? sending.getMessageExceptions()[0]

@@ -16,7 +16,7 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The table of what people are told about, beside the engine's tables, which say whether it still waits. */
+/** Reads and writes the table of matters. Joins the engine's tables to see whether a matter is still open. */
 @Component
 final class MatterRows {
 
@@ -29,7 +29,7 @@ final class MatterRows {
             where not exists (select 1 from matter m where m.subject = T.ID_)
             order by T.CREATE_TIME_""";
 
-    /** The engine repeats an incident at each caller; it counts where it arose. */
+    /** The engine copies an incident to each calling process. Only the original counts. */
     private static final String INCIDENTS =
             """
             select E.ROOT_PROC_INST_ID_ as run, I.ID_ as subject, I.INCIDENT_TIMESTAMP_ as since
@@ -45,7 +45,7 @@ final class MatterRows {
             where w.state = 'STUCK' and w.activity_instance_id is null
               and not exists (select 1 from matter m where m.subject = w.id)""";
 
-    /** Without a next time to tell people, a question is none of a run. */
+    /** Skips matters without {@code due_at}. They are questions of {@link Appeal}, which have no task. */
     private static final String GONE =
             """
             select * from matter m
@@ -61,21 +61,21 @@ final class MatterRows {
     }
 
     /**
-     * One thing that people are told about.
+     * One thing that people are told about, such as a question or an incident.
      *
-     * @param subject the id of the task, the incident, the piece of work or the run
-     * @param timesTold how often they were told
+     * @param subject the id of the task, the incident, the piece of work or the run, or a key chosen by the caller
+     * @param timesTold how often people were notified
      */
     record Matter(long no, String run, Kind kind, String subject, Instant since, int timesTold) {}
 
-    /** The run is over, in the caller's transaction. A second time changes nothing, and does not break that transaction. */
+    /** Records the end of a run in the caller's transaction. A second call changes nothing and does not throw. */
     void ended(String run, Instant now) {
         if (of(run).isEmpty()) {
             insert(Kind.END, run, run, now, now, now);
         }
     }
 
-    /** As {@link #ended}; the caller tells people. Empty if they were told before. */
+    /** Like {@link #ended}, but the caller queues the notices. Returns empty if the subject is already known. */
     Optional<Matter> once(Kind kind, String subject, String run, Instant now) {
         if (of(subject).isPresent()) {
             return Optional.empty();
@@ -84,7 +84,7 @@ final class MatterRows {
         return of(subject);
     }
 
-    /** A question that no run asks: the caller tells people, and closes it. */
+    /** Records a question that belongs to no run. The caller queues the notices and later closes the matter. */
     Matter appeal(String subject, Instant now) {
         insert(Kind.QUESTION, "", subject, now, null, null);
         return of(subject).orElseThrow();
@@ -97,7 +97,7 @@ final class MatterRows {
                 .optional();
     }
 
-    /** Takes up what waits for people and is not known yet. */
+    /** Records a matter for each new question, incident and stuck clean-up. */
     void find(Instant now) {
         find(Kind.QUESTION, QUESTIONS, now);
         find(Kind.STUCK, INCIDENTS, now);
@@ -134,12 +134,12 @@ final class MatterRows {
                 .update();
     }
 
-    /** What waited and waits no more. */
+    /** Returns the open matters whose task, incident or stuck clean-up is gone. */
     List<Matter> gone() {
         return jdbc.sql(GONE).query(MatterRows::matter).list();
     }
 
-    /** What people are to be told now, the longest wait first. */
+    /** Returns the matters for which a notice is due, oldest first. */
     List<Matter> due(Instant now) {
         return jdbc.sql("select * from matter where due_at <= ? order by since, no")
                 .param(time(now))
@@ -147,7 +147,7 @@ final class MatterRows {
                 .list();
     }
 
-    /** People are being told; false if another engine is doing it. */
+    /** Counts one notification and sets the time of the next. Returns false if another engine was faster. */
     boolean tell(Matter matter, @Nullable Instant next) {
         return jdbc.sql("update matter set times_told = times_told + 1, due_at = ?"
                                 + " where no = ? and times_told = ? and due_at is not null")
@@ -156,7 +156,7 @@ final class MatterRows {
                 == 1;
     }
 
-    /** Nobody needs to come any more; false if another engine has seen that. */
+    /** Marks the matter as over. Returns false if it was already closed, for example by another engine. */
     boolean close(Matter matter, Instant now) {
         return jdbc.sql("update matter set over_at = ?, due_at = null where no = ? and over_at is null")
                         .params(time(now), matter.no())
@@ -179,7 +179,7 @@ final class MatterRows {
                 .optional();
     }
 
-    /** The groups that may answer it, or if {@code people}, the people who may beside them. */
+    /** Returns the task's candidate groups, or its candidate users if {@code people} is true. */
     List<String> candidates(String task, boolean people) {
         String who = people ? "USER_ID_" : "GROUP_ID_";
         return jdbc.sql("select distinct " + who
@@ -191,10 +191,10 @@ final class MatterRows {
     }
 
     /**
-     * Why a step or a clean-up does not go on.
+     * The reason why a step or a clean-up is stuck.
      *
-     * @param diagram the id of its definition; empty for a clean-up, which is no step of a diagram
-     * @param activity the id of the step, or what is done
+     * @param diagram the id of the process definition; empty for a clean-up, which is not a step of a diagram
+     * @param activity the id of the step, or "Cleaning up"
      */
     record Trouble(String diagram, String activity, String problem) {}
 
@@ -213,7 +213,7 @@ final class MatterRows {
                 .findFirst();
     }
 
-    /** Who answered a question, and what; empty if it has closed itself. */
+    /** Returns a sentence with the person and the choice; empty if the question closed without an answer. */
     Optional<String> answer(String task) {
         return jdbc
                 .sql("select person, choice from decision where task_id = ? order by no desc")

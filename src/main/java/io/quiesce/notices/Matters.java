@@ -20,11 +20,11 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Decides who is told what, and writes the messages down. Sends nothing. */
+/** Decides which groups get which notice, and queues the messages. {@link Delivery} sends them. */
 @Component
 final class Matters {
 
-    /** Only they and the administrators can have something tried again; and a question without candidates is theirs to look after. */
+    /** Gets questions without candidate groups. Also gets stuck steps, which only operators and admins can retry. */
     private static final String OPERATOR = "operator";
 
     private final MatterRows rows;
@@ -61,14 +61,14 @@ final class Matters {
     /** A notice, and the groups that it is for. */
     private record Addressed(Notice notice, Set<String> groups) {}
 
-    /** Compares what people were told with how things are. */
+    /** Records new matters, closes those that are over, and queues the notices that are due. */
     void look() {
         Instant now = Instant.now(clock);
         rows.find(now);
         rows.gone().forEach(matter -> transaction.executeWithoutResult(status -> close(matter, how(matter), now)));
         rows.due(now).forEach(matter -> {
-            // before the transaction: a form that cannot be read would take it along
-            // nothing is said of a run that is forgotten, nor of a question that was answered a moment ago
+            // Build the notice before the transaction, because an unreadable form would cause a rollback.
+            // There is no notice if the run is no longer stored, or if the question was just answered.
             Optional<Addressed> addressed = runs.of(matter.run()).flatMap(run -> addressed(matter, run, now));
             transaction.executeWithoutResult(status -> tell(matter, addressed, now));
         });
@@ -136,7 +136,7 @@ final class Matters {
         return new Addressed(notice, withDeputies(matter, List.of(OPERATOR)));
     }
 
-    /** Whoever was asked something in the run also learns how it ended. */
+    /** The end of a run goes to the operators and to every group that was sent a notice about the run. */
     private Addressed end(Matter matter, KnownRun run, Instant now) {
         Set<String> groups = notices.toldGroups(matter.run());
         groups.add(OPERATOR);
@@ -180,7 +180,7 @@ final class Matters {
                 link);
     }
 
-    /** Whoever was called by a webhook learns that it is over. Nobody gets a mail for that. */
+    /** Closes the matter and tells the webhooks that were called about it. Sends no mail. */
     void close(Matter matter, String how, Instant now) {
         if (!rows.close(matter, now)) {
             return;

@@ -22,7 +22,7 @@ import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.springframework.stereotype.Component;
 
-/** Tells the front page who would not be told, and what no setting says. Thread-safe; changes nothing. */
+/** Finds groups without an address and other missing notice settings, for the front page. Thread-safe, read-only. */
 @Component
 public final class MissingAddresses {
 
@@ -34,7 +34,7 @@ public final class MissingAddresses {
     private final RepositoryService repository;
     private final IdentityService identity;
 
-    /** By the id of a definition, whose diagram never changes. */
+    /** Caches the candidate groups by process definition id. The diagram of a definition never changes. */
     private final Map<String, Set<String>> candidates = new ConcurrentHashMap<>();
 
     MissingAddresses(
@@ -51,10 +51,10 @@ public final class MissingAddresses {
     }
 
     /**
-     * What is missing. None of it is a fault.
+     * The settings that are missing. All of them are optional.
      *
-     * @param isOn whether anybody is told anything
-     * @param hasHome whether notices have links, since somebody has set {@code quiesce.address}
+     * @param isOn whether any group has an address
+     * @param hasHome whether {@code quiesce.address} is set, which notices need for their links
      * @param withoutMail groups without a mail address
      * @param withoutWebhook groups without a webhook
      * @param untold groups without either
@@ -68,7 +68,7 @@ public final class MissingAddresses {
             untold = List.copyOf(untold);
         }
 
-        /** What a person should know, a sentence each; empty if everybody is told and notices have links. */
+        /** Returns one sentence for each gap; empty if every group has an address and notices have links. */
         public List<String> sentences() {
             if (!isOn) {
                 return List.of("Nobody is told by mail or webhook when a run needs a person.");
@@ -85,7 +85,7 @@ public final class MissingAddresses {
         }
     }
 
-    /** Looks at the settings, and at the groups that the newest version of each diagram asks. */
+    /** Checks the settings for operators, approvers and the candidate groups of each diagram's newest version. */
     public Missing now() {
         Set<String> groups = new TreeSet<>(ALWAYS);
         newest().forEach(groups::addAll);
@@ -103,7 +103,7 @@ public final class MissingAddresses {
         return groups.stream().filter(address.negate()).toList();
     }
 
-    /** Whoever looks at the front page need not have the right to read diagrams. */
+    /** Queries without authentication, because a visitor of the front page may lack the right to read diagrams. */
     private List<Set<String>> newest() {
         Authentication visitor = identity.getCurrentAuthentication();
         identity.clearAuthentication();
@@ -126,12 +126,12 @@ public final class MissingAddresses {
         return diagram(definition).getModelElementsByType(UserTask.class).stream()
                 .map(UserTask::getCamundaCandidateGroupsList)
                 .flatMap(Collection::stream)
-                // only the engine can tell whom an expression means
+                // skip expressions, which only the engine can evaluate
                 .filter(group -> !group.contains("{"))
                 .collect(Collectors.toSet());
     }
 
-    /** The engine's own reader would load what an old diagram names as its schema. */
+    /** Avoids the engine's parser, which would load any schema that an old diagram refers to. */
     private BpmnModelInstance diagram(String definition) {
         try (InputStream diagram = repository.getProcessModel(definition)) {
             return DiagramText.read(FileText.of(diagram.readAllBytes()).text());

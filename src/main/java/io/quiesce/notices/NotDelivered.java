@@ -1,11 +1,11 @@
 package io.quiesce.notices;
 
-/** A message did not arrive, or nobody knows whether it did. The message says why, and never has the address of a webhook. */
+/** A notice did not arrive, or may not have. The exception's message says why, but never has a webhook's address. */
 final class NotDelivered extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    /** Without a cause: the words of a library may have the address. */
+    /** Takes no cause, because a library's exception may contain the webhook's address. */
     NotDelivered(String why) {
         super(why);
     }

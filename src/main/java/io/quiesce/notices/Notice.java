@@ -6,21 +6,22 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What people are told, whoever they are and by whichever way. The texts are those of users, diagrams and hosts.
+ * The content of a message, the same for all groups and for mail and webhook. Users, diagrams and hosts supply its
+ * texts.
  *
- * @param run the id of the run; empty for a test
- * @param subject the id of the task, the incident or the run
+ * @param run the id of the run; empty if the notice belongs to no run
+ * @param subject the key of the matter, such as the id of the task, the incident or the run
  * @param node the node that the run is about; empty if it is about the whole cluster
- * @param what the name of the question or step, or how the run ended
- * @param question what is asked, in one sentence; empty if nothing is, or if an earlier release has written the notice
- * @param detail what else there is to say; empty if nothing
- * @param mayAnswer the groups and people who can do something about it
- * @param takenBy who has claimed the question; empty if nobody
- * @param since when it began to wait, or when the run ended
- * @param at when this was written
- * @param link opens the question or the run; empty if nobody has set the address of Quiesce
- * @param startedBy who started the run; empty if the notice does not tell
- * @param reason why the person started it; empty if the notice does not tell
+ * @param what the name of the question or step, how the run ended, or the headline of any other notice
+ * @param question the question in one sentence; empty if there is none, or if an earlier release stored the notice
+ * @param detail further text; may be empty
+ * @param mayAnswer the groups and people who can answer or help
+ * @param takenBy who has claimed the question; empty if it is unclaimed
+ * @param since when the matter arose, or when the run ended
+ * @param at when this notice was created
+ * @param link the URL of the question or the run; empty if {@code quiesce.address} is not set
+ * @param startedBy who started the run; empty if the notice leaves that out
+ * @param reason why the person started the run; empty if the notice leaves that out
  */
 record Notice(
         Kind kind,
@@ -41,27 +42,25 @@ record Notice(
         @JsonSetter(nulls = Nulls.AS_EMPTY) String startedBy,
         @JsonSetter(nulls = Nulls.AS_EMPTY) String reason) {
 
-    /** What it is about. */
     enum Kind {
         /** A question that waits for a person. */
         QUESTION,
-        /** Something that broke and goes on only when a person has looked. */
+        /** A step or a clean-up broke, and continues only with a person's help. */
         STUCK,
         /** A run is over. */
         END,
-        /** Everybody has to know at once. */
+        /** Urgent news that goes to every group. */
         ALARM,
-        /** A runbook tells people something. Nobody has to do anything. */
+        /** Information from a runbook that needs no answer. */
         MESSAGE,
         /** An administrator wants to know whether notices arrive. */
         TEST
     }
 
-    /** Whether it is news. */
+    /** Whether this is the first notice about a matter, a reminder, or the all-clear. */
     enum Stage {
         FIRST,
         AGAIN,
-        /** Nobody needs to come any more. */
         OVER
     }
 
@@ -75,7 +74,7 @@ record Notice(
         reason = cut(reason);
     }
 
-    /** One that does not tell who started the run. */
+    /** Creates a notice that does not say who started the run or why. */
     Notice(
             Kind kind,
             Stage stage,
@@ -97,7 +96,7 @@ record Notice(
                 at, link, "", "");
     }
 
-    /** The same matter when it is over. */
+    /** Returns a copy that says that the matter is over. */
     Notice over(String how, Instant now) {
         return new Notice(
                 kind,

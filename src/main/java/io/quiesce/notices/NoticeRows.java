@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The table of messages. Each change is one statement that says which state it expects, so engines can share the work. */
+/** The queue of messages. Each update is one statement that checks the expected state, so engines can share it. */
 @Component
 final class NoticeRows {
 
@@ -45,7 +45,7 @@ final class NoticeRows {
                 .update();
     }
 
-    /** What is to be sent now, the oldest first. What did not arrive before comes last: it holds up no news. */
+    /** Returns the due messages, oldest first. Retries come last, so that they do not delay new messages. */
     List<Waiting> due(Instant now) {
         return jdbc.sql(
                         "select * from notice where state = 'WAITING' and due_at <= ? order by tries, no fetch first 1000 rows only")
@@ -55,8 +55,8 @@ final class NoticeRows {
     }
 
     /**
-     * Makes a message ours; false if somebody else was faster, or if another engine is sending these groups an earlier one about the same
-     * matter: that it is over must not arrive before that it began.
+     * Claims a message for this engine. Returns false if another engine was faster, or is still sending these groups an
+     * earlier message about the matter. The all-clear must not overtake the first notice.
      */
     boolean claim(Waiting notice, String engine) {
         return jdbc.sql(
@@ -71,7 +71,7 @@ final class NoticeRows {
                 == 1;
     }
 
-    /** It has arrived; false if another engine has taken it over. */
+    /** Marks the message as sent. Returns false if another engine has taken it over. */
     boolean sent(Waiting notice, String engine) {
         return jdbc.sql("update notice set state = 'SENT' where no = ? and state = 'SENDING' and engine = ?")
                         .params(notice.no(), engine)
@@ -79,7 +79,7 @@ final class NoticeRows {
                 == 1;
     }
 
-    /** It has not arrived, and is sent again at this time, unless the matter is over by then. */
+    /** Schedules a retry of a failed message. Drops the message if its question or incident is already over. */
     boolean putOff(Waiting notice, String engine, Instant until) {
         return jdbc.sql(
                                 """
@@ -94,42 +94,41 @@ final class NoticeRows {
                 == 1;
     }
 
-    /** Nobody tries again. */
     void giveUp(Waiting notice, String engine) {
         jdbc.sql("update notice set state = 'DROPPED' where no = ? and state = 'SENDING' and engine = ?")
                 .params(notice.no(), engine)
                 .update();
     }
 
-    /** What waits to be said of a matter is out of date. */
+    /** Drops the unsent messages about a matter, because they are out of date. */
     void dropWaiting(Matter matter) {
         jdbc.sql("update notice set state = 'DROPPED' where matter_no = ? and state = 'WAITING'")
                 .param(matter.no())
                 .update();
     }
 
-    /** An engine of this name was sending these when it ended: nobody knows whether they arrived. */
+    /** Requeues the messages that this engine was sending when it stopped. They may or may not have arrived. */
     int takeBack(String engine) {
         return jdbc.sql("update notice set state = 'WAITING' where state = 'SENDING' and engine = ?")
                 .param(engine)
                 .update();
     }
 
-    /** As {@link #takeBack}, of whichever engine. No sending takes so long; the clock of the database counts. */
+    /** Requeues messages that any engine claimed over five minutes ago (database clock). No send takes that long. */
     int takeOver() {
         return jdbc.sql("update notice set state = 'WAITING' where state = 'SENDING'"
                         + " and claimed_at < current_timestamp - interval '5' minute")
                 .update();
     }
 
-    /** Who may have heard of a matter by webhook. */
+    /** Returns the groups whose webhook was called about this matter, successfully or not. */
     Set<String> calledGroups(Matter matter) {
         return groups(
                 "select distinct to_groups from notice where matter_no = ? and way = 'WEBHOOK' and tries > 0",
                 matter.no());
     }
 
-    /** Who was told anything of a run. */
+    /** Returns the groups that were sent any notice about this run, successfully or not. */
     Set<String> toldGroups(String run) {
         return groups("select distinct to_groups from notice where root_id = ? and tries > 0", run);
     }
@@ -140,7 +139,6 @@ final class NoticeRows {
         return groups;
     }
 
-    /** What was said last of a matter. */
     Optional<Notice> last(Matter matter) {
         return jdbc.sql("select body from notice where matter_no = ? order by no desc fetch first 1 rows only")
                 .param(matter.no())
@@ -162,7 +160,7 @@ final class NoticeRows {
 
     private String written(Notice notice) {
         try {
-            // PostgreSQL keeps no zero byte in a text; JSON writes one as an escape, which is fine
+            // PostgreSQL cannot store a zero byte in a text column, but JSON escapes that byte
             return json.writeValueAsString(notice);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a notice cannot be written", e);

@@ -8,14 +8,14 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Who is told what, and how. {@link Receivers} checks it: an exception of this constructor would be printed with the value that was
- * read last, which may be the address of a webhook.
+ * The settings of notices. {@link Receivers} validates them, because this constructor must not throw. Spring would
+ * print the exception with the last value it read, which may be the secret address of a webhook.
  *
  * @param from the sender of mails
- * @param remindAfter how old a question is when people are told of it again
+ * @param remindAfter the age of a question at the first reminder
  * @param answerWithin how long a server may take to answer
- * @param backOff pauses before a message is sent again that did not arrive; the last one counts for all further tries
- * @param groups where each group is reached
+ * @param backOff the pauses between tries to send a message; the last pause applies to all further tries
+ * @param groups the addresses of each group, by group name
  */
 @ConfigurationProperties("quiesce.notices")
 record NoticeSettings(
@@ -31,12 +31,12 @@ record NoticeSettings(
     }
 
     /**
-     * One group.
+     * The addresses of one group.
      *
-     * @param mail addresses; empty if it gets no mails
-     * @param webhook an address, which is a secret; null if it has none
-     * @param webhookForm the JSON that the webhook takes
-     * @param deputy the group that is told, too, when nobody answers; null if there is none
+     * @param mail the mail addresses; empty if the group gets no mails
+     * @param webhook the URL of the webhook, which is a secret; null if the group has none
+     * @param webhookForm the JSON format that the webhook expects
+     * @param deputy the group that is also notified when this group does not answer; null if there is none
      */
     record Group(
             @DefaultValue List<String> mail,
@@ -52,14 +52,14 @@ record NoticeSettings(
             return webhook != null && !webhook.isBlank();
         }
 
-        /** Without the secret. */
+        /** Masks the secret address of the webhook. */
         @Override
         public String toString() {
             return "mail=%s, webhook=%s, deputy=%s".formatted(mail, hasWebhook() ? "****" : "none", deputy);
         }
     }
 
-    /** Whether anybody is told anything. */
+    /** Whether any group has a mail address or a webhook. */
     boolean isOn() {
         return groups.values().stream().anyMatch(group -> !group.mail().isEmpty() || group.hasWebhook());
     }

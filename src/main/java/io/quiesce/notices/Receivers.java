@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
-/** Knows where each group is reached. Thread-safe. */
+/** Looks up the mail addresses, webhooks and deputies of groups. Thread-safe. */
 @Component
 final class Receivers {
 
@@ -29,7 +29,7 @@ final class Receivers {
 
     private final Map<String, Group> groups;
 
-    /** @throws NoticeFaults with all that is wrong with the settings */
+    /** @throws NoticeFaults if the settings are invalid; the message lists every fault */
     Receivers(NoticeSettings settings, @Value("${spring.mail.host:}") String mailServer) {
         List<String> faults = new ArrayList<>();
         mustLast(faults, "remind-after", settings.remindAfter());
@@ -104,7 +104,7 @@ final class Receivers {
         return hook(group).isPresent();
     }
 
-    /** The ways that reach these groups: one mail to all, and one call of each webhook, however many of them share it. */
+    /** Returns the ways to reach these groups: one mail to all of them, and one call to each distinct webhook. */
     List<Way> ways(Collection<String> to) {
         List<Way> ways = new ArrayList<>();
         List<String> byMail = to.stream().filter(this::hasMail).toList();
@@ -119,14 +119,14 @@ final class Receivers {
         return ways;
     }
 
-    /** Those of these groups that nothing reaches. */
+    /** Returns the given groups that have neither a mail address nor a webhook. */
     List<String> untold(Collection<String> of) {
         return of.stream()
                 .filter(group -> !hasMail(group) && !hasWebhook(group))
                 .toList();
     }
 
-    /** The groups that are told when nobody of these answers. */
+    /** Returns the groups that are also notified when the given groups do not answer. */
     Set<String> deputies(Collection<String> of) {
         Set<String> deputies = new TreeSet<>();
         known(of).map(Group::deputy).filter(Objects::nonNull).forEach(deputies::add);
@@ -140,7 +140,7 @@ final class Receivers {
         return List.copyOf(addresses);
     }
 
-    /** The webhook that these groups share; empty if they get a mail, or if a setting has taken the webhook away. */
+    /** Returns the groups' shared webhook; empty for a mail, or if the webhook was removed from the settings. */
     Optional<Webhook> webhook(Way way) {
         if (way.means() == Means.MAIL) {
             return Optional.empty();

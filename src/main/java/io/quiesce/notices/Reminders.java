@@ -8,16 +8,16 @@ final class Reminders {
 
     private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
 
-    /** So often only those are told who may answer. */
+    /** The number of notices about a matter that go out before the deputies are included. */
     private static final int WITHOUT_DEPUTY = 2;
 
     private Reminders() {}
 
     /**
-     * The next time: when the matter is once, twice, four times as old as the setting says, and so on. After a day of pause, daily.
+     * Returns the time of the next reminder. Each pause doubles the matter's age, but lasts a day at most.
      *
-     * @param since when it began to wait
-     * @param first how old it is at the first reminder
+     * @param since when the matter arose
+     * @param first the age of the matter at the first reminder
      */
     static Instant next(Instant since, Instant now, Duration first) {
         Duration age = first;

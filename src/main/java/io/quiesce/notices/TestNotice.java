@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.stereotype.Component;
 
-/** Sends a notice to everybody, so that an administrator sees whether it arrives. Keeps nothing, and tries once. */
+/** Sends a notice to every group, so that an administrator can check delivery. Stores nothing and does not retry. */
 @Component
 public final class TestNotice {
 
@@ -28,10 +28,10 @@ public final class TestNotice {
     }
 
     /**
-     * What became of one message.
+     * The outcome of one message.
      *
      * @param means {@code mail} or {@code webhook}
-     * @param problem why it did not arrive; empty if the server took it
+     * @param problem why the message did not arrive; empty if the server accepted it
      */
     public record Result(List<String> groups, String means, String problem) {
 

@@ -4,11 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 
-/**
- * One message reaches these groups together.
- *
- * @param groups by name
- */
+/** One mail or one webhook call, and the names of the groups that it reaches. */
 record Way(Means means, List<String> groups) {
 
     enum Means {

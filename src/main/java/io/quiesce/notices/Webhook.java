@@ -21,13 +21,13 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server that takes notices as JSON.
+ * A server that accepts notices as JSON.
  *
- * @param address a secret: whoever knows it can write to the channel behind it
+ * @param address a secret, because the address alone is enough to post to the channel
  */
 record Webhook(URI address, WebhookForm form) {
 
-    /** One for each message: they are rare. Follows no redirect, since a message is meant for this server alone. */
+    /** Builds a client per message, since messages are rare. Ignores redirects: no other server may get a message. */
     private static HttpClient client(Duration answerWithin) {
         return HttpClient.newBuilder()
                 .version(Version.HTTP_1_1)
@@ -37,7 +37,7 @@ record Webhook(URI address, WebhookForm form) {
     }
 
     /**
-     * Sends one message, and waits for the whole answer no longer than this.
+     * Sends one message, and waits at most {@code answerWithin} for the whole response.
      *
      * @throws NotDelivered if the server does not answer with success
      */
@@ -66,7 +66,7 @@ record Webhook(URI address, WebhookForm form) {
         }
     }
 
-    /** In words of ours: those of the client may have the address. */
+    /** Describes the failure with a fixed text. The HTTP client's message may contain the secret address. */
     private static String why(@Nullable Throwable problem) {
         if (problem instanceof HttpTimeoutException) {
             return "no answer in time";
@@ -82,7 +82,7 @@ record Webhook(URI address, WebhookForm form) {
         return "the connection broke";
     }
 
-    /** Without the secret. */
+    /** Masks the secret address. */
     @Override
     public String toString() {
         return form.word() + " ****";

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 
-/** In which JSON a webhook takes a notice. Texts stay texts in each: nothing in them formats, links or calls anybody. */
+/** The JSON formats of webhooks. In all of them, the texts of a notice cannot inject markup, links or mentions. */
 enum WebhookForm {
 
     /** Our own, with each fact as a field. */
@@ -42,8 +42,8 @@ enum WebhookForm {
     },
 
     /**
-     * An incoming webhook of Slack. A {@code plain_text} knows no markup. In every text {@code &}, {@code <} and {@code >} are
-     * escaped, or {@code <!channel>} would call everybody: api.slack.com/docs/message-formatting.
+     * An incoming webhook of Slack. A {@code plain_text} is not parsed for markup. {@code &}, {@code <} and {@code >}
+     * are escaped everywhere, or {@code <!channel>} would notify everybody: api.slack.com/docs/message-formatting.
      */
     SLACK {
         @Override
@@ -61,7 +61,7 @@ enum WebhookForm {
 
         private static ObjectNode section(ArrayNode blocks, String type, String text) {
             ObjectNode section = blocks.addObject().put("type", "section");
-            // a longer one is refused
+            // Slack refuses a longer text
             return section.putObject("text").put("type", type).put("text", cut(text, 3000));
         }
 
@@ -71,8 +71,9 @@ enum WebhookForm {
     },
 
     /**
-     * A workflow of Microsoft Teams that begins "When a Teams webhook request is received": a message with an adaptive card. A
-     * {@code RichTextBlock} knows no Markdown, a {@code TextBlock} does: learn.microsoft.com, adaptive-cards, "Text features".
+     * An adaptive card for a Microsoft Teams workflow that begins "When a Teams webhook request is received". A {@code
+     * RichTextBlock} ignores Markdown, unlike a {@code TextBlock}: learn.microsoft.com, adaptive-cards, "Text
+     * features".
      */
     TEAMS {
         @Override
@@ -107,8 +108,8 @@ enum WebhookForm {
     },
 
     /**
-     * Alertmanager's {@code /api/v2/alerts}. The labels say which alert it is, so they are the same when it is over. An alert
-     * without an end would be over after minutes: prometheus.io, "Alerts API" and "Sending alerts".
+     * Alertmanager's {@code /api/v2/alerts}. The labels identify an alert, so the all-clear has the same labels.
+     * Without {@code endsAt}, an alert would expire after minutes: prometheus.io, "Alerts API" and "Sending alerts".
      */
     ALERTMANAGER {
         @Override
@@ -165,18 +166,18 @@ enum WebhookForm {
         }
     };
 
-    /** Longer than the longest pause between two reminders: each of them puts the end off. */
+    /** The lifetime of an open matter's alert. Exceeds the longest pause between the reminders that renew it. */
     private static final Duration OPEN = Duration.ofDays(2);
 
-    /** Nothing tells that an alarm is over, and no battery lasts longer. */
+    /** The lifetime of an alarm's alert. An alarm gets no all-clear, and no backup battery lasts longer. */
     private static final Duration ALARMED = Duration.ofHours(6);
 
-    /** What nobody has to answer stands there so long. */
+    /** The lifetime of an alert that needs no answer. */
     private static final Duration NEWS = Duration.ofMinutes(15);
 
     abstract JsonNode body(Notice notice);
 
-    /** As a setting says it. */
+    /** Returns the name of this format as it is written in the settings. */
     String word() {
         return lower(this);
     }

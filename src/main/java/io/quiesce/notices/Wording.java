@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Finds the sentences of a notice. Whoever sends them escapes them as the receiver asks for. */
+/** Builds the sentences of a notice. The caller must escape them as the receiver requires. */
 final class Wording {
 
     private Wording() {}
 
-    /** One line that names the cluster first, and the node if it is about one: a telephone shows only its beginning. */
+    /** Returns one line that begins with the cluster and the node, if any. A phone shows only the start of a title. */
     static String title(Notice notice) {
         String node = notice.node().isEmpty() ? "" : "/" + notice.node();
         return notice.cluster().isEmpty()
@@ -22,7 +22,7 @@ final class Wording {
                 : oneLine(notice.cluster() + node) + ": " + sentence(notice);
     }
 
-    /** What is asked or has happened; a full stop is missing, since it may stand in a title. */
+    /** Returns the question or the event as a sentence. Adds no full stop, because titles use the sentence too. */
     static String sentence(Notice notice) {
         String what = oneLine(notice.what());
         return switch (notice.kind()) {
@@ -41,7 +41,7 @@ final class Wording {
         };
     }
 
-    /** A question has its mark already. */
+    /** Adds a full stop, unless the sentence already ends with one or with a question or exclamation mark. */
     static String ended(String sentence) {
         return sentence.matches("(?s).*[.!?]") ? sentence : sentence + ".";
     }
@@ -54,7 +54,7 @@ final class Wording {
         };
     }
 
-    /** What else there is to know, by its label. */
+    /** Returns the details of the notice by label, without the blank ones. */
     static Map<String, String> facts(Notice notice) {
         Map<String, String> facts = new LinkedHashMap<>();
         if (notice.kind() != Kind.TEST) {
@@ -73,7 +73,7 @@ final class Wording {
         return facts;
     }
 
-    /** The note of the run that nobody told these groups; empty if there are none. */
+    /** Returns a transcript note saying that these groups have no address; empty if there are no groups. */
     static Optional<String> untold(Collection<String> groups, Notice notice) {
         return groups.isEmpty()
                 ? Optional.empty()
@@ -88,12 +88,12 @@ final class Wording {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** What the link does. */
+    /** Returns the label of the link. */
     static String invitation(Notice notice) {
         return notice.kind() == Kind.QUESTION && notice.stage() != Stage.OVER ? "Answer here" : "Look at it here";
     }
 
-    /** Without line breaks and other control characters: a line of a mail's head ends where they stand. */
+    /** Replaces line breaks and other control characters with spaces. They would end a mail header. */
     static String oneLine(String text) {
         return text.replaceAll("[\\p{Cntrl}\\u2028\\u2029]+", " ").strip();
     }

@@ -1,19 +1,18 @@
 /**
  * Tells people by mail and by webhook that a run needs them, is stuck, or has ended.
  *
- * <p>This package may know the engine, JDBC, {@code work}, {@code transcript} and {@code plan}. What a run is called it
- * learns from whoever shows runs, by {@link io.quiesce.notices.KnownRuns}. So notices and pages use the same words.
+ * <p>This package may know the engine, JDBC, {@code work}, {@code transcript}, {@code plan} and {@code runbooks.files}.
+ * It gets the names of runs through {@link io.quiesce.notices.KnownRuns}, so that notices and pages use the same words.
  *
  * <ul>
- *   <li>An open question and an incident stand in the engine's tables as long as they last. {@link Matters} looks for
- *       them there, so no transaction of the engine waits for a notice, and questions from before an upgrade are told
- *       too.
- *   <li>An end is only a moment. {@link EndedRuns} writes it down in the engine's own transaction.
- *   <li>Each message is a row before anybody sends it. A restart forgets none.
- *   <li>An engine claims a row before it sends the message. If it dies then, nobody knows whether the message arrived.
- *       The same engine sends it again at its next start, another one after five minutes. So a notice can come twice,
- *       but it is not lost.
- *   <li>The address of a webhook is a secret. No text that this package writes has it.
+ *   <li>{@link Matters} polls the engine's tables for open questions and incidents. No transaction of the engine
+ *       waits for a notice, and questions from before an upgrade are found too.
+ *   <li>The end of a run leaves no row in those tables. {@link EndedRuns} records it in the engine's transaction.
+ *   <li>Each message is stored as a row before it is sent, and survives a restart.
+ *   <li>An engine claims a row before it sends the message. If the engine dies then, the outcome is unknown.
+ *       The same engine sends the message again at its next start, or another engine does after five minutes.
+ *       A crash can therefore duplicate a notice, but not lose it.
+ *   <li>The address of a webhook is a secret. It appears in no text that this package writes.
  * </ul>
  */
 @NullMarked
