@@ -31,9 +31,9 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Takes care once of each question that a shutdown asks in a power failure. Its plan is approved if two people agreed to that
- * before, and rejected once the power is back. Of everything else all people learn at once: nothing is forced, and nothing is
- * decided for them.
+ * Handles each question that a shutdown asks during a power failure, once per report. Approves the plan if two people
+ * agreed in advance, and rejects it once the power is back. Any other question raises an alarm to all groups: this
+ * class forces nothing and decides nothing else.
  */
 @Component
 final class AnswerInAdvance {
@@ -42,7 +42,7 @@ final class AnswerInAdvance {
 
     private static final String APPROVE_PLAN = "Task_ApprovePlan";
 
-    /** A plan that is ready later than that after the last report is for people: the power may be back. */
+    /** If the last report of the failure is older than this, a person must approve the plan. The power may be back. */
     private static final Duration FRESH = Duration.ofMinutes(30);
 
     private final PowerFailureRuns runs;
@@ -94,7 +94,7 @@ final class AnswerInAdvance {
         }
     }
 
-    /** Trouble with one question keeps nobody from the others. */
+    /** Catches exceptions, so that one failing question does not block the others. */
     private void look(Question question) {
         try {
             leases.ofRunIfAny(question.run()).ifPresent(lease -> answer(question, lease));
@@ -106,7 +106,7 @@ final class AnswerInAdvance {
     }
 
     private static void troubled(RuntimeException e) {
-        // whoever looks after the work says once that the database is away
+        // the class Work already logs a database outage, once
         if (DatabaseTrouble.of(e).isEmpty()) {
             log.warn("looking after the runs of a power failure failed and is tried again: {}", e.toString());
         }
@@ -129,7 +129,7 @@ final class AnswerInAdvance {
         }
     }
 
-    /** Nobody has to shut down any more. A run that a person had begun before is left to people. */
+    /** The power is back: rejects the plan if the power failure started the run. People answer all other questions. */
     private void afterwards(Question question, boolean isPlan) {
         if (isPlan && question.begunByIt()) {
             String comment = "The power is back, as %s reported.".formatted(question.reportedBy());
@@ -140,16 +140,16 @@ final class AnswerInAdvance {
     }
 
     /**
-     * As the second person, who has decided this, and by the same rules as at any other time.
+     * Approves the plan on behalf of the second person of an approval. The usual rules for approving apply.
      *
-     * @return why it was not approved; empty if it was
+     * @return why the plan was not approved; empty if it was
      */
     private String approve(Question question, Lease lease) {
         if (question.reported().plus(FRESH).isBefore(Instant.now(clock))) {
             return "Nobody has reported since %s that the power is away.".formatted(Moments.text(question.reported()));
         }
         boolean backendToo = "true".equals(lease.settings().get("powerOffBackend"));
-        // a question after the approval is an editor's own, and a plan that has changed since is for people
+        // leave two cases to people: a question that an editor added after the approval, and a changed plan
         Optional<List<Finding>> findings = plans.of(question.run())
                 .filter(kept -> kept.approvedBy() == null && kept.before() == null)
                 .map(kept -> plan.findings(kept.body()));
@@ -206,7 +206,7 @@ final class AnswerInAdvance {
         });
     }
 
-    /** After each report anew: whoever was told an hour ago may have gone home. */
+    /** Raises an alarm, and another after each new report. The people alerted an hour ago may have gone home. */
     private void tell(Question question, Lease lease, String sentence, String why) {
         transaction.executeWithoutResult(status -> {
             runs.take(question);

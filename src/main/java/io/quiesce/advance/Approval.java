@@ -12,14 +12,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shutdown that somebody asked for before the power fails, and to which a second person may have agreed. Pure.
+ * A request to shut clusters down if the power fails, and its approval by a second person, if any. Pure.
  *
- * @param backend whether the backend nodes go off too
- * @param until when it ends
- * @param approvedBy the second person; null while there is none
- * @param approvedAt when this person agreed; null while nobody has
- * @param withdrawnBy who took it back; null if nobody did
- * @param withdrawnAt when; null if nobody did
+ * @param backend whether the backend nodes are powered off too
+ * @param until when the approval expires
+ * @param approvedBy the second person; null until approved
+ * @param approvedAt when the second person agreed; null until approved
+ * @param withdrawnBy who withdrew the request; null unless withdrawn
+ * @param withdrawnAt when the request was withdrawn; null unless withdrawn
  */
 public record Approval(
         long no,
@@ -37,14 +37,14 @@ public record Approval(
     /** The group of the second person. */
     static final String APPROVER = "approver";
 
-    /** So many findings are named at most. */
+    /** The maximum number of findings that {@link #missing} lists. */
     private static final int NAMED = 5;
 
     public Approval {
         clusters = List.copyOf(clusters);
     }
 
-    /** How it stands; its word is what people read. */
+    /** The state of an approval, with the label that people see. */
     public enum State {
         ASKED("waits for a second person"),
         APPROVED("approved"),
@@ -62,7 +62,7 @@ public record Approval(
         }
     }
 
-    /** The last day on which it counts. */
+    /** Returns the last day on which the approval is valid. */
     public LocalDate lastDay(ZoneId zone) {
         return lastDay(until, zone);
     }
@@ -81,7 +81,7 @@ public record Approval(
         return approvedBy == null ? State.ASKED : State.APPROVED;
     }
 
-    /** Whether it counts for a power failure at this moment: who agrees later agrees for the next one. */
+    /** Whether the approval was valid when the power failed. One that is given later covers only later failures. */
     boolean covers(String cluster, Instant failure) {
         return clusters.contains(cluster)
                 && state(failure) == State.APPROVED
@@ -89,7 +89,7 @@ public record Approval(
                 && !approvedAt.isAfter(failure);
     }
 
-    /** Why this person cannot be the second one; empty if that is possible. */
+    /** Returns why this person may not approve the request; empty if the person may. */
     public Optional<String> refusal(String person, Collection<String> groups, Instant now) {
         if (state(now) != State.ASKED) {
             return Optional.of("Nobody can approve this any more: it is %s."
@@ -104,7 +104,7 @@ public record Approval(
     }
 
     /**
-     * What a plan has that was not approved in advance: nobody agreed to a risk that was not known then.
+     * Describes the parts of a plan that the approval does not cover. It covers no risk that was unknown at the time.
      *
      * @param backendToo whether the plan powers the backend nodes off
      * @return a sentence; empty if the approval covers the plan

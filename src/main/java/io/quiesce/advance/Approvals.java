@@ -16,13 +16,13 @@ import org.springframework.jdbc.support.GeneratedKeyHolder;
 import org.springframework.jdbc.support.KeyHolder;
 import org.springframework.stereotype.Component;
 
-/** The table of what was approved in advance. Each change is one statement that says which state it expects. */
+/** The table of approvals in advance. Each update is one statement that checks the expected state. */
 @Component
 public final class Approvals {
 
     private static final int LATEST = 100;
 
-    /** Longer than an engine is away. */
+    /** How far {@link #lapsed} looks back: longer than an engine is expected to be down. */
     private static final Duration LATELY = Duration.ofDays(7);
 
     private final JdbcClient jdbc;
@@ -52,7 +52,7 @@ public final class Approvals {
                 == 1;
     }
 
-    /** False if somebody else was faster. */
+    /** Returns false if the approval was already withdrawn. */
     boolean withdraw(long no, String person) {
         return jdbc.sql("update approval_in_advance set withdrawn_by = ?, withdrawn_at = ?"
                                 + " where no = ? and withdrawn_by is null")
@@ -68,7 +68,7 @@ public final class Approvals {
                 .optional();
     }
 
-    /** The latest of those that count no more. */
+    /** Returns the newest approvals that have expired or were withdrawn. */
     public List<Approval> past() {
         return jdbc.sql("select * from approval_in_advance where withdrawn_by is not null or until <= ?"
                         + " order by no desc fetch first " + LATEST + " rows only")
@@ -77,7 +77,7 @@ public final class Approvals {
                 .list();
     }
 
-    /** Those that count now, or that wait for a second person. */
+    /** Returns the approvals that are valid now or wait for a second person. */
     public List<Approval> open() {
         return jdbc.sql("select * from approval_in_advance where withdrawn_by is null and until > ? order by no")
                 .param(time(Instant.now(clock)))
@@ -85,7 +85,7 @@ public final class Approvals {
                 .list();
     }
 
-    /** What was approved for a cluster when the power failed, what was asked for last first. */
+    /** Returns the approvals that covered the cluster when the power failed, newest request first. */
     List<Approval> of(String cluster, Instant failure) {
         return jdbc
                 .sql("select * from approval_in_advance where withdrawn_by is null and until > ? order by no desc")
@@ -97,7 +97,7 @@ public final class Approvals {
                 .toList();
     }
 
-    /** The requests that nobody approved before their last day was over, which was not long ago. */
+    /** Returns the numbers of the requests that recently expired without being approved. */
     List<Long> lapsed() {
         Instant now = Instant.now(clock);
         return jdbc.sql("select no from approval_in_advance where approved_by is null and withdrawn_by is null"
@@ -107,7 +107,7 @@ public final class Approvals {
                 .list();
     }
 
-    /** Nobody can withdraw it before the caller's transaction ends. */
+    /** Whether the approval is not withdrawn. Locks its row against withdrawal until the caller's transaction ends. */
     boolean stillCounts(long no) {
         return jdbc.sql("select no from approval_in_advance where no = ? and withdrawn_by is null for update")
                 .param(no)

@@ -8,7 +8,7 @@ import org.camunda.bpm.engine.identity.Group;
 import org.camunda.bpm.engine.impl.identity.Authentication;
 import org.springframework.stereotype.Component;
 
-/** Does what a person has decided before, under the name and with the rights that the person has now. */
+/** Carries out a person's earlier decision under that person's name and current rights. */
 @Component
 final class OnBehalf {
 
@@ -25,7 +25,7 @@ final class OnBehalf {
         return as(() -> identity.setAuthentication(person, groups), act);
     }
 
-    /** For whoever reports a power failure: a power supply has no rights of its own. */
+    /** Gives operator rights to the login that reports a power failure. A power supply has no rights of its own. */
     <T> T ofOperator(String person, Supplier<T> act) {
         return as(() -> identity.setAuthentication(person, List.of(OPERATOR)), act);
     }
@@ -51,7 +51,7 @@ final class OnBehalf {
         }
     }
 
-    /** Why an approval does not count although two people gave it; empty if it does. */
+    /** Returns a refusal if the second person is no longer an approver; otherwise empty. */
     Optional<String> lacks(Approval approval) {
         String person = String.valueOf(approval.approvedBy());
         return groups(person).contains(Approval.APPROVER)
@@ -59,7 +59,7 @@ final class OnBehalf {
                 : Optional.of("%s, who approved it in advance, is no approver any more.".formatted(person));
     }
 
-    /** Whoever looks at a page may not read the groups of others. */
+    /** Queries without authentication, because the visitor of a page may not read other people's groups. */
     private List<String> groups(String person) {
         return as(identity::clearAuthentication, () -> identity.createGroupQuery().groupMember(person).list().stream()
                 .map(Group::getId)

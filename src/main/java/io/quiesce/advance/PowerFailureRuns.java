@@ -14,13 +14,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * The tables of the runs that go on while the power fails, beside the engine's tables, which say what they ask. Works in the
- * caller's transaction.
+ * Stores which runs are in progress during a power failure. Reads their open questions from the engine's tables. Uses
+ * the caller's transaction.
  */
 @Component
 final class PowerFailureRuns {
 
-    /** No battery lasts so long. */
+    /** Older reports are ignored, because no backup battery lasts this long. */
     private static final Duration LONGEST_FAILURE = Duration.ofHours(6);
 
     private final JdbcClient jdbc;
@@ -31,7 +31,7 @@ final class PowerFailureRuns {
         this.clock = clock;
     }
 
-    /** The power of a cluster fails on which a run is at work. Whatever this run asks is looked at anew. */
+    /** Records a report of a power failure for this run. All open questions of the run are then handled again. */
     void report(String run, String cluster, boolean begunByIt, String person) {
         OffsetDateTime now = now();
         boolean isKnown = jdbc.sql(
@@ -50,7 +50,7 @@ final class PowerFailureRuns {
         }
     }
 
-    /** The power is back; false if nobody had said that it failed. */
+    /** Records that the power is back. Returns false if the run has no ongoing power failure. */
     boolean back(String run, String person) {
         lookAnew(run);
         return jdbc.sql(
@@ -66,7 +66,7 @@ final class PowerFailureRuns {
                 .update();
     }
 
-    /** The run that began last on a cluster because its power fails; empty once the power is back. */
+    /** Returns the latest run that a power failure started on this cluster; empty once the power is back. */
     Optional<String> latest(String cluster) {
         return jdbc.sql("select root_id from power_failure_run where cluster = ? and begun_by_it and back_at is null"
                         + " and reported_at > ? order by reported_at desc fetch first 1 rows only")
@@ -76,11 +76,11 @@ final class PowerFailureRuns {
     }
 
     /**
-     * A question that one of them asks.
+     * An open question of a run for which a power failure was reported.
      *
-     * @param failure when the power failed, as far as anybody said
-     * @param reported when somebody said so last
-     * @param back when the power came back; null if it is still away
+     * @param failure when the failure was first reported
+     * @param reported when the failure was last reported
+     * @param back when the power came back; null while it is still out
      */
     record Question(
             String run,
@@ -92,7 +92,7 @@ final class PowerFailureRuns {
             Instant reported,
             @Nullable Instant back) {}
 
-    /** Those that nobody has taken care of yet, the oldest first. */
+    /** Returns the open questions that no engine has handled yet, oldest first. */
     List<Question> questions() {
         return jdbc.sql(
                         """
@@ -122,7 +122,7 @@ final class PowerFailureRuns {
     }
 
     /**
-     * Takes care of a question.
+     * Marks a question as handled.
      *
      * @throws org.springframework.dao.DuplicateKeyException if another engine was faster
      */

@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Starts a shutdown for each cluster that loses its power. Everybody learns at once what becomes of it. */
+/** Starts a shutdown for each cluster that loses its power. An alarm tells all groups whether the shutdown began. */
 @Component
 public final class PowerFailures {
 
@@ -38,7 +38,7 @@ public final class PowerFailures {
 
     private static final String SHUTDOWN = "-shutdown";
 
-    /** Nothing is forced then, but people learn early what holds the shutdown up. */
+    /** A short drain limit, so that people learn early why a shutdown is slow. Reaching the limit forces nothing. */
     private static final String ASK_AFTER = "PT5M";
 
     private static final String GOES_ON =
@@ -90,14 +90,14 @@ public final class PowerFailures {
     }
 
     /**
-     * What became of one cluster.
+     * The outcome of a report for one cluster.
      *
-     * @param run the run that shuts it down; empty if none does
+     * @param run the id of the run that shuts the cluster down; empty if there is none
      * @param text a sentence for people
      */
     public record Begun(String cluster, String run, String text) {}
 
-    /** The clusters that Quiesce can shut down as a whole, by a plan, and without a person who fills in more than the usual form. */
+    /** Returns the clusters with a runbook that shuts them down by a plan and needs only the usual start form. */
     public List<String> clusters() {
         return inventory.clusters().stream()
                 .filter(cluster -> runbooks.starts().containsKey(runbook(cluster)))
@@ -110,7 +110,7 @@ public final class PowerFailures {
         return cluster.stack().word() + SHUTDOWN;
     }
 
-    /** Why an approval does not count for all of its clusters although two people gave it; empty if it does, or if they have not. */
+    /** Returns why a granted approval no longer covers all its clusters; empty if it does, or is not yet granted. */
     public Optional<String> lacks(Approval approval) {
         if (approval.approvedBy() == null) {
             return Optional.empty();
@@ -123,11 +123,11 @@ public final class PowerFailures {
     }
 
     /**
-     * Begins with all of them at once.
+     * Starts the shutdowns of all these clusters, without waiting for any to finish.
      *
-     * @param names of clusters; of one that cannot be shut down people are told
-     * @param person the login of whoever reports the failure
-     * @param isOff whether a run has ended with its cluster off, and nobody has touched the cluster since
+     * @param names the names of the clusters; a cluster that cannot be shut down raises an alarm
+     * @param person the login that reports the failure
+     * @param isOff tests whether a run ended with its cluster off, and the cluster has been untouched since
      */
     public List<Begun> begin(Collection<String> names, String person, Predicate<String> isOff) {
         List<String> known = clusters();
@@ -141,7 +141,7 @@ public final class PowerFailures {
                 .toList();
     }
 
-    /** The power fails, and nobody said for which clusters: none is shut down. */
+    /** Handles a report that names no cluster: raises an alarm and shuts nothing down. */
     public Begun withoutClusters(String person) {
         return blocked("", person, "%s reported it, but named no cluster.".formatted(person));
     }
@@ -152,7 +152,7 @@ public final class PowerFailures {
                 String run = onBehalf.ofOperator(person, () -> transaction.execute(status -> start(cluster, person)));
                 return new Begun(cluster.name(), Objects.requireNonNull(run), "The shutdown has begun.");
             } catch (RuntimeException e) {
-                // two may report the same failure in the same moment
+                // a concurrent report of the same failure may have started the run
                 return onItsWay(cluster, person)
                         .orElseGet(() -> blocked(
                                 cluster.name(),
@@ -198,7 +198,7 @@ public final class PowerFailures {
                 .map(run -> new Begun(cluster.name(), run, "The cluster is off already."));
     }
 
-    /** Writes something down unless somebody else does it in the same moment. */
+    /** Runs the write in a transaction. Ignores a duplicate key, which means that a concurrent report was faster. */
     private void once(Runnable write) {
         try {
             transaction.executeWithoutResult(status -> write.run());
@@ -224,7 +224,7 @@ public final class PowerFailures {
 
     private Begun blocked(String cluster, String person, String why) {
         log.error("the power of the cluster '{}' fails, and its shutdown cannot begin: {}", cluster, why);
-        // whoever reports the same again within the hour calls nobody a second time
+        // the same report within the same clock hour raises no second alarm
         String subject = cluster + why + Instant.now(clock).truncatedTo(ChronoUnit.HOURS);
         once(() -> {
             boolean isNews = alarm.raise(
@@ -242,9 +242,9 @@ public final class PowerFailures {
     }
 
     /**
-     * The power is back. A plan that still waits is rejected soon; a shutdown that was approved goes on.
+     * Records that the power is back. A plan that still waits is rejected soon; an approved shutdown continues.
      *
-     * @return the clusters of which somebody had said that their power fails
+     * @return the clusters with a shutdown in progress for which a power failure had been reported
      */
     public List<Begun> back(Collection<String> names, String person) {
         return names.stream()

@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Takes requests for a shutdown in advance, and tells those who may be the second person. */
+/** Accepts requests to approve a shutdown in advance, and notifies the approvers. */
 @Component
 public final class Requests {
 
@@ -29,12 +29,12 @@ public final class Requests {
         this.transaction = new TransactionTemplate(transactions);
     }
 
-    /** Whether anybody is told; if not, whoever asks has to do it. */
+    /** Whether the approvers have an address for notices. If not, the requester has to tell them. */
     public boolean areTold() {
         return appeal.reaches(Approval.APPROVER);
     }
 
-    /** What somebody asks for. */
+    /** Stores a request and notifies the approvers. */
     public void ask(List<String> clusters, boolean backend, String reason, Instant until, String person) {
         LocalDate lastDay = Approval.lastDay(until, Moments.zone());
         transaction.executeWithoutResult(status -> appeal.ask(
@@ -53,13 +53,13 @@ public final class Requests {
                 transaction.execute(status -> over(no, approvals.approve(no, person), person + " approved it.")));
     }
 
-    /** False if somebody else was faster. */
+    /** Returns false if the approval was already withdrawn. */
     public boolean withdraw(long no, String person) {
         return Boolean.TRUE.equals(
                 transaction.execute(status -> over(no, approvals.withdraw(no, person), person + " withdrew it.")));
     }
 
-    /** Whoever was told of a request learns, too, that it has run out. */
+    /** Closes the questions of expired requests, so that the approvers' webhook gets an all-clear. */
     @Scheduled(fixedDelay = 60_000)
     void lapse() {
         try {
@@ -68,7 +68,7 @@ public final class Requests {
                     .forEach(no -> transaction.executeWithoutResult(
                             status -> appeal.over(subject(no), "Its last day is over.")));
         } catch (RuntimeException e) {
-            // whoever looks after the work says once that the database is away
+            // the class Work already logs a database outage, once
             if (DatabaseTrouble.of(e).isEmpty()) {
                 log.warn("looking for requests that have run out failed and is tried again: {}", e.toString());
             }
