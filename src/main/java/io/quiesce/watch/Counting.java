@@ -14,17 +14,17 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Counts in the database. Thread-safe.
+ * Counts runs, steps, questions and drains in the database. Thread-safe.
  *
- * <p>It reads only tables of what is going on, and never the history. So 20,000 runs that are over cost nothing.
+ * <p>The queries read only the current state and never the history. Even 20,000 finished runs do not slow them down.
  */
 @Component
 final class Counting {
 
-    /** A drain is measured every 30 seconds or more often. One that was not for so long is over. */
+    /** A drain is sampled at least every 30 seconds. A drain without a sample for this long counts as over. */
     private static final Duration DRAIN_GOES_ON = Duration.ofMinutes(5);
 
-    /** The name of the cluster begins the business key, and a slash ends it. */
+    /** The cluster's name is the part of the business key before the first slash. */
     private static final String RUNS =
             """
             select KEY_, CLUSTER_, count(*)
@@ -39,7 +39,7 @@ final class Counting {
 
     private static final String WORKING = "select count(*) from work where state = 'RUNNING'";
 
-    /** The engine repeats an incident at each caller. It counts where it arose. A clean-up that is stuck is none. */
+    /** Counts incidents, without their copies in calling processes. Adds stuck clean-ups, which have no incident. */
     private static final String STUCK =
             """
             select (select count(*) from ACT_RU_INCIDENT where CAUSE_INCIDENT_ID_ is null or CAUSE_INCIDENT_ID_ = ID_)
@@ -53,7 +53,7 @@ final class Counting {
                 on L.TASK_ID_ = T.ID_ and L.TYPE_ = 'candidate' and L.GROUP_ID_ is not null
             group by coalesce(L.GROUP_ID_, '')""";
 
-    /** Only a run that holds its cluster drains anything. */
+    /** Starts from the leases, because only a run that holds a lease can drain. */
     private static final String DRAINS =
             """
             select latest.cluster, s.unit, sum(s.remaining)

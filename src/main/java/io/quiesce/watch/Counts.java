@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What the database told at one moment.
+ * The counts that were read from the database at one moment.
  *
- * @param runs in progress
+ * @param runs the runs in progress
  * @param workingSteps steps that an engine works on
- * @param stuckSteps steps that go on only when somebody has looked
- * @param questions those that wait for a person
- * @param drains what is left of them
+ * @param stuckSteps steps that continue only with a person's help
+ * @param questions the questions that wait for a person
+ * @param drains the remaining work of the drains in progress
  */
 record Counts(
         Instant at, List<Runs> runs, long workingSteps, long stuckSteps, List<Questions> questions, List<Left> drains) {
@@ -26,7 +26,7 @@ record Counts(
     /**
      * The open questions that one group may answer.
      *
-     * @param oldest since when the first of them waits
+     * @param oldest when the oldest question was asked
      */
     record Questions(String group, long number, Instant oldest) {}
 

@@ -21,18 +21,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells Prometheus what is going on. Thread-safe.
+ * Provides Prometheus with gauges of the current state. Thread-safe.
  *
- * <p>Several scrapes within some seconds share one count. Where nobody scrapes, nobody counts.
+ * <p>Only a scrape queries the database. The counts are then cached for {@link #SHARED_FOR}.
  */
 final class Figures implements MultiCollector {
 
     static final Duration SHARED_FOR = Duration.ofSeconds(10);
 
-    /** What a cluster is called that the inventory does not have, or not any more. Such names have no end. */
+    /** The label for every cluster that is not in the inventory. The number of such names is unbounded. */
     private static final String OTHER = "other";
 
-    /** What the group of a question is called that no group may answer. */
+    /** The group label for questions without a candidate group. */
     private static final String NONE = "none";
 
     private final Supplier<Counts> counting;
@@ -54,7 +54,7 @@ final class Figures implements MultiCollector {
         this.clock = clock;
     }
 
-    /** Fails while the database is away: no figures are better than old ones, and Prometheus sees a failed scrape. */
+    /** Throws while the database is unavailable. A failed scrape is better than stale figures. */
     @Override
     public MetricSnapshots collect() {
         Counts counts = counts();

@@ -11,7 +11,7 @@ import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
 import java.util.concurrent.TimeUnit;
 
-/** Counts the commands of this engine by their outcomes, in the words of the transcript, and measures their time. */
+/** Counts and times the commands of this engine by outcome. The outcomes are named as in the transcript. */
 public final class MeasuredRunner implements CommandRunner {
 
     private static final String EXITED = "exited";
@@ -22,7 +22,7 @@ public final class MeasuredRunner implements CommandRunner {
     private final CommandRunner wire;
     private final Histogram commands;
 
-    /** @param registry has no such figure yet */
+    /** @param registry must not contain {@code quiesce_command_seconds} yet */
     public MeasuredRunner(CommandRunner wire, PrometheusRegistry registry) {
         this.wire = wire;
         this.commands = Histogram.builder()
@@ -33,7 +33,7 @@ public final class MeasuredRunner implements CommandRunner {
                 .classicOnly()
                 .classicUpperBounds(0.1, 1, 10, 60, 600)
                 .register(registry);
-        // a rate needs a first value
+        // start each series at zero, because Prometheus needs an earlier value to compute a rate
         commands.initLabelValues(EXITED);
         commands.initLabelValues(NOT_STARTED);
         commands.initLabelValues(TIMED_OUT);

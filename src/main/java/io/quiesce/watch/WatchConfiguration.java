@@ -10,11 +10,11 @@ import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** Hands to Spring Boot's actuator what Quiesce has to tell. */
+/** Registers the metrics and the health indicator of Quiesce with Spring Boot's actuator. */
 @Configuration(proxyBeanMethods = false)
 class WatchConfiguration {
 
-    /** Spring Boot adds the figures of the Java machine to it, and answers {@code /actuator/prometheus} from it. */
+    /** Spring Boot adds the JVM's metrics to this registry and serves it at {@code /actuator/prometheus}. */
     @Bean
     PrometheusRegistry prometheusRegistry() {
         return new PrometheusRegistry();
@@ -35,8 +35,8 @@ class WatchConfiguration {
     }
 
     /**
-     * Whether this engine may act, as a part of readiness. Each heartbeat is a write to the database, so this tells of a
-     * database that is away or full too. It costs nothing, and answers at once where a connection would be waited for.
+     * Reports whether this engine may act, as part of readiness. This also reveals an unreachable or full database,
+     * because each heartbeat writes to it. The check itself is cheap and never waits for a connection.
      */
     @Bean
     HealthIndicator engineHealthIndicator(Presence presence) {
