@@ -41,7 +41,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/** Puts the parts together that know nothing of each other or of Spring. */
+/** Creates and wires the beans whose classes know neither each other nor Spring. */
 @Configuration(proxyBeanMethods = false)
 @ConfigurationPropertiesScan("io.quiesce")
 @EnableScheduling
@@ -49,7 +49,7 @@ class Assembly {
 
     private static final Logger LOG = LoggerFactory.getLogger(Assembly.class);
 
-    /** At more nodes than can be silent at once. */
+    /** The parallelism of {@link #everywhere}: more nodes than can be unresponsive at the same time. */
     private static final int EVERYWHERE = 256;
 
     @Bean
@@ -72,7 +72,7 @@ class Assembly {
         return zone;
     }
 
-    /** The first that happens to the database: this engine enters, and the tables are made or brought up to date. */
+    /** The first use of the database: creates or migrates the tables, then registers this engine. */
     @Bean
     FlywayMigrationStrategy entrance(
             Presence presence,
@@ -109,13 +109,13 @@ class Assembly {
         return StepCatalogue.in("io.quiesce.**.steps");
     }
 
-    /** The nodes' shells; handed on only as a part of {@link #wire}, by which everybody else sends. */
+    /** The bare SSH runner. It is not injected by default, because other beans must send through {@link #wire}. */
     @Bean(destroyMethod = "close", defaultCandidate = false)
     SshCommandRunner shells(Inventory inventory, Transcript transcript, Presence presence) {
         return new SshCommandRunner(inventory, SshSettings.DEFAULTS, transcript::removed, presence::mayAct);
     }
 
-    /** Each act removes the directories of the acts before it. After the last act of a run none follows. */
+    /** Removes the last job directories when a run ends. During a run, each act removes those of earlier acts. */
     @Bean
     RunOver removeJobDirectories(@Qualifier("shells") SshCommandRunner shells) {
         return rootId -> shells.removeWhatIsDue();
@@ -146,7 +146,7 @@ class Assembly {
         });
     }
 
-    /** For what must not wait for nodes that do not answer: so many of them at once do not keep it from the others. */
+    /** A fan-out that is wide enough for unresponsive nodes not to delay the work on the other nodes. */
     @Bean(defaultCandidate = false)
     FanOut everywhere(ExecutorService fanOutThreads) {
         return new FanOut(fanOutThreads, EVERYWHERE);

@@ -11,25 +11,24 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Adds to the address of the database what we rely on; a setting of one's own in it is left alone.
+ * Adds the settings that Quiesce relies on to the JDBC URL. A setting that the URL already has is left alone.
  *
- * <p>An H2 file keeps what is committed when the process is killed. By default H2 writes commits up to half a second
- * later: the hosts would then know of commands that the transcript does not, and a step would be begun anew under a new
- * id, with its acts. Nor is the file closed when a thread that reads or writes it is interrupted, as happens when a step is
- * ended while it works; H2's ordinary files are, and the whole engine would be at an end with them.
+ * <p>H2 writes each commit at once, so that the commit survives a killed process. By default H2 writes up to half a
+ * second later. The transcript could then miss commands that the hosts received, and a step would repeat its acts under
+ * a new id. A power loss can still lose the last commits, because H2 does not wait for the disk.
  *
- * <p>The last commits can still be lost when the machine loses its power: H2 does not wait for the disk.
+ * <p>H2 uses {@code async:} files. An ordinary file closes when a thread is interrupted while reading or writing it.
+ * Cancelling a running step could then stop the whole engine.
  *
- * <p>A PostgreSQL that does not answer any more, because a line in between swallows everything, is given up after half a
- * minute. By default its driver waits for ever, and with it whoever asked. The server is told to miss an engine as soon: one
- * whose machine lost its power in the middle of a transaction would else keep its locks for a quarter of an hour or more, and
- * with them what the other engines want to take over.
+ * <p>The PostgreSQL driver times out after half a minute. By default it waits for ever when the network drops all
+ * packets. The server is set to detect a dead engine quickly too. Otherwise an engine that lost power in a transaction
+ * would keep its locks for 15 minutes or more. Other engines could not take over its work meanwhile.
  */
 final class DatabaseAddress implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
     private static final String URL = "spring.datasource.url";
 
-    /** A path with no scheme before it; one letter is a drive. */
+    /** Matches an H2 URL whose path has no scheme other than {@code file:}. A single letter is a Windows drive. */
     private static final Pattern ORDINARY_FILE = Pattern.compile("^(?i:jdbc:h2:(file:)?)(?![a-zA-Z]{2,}:)");
 
     private static final Map<String, String> POSTGRESQL =
@@ -38,12 +37,12 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
     /** A statement of ours or of the engine's takes milliseconds. */
     private static final Duration LONGEST_STATEMENT = Duration.ofSeconds(30);
 
-    /** An index over 17 million words takes minutes. A migration that is broken off begins anew at each start. */
+    /** Indexing 17 million words takes minutes. A migration that times out would begin again at each start. */
     private static final Duration LONGEST_MIGRATION = Duration.ofHours(2);
 
     private static final String AT_FIRST = "spring.datasource.hikari.connection-init-sql";
 
-    /** A migration of the tables may keep a transaction idle for minutes. */
+    /** Lets the server drop dead sessions. The idle timeout is long, because a migration may be idle for minutes. */
     private static final String MISSED_SOON = "set tcp_keepalives_idle = 5; set tcp_keepalives_interval = 2;"
             + " set tcp_keepalives_count = 3; set tcp_user_timeout = 11000;"
             + " set idle_in_transaction_session_timeout = '10min'";
@@ -56,7 +55,7 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
         environment.getPropertySources().addFirst(new MapPropertySource("reliable database", added));
     }
 
-    /** The settings that a database at this address gets. */
+    /** Returns the Spring properties to set for this JDBC URL. */
     static Map<String, Object> added(String url) {
         Map<String, Object> added = new TreeMap<>();
         if (!url.equals(reliable(url))) {
@@ -64,7 +63,7 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
         }
         if (url.toLowerCase(Locale.ROOT).startsWith("jdbc:postgresql:")) {
             added.put(AT_FIRST, MISSED_SOON);
-            // Flyway takes a connection of its own if it has an address, and then needs all three
+            // with its own URL, Flyway opens its own connection, and then needs the user and the password too
             added.put("spring.flyway.url", patient(url, LONGEST_MIGRATION));
             added.put("spring.flyway.user", "${spring.datasource.username:}");
             added.put("spring.flyway.password", "${spring.datasource.password:}");

@@ -16,8 +16,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Answers 503 with the reason while the database cannot be used, instead of an error that says nothing. The first of
- * all filters, since already the login asks the database.
+ * Answers 503 with the reason, instead of a generic error, while the database is unusable. This filter comes first,
+ * because even the login queries the database.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE)

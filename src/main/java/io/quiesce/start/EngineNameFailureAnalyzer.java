@@ -4,7 +4,7 @@ import io.quiesce.work.EngineNameTaken;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Says in plain words, without a stack trace, why a second engine does not start beside a first. */
+/** Says in plain words, without a stack trace, that a running engine already has this engine's name. */
 final class EngineNameFailureAnalyzer extends AbstractFailureAnalyzer<EngineNameTaken> {
 
     @Override

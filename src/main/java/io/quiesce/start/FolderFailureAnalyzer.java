@@ -4,7 +4,7 @@ import io.quiesce.runbooks.FolderUnusable;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Says in plain words, without a stack trace, why Quiesce does not start without the folder that it is to watch. */
+/** Says in plain words, without a stack trace, that Quiesce cannot use the folder of runbooks. */
 final class FolderFailureAnalyzer extends AbstractFailureAnalyzer<FolderUnusable> {
 
     @Override

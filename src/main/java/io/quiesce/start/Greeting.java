@@ -6,7 +6,7 @@ import org.springframework.boot.web.servlet.context.ServletWebServerApplicationC
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Says where to go, once the application is ready. */
+/** Prints the URLs to open, once the application is ready. */
 @Component
 final class Greeting {
 

@@ -3,10 +3,10 @@ package io.quiesce.start;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
- * Says that something belongs to a lab.
+ * The settings that mark the hosts or the database as those of a lab.
  *
- * @param lab the hosts are pretended. The lab sets it by itself
- * @param labDatabase the database is a lab's. It counts only where no inventory is named
+ * @param lab whether the hosts are pretended; {@link LabWithoutInventory} sets this when it starts the lab
+ * @param labDatabase whether the database belongs to a lab; ignored if there is an inventory
  */
 @ConfigurationProperties("quiesce")
 record LabSettings(boolean lab, boolean labDatabase) {}

@@ -12,8 +12,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Starts the lab when no inventory is configured and none lies in the working directory. What the lab hands over are
- * files; the rest of the application does not know that its nodes are pretended.
+ * Starts the lab when no inventory is configured and the working directory has none. The lab hands over only files. The
+ * rest of the application does not know that the nodes are pretended.
  */
 final class LabWithoutInventory implements ApplicationContextInitializer<GenericApplicationContext> {
 
@@ -26,7 +26,7 @@ final class LabWithoutInventory implements ApplicationContextInitializer<Generic
         Lab lab = Lab.start(
                 Path.of(environment.getProperty("quiesce.lab-directory", "data/lab")),
                 new LabOptions(environment.getProperty("quiesce.lab-pace", Double.class, 1.0)));
-        // the lab's passwords are known to everybody, so it is never reachable from outside
+        // listen on loopback only, because the lab's passwords are public
         environment
                 .getPropertySources()
                 .addFirst(new MapPropertySource(
@@ -35,7 +35,7 @@ final class LabWithoutInventory implements ApplicationContextInitializer<Generic
                                 "quiesce.inventory", lab.inventory().toString(),
                                 "quiesce.lab", "true",
                                 "server.address", "127.0.0.1")));
-        // a pretended node is down or up in seconds, and nobody wants to wait ten minutes to see that it is not
+        // shorten the timeouts, because a pretended node goes down or comes up within seconds
         environment
                 .getPropertySources()
                 .addLast(new MapPropertySource(

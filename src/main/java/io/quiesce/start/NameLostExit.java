@@ -8,7 +8,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Ends the process when another engine works under its name: whoever supervises it sees that, and may start it again. */
+/** Exits when another engine has taken this engine's name. A supervisor sees the exit and may restart the process. */
 @Component
 final class NameLostExit {
 
@@ -23,7 +23,7 @@ final class NameLostExit {
     @EventListener
     void end(NameLost lost) {
         log.error("{} It ends.", lost.sentence());
-        // not on the thread that found out, and no daemon as it is: it is one of those that are ended
+        // use a new, non-daemon thread: the calling thread is a daemon, and the shutdown stops it
         Thread exit = new Thread(() -> System.exit(SpringApplication.exit(application, () -> 1)), "exit");
         exit.setDaemon(false);
         exit.start();

@@ -29,13 +29,13 @@ final class PrivateFiles implements ApplicationContextInitializer<ConfigurableAp
 
     private static final Logger log = LoggerFactory.getLogger(PrivateFiles.class);
 
-    /** In the working directory. */
+    /** The folder of Quiesce, relative to the working directory. */
     private static final Path OURS = Path.of("data");
 
     private static final Set<PosixFilePermission> OF_OWNER = EnumSet.of(
             PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE);
 
-    /** A path with its schemes before it; one letter is a drive. */
+    /** Captures the path that follows the schemes in an H2 file URL. A single letter is a Windows drive. */
     private static final Pattern H2_FILE =
             Pattern.compile("(?i:jdbc:h2:)(?!(?i:mem|tcp|ssl|zip):)(?:[a-zA-Z]{2,}:)*(?<path>[^;]+).*");
 
@@ -60,7 +60,7 @@ final class PrivateFiles implements ApplicationContextInitializer<ConfigurableAp
         return e instanceof UnsupportedOperationException ? "this file system has none" : e.toString();
     }
 
-    /** The file in which H2 keeps the database at this address; empty if it keeps none here. */
+    /** Returns the H2 database file for this JDBC URL; empty if the URL names no local H2 file. */
     static Optional<Path> databaseFile(String url) {
         Matcher file = H2_FILE.matcher(url);
         if (!file.matches()) {
@@ -70,7 +70,7 @@ final class PrivateFiles implements ApplicationContextInitializer<ConfigurableAp
         return Optional.of(Path.of(file.group("path").replaceFirst("^~", home) + ".mv.db"));
     }
 
-    /** Makes the file that is not there yet, since H2 would let everybody read it. H2 takes an empty file for a new database. */
+    /** Creates or restricts the file, which H2 would let everybody read. H2 treats an empty file as a new database. */
     static void make(Path database) throws IOException {
         Path folder = database.toAbsolutePath().getParent();
         if (folder != null && !Files.exists(folder)) {

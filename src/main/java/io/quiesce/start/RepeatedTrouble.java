@@ -14,8 +14,8 @@ import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Leaves out of the log that the engine cannot look for jobs, if it said so less than a minute ago: it looks four times a
- * second, and says each time in a hundred lines that the database is away. On a disk that is full nobody can use that.
+ * Logs the engine's failure to acquire jobs at most once a minute. The engine tries four times a second, and logs a
+ * hundred lines each time while the database is unavailable. That flood is harmful when the disk is full.
  */
 final class RepeatedTrouble extends TurboFilter
         implements ApplicationContextInitializer<ConfigurableApplicationContext> {

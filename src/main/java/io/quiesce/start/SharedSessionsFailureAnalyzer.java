@@ -4,7 +4,7 @@ import io.quiesce.work.SharedSessions;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Says in plain words, without a stack trace, why an engine does not start behind such a pooler. */
+/** Says in plain words, without a stack trace, why an engine does not start behind a pooler in transaction mode. */
 final class SharedSessionsFailureAnalyzer extends AbstractFailureAnalyzer<SharedSessions> {
 
     @Override

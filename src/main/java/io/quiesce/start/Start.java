@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.boot.SpringApplication;
 
-/** What the command line asks for: the application, or the lab alone. */
+/** Starts the application or the lab alone, depending on the command line. */
 public final class Start {
 
     private static final Set<String> SWITCHES = Set.of("--quiesce.reset-admin", "--quiesce.lab-database");
@@ -19,7 +19,7 @@ public final class Start {
     /**
      * Runs the application, or the lab alone if the first argument is {@code lab}.
      *
-     * @param application the class from whose package on Spring looks for parts
+     * @param application the class whose package is the root of Spring's component scan
      */
     public static void run(Class<?> application, String... args) {
         if (args.length > 0 && args[0].equals("lab")) {
@@ -27,7 +27,7 @@ public final class Start {
             return;
         }
         SpringApplication spring = new SpringApplication(application);
-        // the log is written in this zone before anything else is read
+        // the log's date format needs the zone before any bean exists
         spring.setDefaultProperties(
                 Map.of("quiesce.zone", ZoneId.systemDefault().getId()));
         spring.addInitializers(
@@ -35,7 +35,7 @@ public final class Start {
         spring.run(Stream.of(args).map(Start::spelledOut).toArray(String[]::new));
     }
 
-    /** Spring takes a switch without a value for an empty text, which is no yes. */
+    /** Appends {@code =true} to a bare switch. Spring would read the switch as an empty string, not as true. */
     static String spelledOut(String argument) {
         return SWITCHES.contains(argument) ? argument + "=true" : argument;
     }

@@ -1,6 +1,6 @@
 /**
- * What happens at the start. This package puts the parts together, starts the lab if there is no inventory, and
- * explains in a sentence why a start failed.
+ * Starts the application. This package wires the beans, starts the lab if there is no inventory, and explains in a
+ * sentence why a start failed.
  *
  * <p>This package may know every other package. No other package may know this one.
  *
