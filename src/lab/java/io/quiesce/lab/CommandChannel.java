@@ -10,17 +10,17 @@ import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.session.ServerConnectionService;
 
 /**
- * A session channel that answers as OpenSSH's does: the exit status goes out when the process ends, the channel closes
- * when nobody holds its output any more, and a process that was killed by a signal has an exit signal instead.
+ * A session channel that behaves like OpenSSH's. It sends the exit status when the process ends, or the exit signal if
+ * a signal killed the process. The channel closes once no process holds the output open.
  */
 final class CommandChannel extends ChannelSession {
 
-    /** As sshd's MaxSessions. */
+    /** The default of sshd's MaxSessions. */
     private static final int CHANNELS_PER_CONNECTION = 10;
 
     @Override
     protected OpenFuture doInit(Buffer buffer) {
-        // this one is registered already
+        // the count already includes this channel
         if (getSession().getService(ServerConnectionService.class).getChannels().size() <= CHANNELS_PER_CONNECTION) {
             return super.doInit(buffer);
         }
@@ -30,7 +30,7 @@ final class CommandChannel extends ChannelSession {
         return refused;
     }
 
-    /** Says how the process ended; the channel stays open. */
+    /** Sends the exit status or the exit signal to the client. The channel stays open. */
     void tell(Launcher.Ending ending) throws IOException {
         if (ending.signal().isEmpty()) {
             sendExitStatus(ending.code());
@@ -50,7 +50,7 @@ final class CommandChannel extends ChannelSession {
         writePacket(buffer);
     }
 
-    /** Closes the channel after everything that was written. */
+    /** Closes the channel once all written output is sent. */
     void finish(Launcher.Ending ending) throws IOException {
         closeShell(ending.code(), false);
     }

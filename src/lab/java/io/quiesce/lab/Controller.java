@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What the management controller of one machine answers over Redfish: its power, and the few things one can do to it (DMTF
- * DSP0266 for the protocol, DSP0268 for the resources). Thread-safe.
+ * The Redfish service of one machine's management controller, which reports and switches the power. Follows DMTF
+ * DSP0266 for the protocol and DSP0268 for the resources. Thread-safe.
  *
- * <p>The shape of a system is copied from {@code redfish-sushy-system-off.txt}. Unlike the recorded emulator, which
- * accepts an unknown reset type ({@code redfish-sushy-reset-bad.txt}), this one refuses it, as DSP0266 demands and
- * controllers of hardware do.
+ * <p>The system resource is modelled on {@code redfish-sushy-system-off.txt}. The recorded emulator accepts an unknown
+ * reset type ({@code redfish-sushy-reset-bad.txt}). This class refuses it, as DSP0266 demands and as hardware
+ * controllers do.
  */
 final class Controller {
 
@@ -29,7 +29,7 @@ final class Controller {
     private static final String SESSIONS = SESSION_SERVICE + "/Sessions";
 
     private static final String RESET_TYPE = "ResetType";
-    /** ForceRestart is not offered: nothing in the lab starts again without having been off. */
+    /** ForceRestart is not offered, because a lab node boots only after it has been off. */
     private static final List<String> RESET_TYPES = List.of("On", "ForceOff", "GracefulShutdown");
 
     private static final int LONGEST_SHOWN = 200;
@@ -44,7 +44,6 @@ final class Controller {
         this.sessions = sessions;
     }
 
-    /** Answers one request, and does what it asks for. */
     ControllerAnswer answer(ControllerRequest request) {
         if (request.path().equals("/redfish")) {
             return get(request, StateFile.JSON.createObjectNode().put("v1", ROOT + "/"));
@@ -52,7 +51,7 @@ final class Controller {
         if (request.path().equals(ROOT)) {
             return get(request, serviceRoot());
         }
-        // the one POST that needs no login, because it is one
+        // this POST is the login itself, and the only one that needs no authentication
         if (request.path().equals(SESSIONS) && request.is("POST")) {
             return login(request);
         }
@@ -72,7 +71,7 @@ final class Controller {
         };
     }
 
-    /** A request in one line, without what may be secret. */
+    /** Returns the method, the path and the reset type in one line. The rest of a request may contain secrets. */
     static String inWords(ControllerRequest request) {
         String line = request.method() + " " + request.path();
         if (request.path().equals(RESET)) {
@@ -211,7 +210,7 @@ final class Controller {
         return system;
     }
 
-    /** The same as {@code product_uuid} on the machine, unless the fault for it is on. */
+    /** Returns the machine's {@code product_uuid}, unless the fault {@code bmc-uuid} is on. */
     private String systemUuid() {
         return machine.faults()
                 .parameters("bmc-uuid")

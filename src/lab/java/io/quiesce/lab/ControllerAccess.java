@@ -16,8 +16,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * How one gets into the management controllers of a lab: one certificate and one login for all of them, made at the first
- * start and kept. Immutable.
+ * The certificate and the login that all management controllers of a lab share. Both are created at the first start and
+ * reused later. Immutable.
  */
 final class ControllerAccess {
 
@@ -38,7 +38,7 @@ final class ControllerAccess {
         this.tls = tls;
     }
 
-    /** What lies in the directory of a lab; what is missing there is made. */
+    /** Loads the certificate, the key and the password from the lab's directory. Creates them if they are missing. */
     static ControllerAccess in(Path directory) {
         Path certificate = directory.resolve("controllers.pem");
         Path key = directory.resolve("controllers.key");
@@ -69,19 +69,19 @@ final class ControllerAccess {
 
     private static SSLContext tls(PrivateKey key, Certificate certificate)
             throws IOException, GeneralSecurityException {
-        // only in memory: the default kind would spend 40 ms on a password that is none
+        // the store stays in memory, and the default store type would spend 40 ms on the empty password
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         store.setKeyEntry("controllers", key, NO_PASSWORD, new Certificate[] {certificate});
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, NO_PASSWORD);
         SSLContext tls = SSLContext.getInstance("TLS");
-        // nobody's certificate is ever checked here, so the machine's authorities need not be read
+        // the server checks no client certificates, so it need not load the system's trust store
         tls.init(keys.getKeyManagers(), new TrustManager[0], null);
         return tls;
     }
 
-    /** The certificate that every controller shows, as PEM; whoever trusts it trusts all of them. */
+    /** The PEM file of the certificate that every controller presents. Trusting it means trusting all controllers. */
     Path certificate() {
         return certificate;
     }

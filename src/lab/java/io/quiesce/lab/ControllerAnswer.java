@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a management controller answers.
+ * An HTTP response of a management controller.
  *
- * @param body a resource, or the error object of DSP0266; none with status 204
+ * @param body a resource, or the error object of DSP0266; empty with status 204
  */
 record ControllerAnswer(int status, Map<String, String> headers, Optional<ObjectNode> body) {
 
@@ -20,7 +20,7 @@ record ControllerAnswer(int status, Map<String, String> headers, Optional<Object
         return new ControllerAnswer(200, Map.of(), Optional.of(resource));
     }
 
-    /** An action was accepted, or something ended; recorded: redfish-sushy-reset-on.txt, -graceful.txt. */
+    /** The response to an accepted reset or a logout. Recorded in redfish-sushy-reset-on.txt and -graceful.txt. */
     static ControllerAnswer noContent() {
         return new ControllerAnswer(204, Map.of(), Optional.empty());
     }

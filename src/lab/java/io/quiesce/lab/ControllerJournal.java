@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /**
- * Every request that a management controller answered, in the order of its answers; it survives a restart.
+ * Records every request that a management controller answered, in the order of the answers. Survives a restart.
  *
- * <p>A request is kept as its method and path, a reset with its type; nothing else of a body and no header, because
- * those may be secret.
+ * <p>An entry has the request's method and path, and the type of a reset. Headers and the rest of the body are left
+ * out, because they may contain secrets.
  */
 final class ControllerJournal {
 
@@ -31,7 +31,7 @@ final class ControllerJournal {
                         .put("status", status));
     }
 
-    /** All of it: {@code [{"time", "request", "status"}]}. */
+    /** Returns all entries as {@code [{"time", "request", "status"}]}. */
     synchronized ArrayNode entries() {
         ArrayNode entries = StateFile.JSON.createArrayNode();
         Journal.readLines(file).forEach(entries::add);

@@ -9,9 +9,9 @@ import java.util.Optional;
 /**
  * The errors of a management controller, in the error object of DSP0266.
  *
- * <p>Ids and sentences are those of DMTF's base registry 1.8 (DSP8011), but for {@link #ALREADY_ON} and {@link
- * #ALREADY_OFF}, which have Dell's: DMTF leaves open how an impossible reset is refused (iDRAC: 409 as here; iLO: 400;
- * OpenBMC and sushy-tools accept it). Which message goes with which status is inferred for all but {@link #NO_SESSION}.
+ * <p>Ids and sentences come from DMTF's base registry 1.8 (DSP8011). {@link #ALREADY_ON} and {@link #ALREADY_OFF} use
+ * Dell's, because DMTF leaves open how to refuse an impossible reset. iDRAC answers 409 as here, iLO answers 400, and
+ * OpenBMC and sushy-tools accept the reset. The status of each message is inferred, except for {@link #NO_SESSION}.
  */
 enum ControllerRefusal {
     /** HPE's documentation shows this for a request without a login. */
@@ -72,7 +72,7 @@ enum ControllerRefusal {
         this.sentence = sentence;
     }
 
-    /** @param arguments what the sentence names, in its order */
+    /** @param arguments the values for the placeholders of the sentence, in order */
     ControllerAnswer answer(String... arguments) {
         ObjectNode body = StateFile.JSON.createObjectNode();
         ObjectNode error = body.putObject("error");

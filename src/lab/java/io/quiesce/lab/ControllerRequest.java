@@ -4,10 +4,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a management controller was asked.
+ * An HTTP request to a management controller.
  *
- * @param path decoded, without a slash at its end
- * @param headers by their names in lower case
+ * @param path the decoded path, without a trailing slash
+ * @param headers the header values by lower-case name
  */
 record ControllerRequest(String method, String path, Map<String, String> headers, String body) {
 

@@ -19,14 +19,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTPS port of one management controller: open, silent (connects, no TLS) or closed. It does not depend on its
- * machine's power. Not thread-safe: its node guards it.
+ * The HTTPS port of one management controller: open, silent (connects, no TLS) or closed. The port does not depend on
+ * the machine's power. Not thread-safe: {@link LabNode} synchronizes access.
  */
 final class ControllerServer {
 
     private static final Logger log = LoggerFactory.getLogger(ControllerServer.class);
 
-    /** DSP0268 allows 30 s to a day; half an hour is the default of most. */
+    /** DSP0268 allows 30 s to a day. Most controllers default to half an hour. */
     private static final long SESSION_IDLE_MILLIS = 1_800_000;
 
     private static final int MOST_BODY_BYTES = 64 * 1024;
@@ -120,7 +120,7 @@ final class ControllerServer {
             Instant arrived) {
         try (exchange) {
             if (server != https) {
-                // it died, or the cluster was reset, before it got round to this
+                // the controller died, or the cluster was reset, while the request was waiting
                 return;
             }
             ControllerAnswer answer = answer(controller, request);

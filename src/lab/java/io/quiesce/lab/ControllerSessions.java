@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The sessions of one management controller. As on real ones there are few, an unused one ends by itself, and all end
- * when the controller does. Thread-safe.
+ * The sessions of one management controller. As on real controllers, their number is limited and idle sessions expire.
+ * All sessions end when the controller stops. Thread-safe.
  */
 final class ControllerSessions {
 
-    /** As in Supermicro's Redfish manual; others have fewer. */
+    /** The session limit in Supermicro's Redfish manual. Other vendors allow fewer sessions. */
     static final int MOST = 16;
 
     private static final int TOKEN_BYTES = 16;
@@ -24,8 +24,8 @@ final class ControllerSessions {
     /**
      * A session.
      *
-     * @param id its name in its path; not secret
-     * @param token what its owner shows; secret
+     * @param id the last segment of the session's path; not secret
+     * @param token the secret that the client sends with each request
      */
     record Session(String id, String token) {
         @Override
@@ -50,7 +50,7 @@ final class ControllerSessions {
         return idle;
     }
 
-    /** A new session; empty if there are as many as can be. */
+    /** Opens a session; empty if the limit is reached. */
     synchronized Optional<Session> begin() {
         forgetUnused();
         if (used.size() >= MOST) {

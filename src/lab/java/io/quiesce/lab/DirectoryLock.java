@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a second lab out of a directory: two of them would take each other's ports and hosts for their own. */
+/** Keeps a second lab out of a directory. Two labs there would use the same ports and hosts. */
 final class DirectoryLock implements AutoCloseable {
 
     private final FileChannel channel;
@@ -18,9 +18,9 @@ final class DirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Takes a directory until this is closed or the process ends.
+     * Locks the directory until the lock is closed or the process ends.
      *
-     * @throws LabFailure if another lab uses it
+     * @throws LabFailure if another lab uses the directory
      */
     static DirectoryLock take(Path directory) {
         try {

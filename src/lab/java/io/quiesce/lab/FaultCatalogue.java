@@ -27,7 +27,7 @@ final class FaultCatalogue {
         return faults;
     }
 
-    /** The names of those that a cluster of this stack can have. */
+    /** Returns the names of the faults that a cluster of this stack can have. */
     List<String> names(String stack) {
         List<String> names = new ArrayList<>();
         for (JsonNode fault : faults) {
@@ -38,13 +38,13 @@ final class FaultCatalogue {
         return names;
     }
 
-    /** One without a stack is of the line or of the power, which every cluster has. */
+    /** A fault without a stack concerns the connection or the power, and applies to every cluster. */
     private static boolean isOf(JsonNode fault, String stack) {
         return fault.path("stack").asText(stack).equals(stack);
     }
 
     /**
-     * The parameters to switch a fault on with in a cluster of this stack: those given, and the defaults of the others.
+     * Returns the given parameters of a fault, completed with the defaults; empty if the stack has no such fault.
      *
      * @throws IllegalArgumentException if a parameter is unknown or of the wrong type; the message says which
      */
@@ -74,7 +74,7 @@ final class FaultCatalogue {
                 throw new IllegalArgumentException("the fault " + name + " has no parameter " + parameter.getKey()
                         + "; it has " + (names.isEmpty() ? "none" : String.join(", ", names)));
             }
-            // the default shows what kind of value it is
+            // a parameter has the type of its default value
             boolean isText = description.path("default").isTextual();
             if (isText
                     ? !parameter.getValue().isTextual()

@@ -46,7 +46,7 @@ final class Faults {
         return current.deepCopy();
     }
 
-    /** Whether the line is to be dropped now for this command line; counts down, and ends with its last time. */
+    /** Whether to drop the connection for this command now. The fault switches itself off after its last drop. */
     synchronized boolean dropsLine(String line, String when) {
         if (!(current.get("drops-line") instanceof ObjectNode drop)) {
             return false;

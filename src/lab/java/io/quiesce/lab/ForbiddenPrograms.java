@@ -7,11 +7,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keeps the machine that runs the lab safe: a command line that names, by absolute path, a program which stops or
- * changes a machine is refused, and so is one that signals every process.
+ * Protects the machine that runs the lab. Refuses a command line with the absolute path of a program that stops or
+ * changes a machine. Also refuses a command line that signals every process.
  *
- * <p>Programs called by name are no danger: a node's {@code PATH} is closed. Quotes are ignored, so that a name inside a
- * nested {@code sh -c '…'} counts too.
+ * <p>Programs called by name are safe, because a node's {@code PATH} has only its own directory. Quotes are ignored, so
+ * that a path inside a nested {@code sh -c '…'} counts too.
  */
 final class ForbiddenPrograms {
 
@@ -70,7 +70,7 @@ final class ForbiddenPrograms {
         return parent.toString().endsWith("bin") || Files.isExecutable(normal) && !Files.isDirectory(normal);
     }
 
-    /** Whether -1 stands where a target does: after the signal, not as it. */
+    /** Whether -1 is a target of {@code kill} rather than the signal. */
     private static boolean targetsEverything(String[] arguments) {
         for (int i = 1; i < arguments.length; i++) {
             if (arguments[i].equals("-1") && !isSignalOption(arguments[i - 1])) {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What an engine is given: an inventory with the nodes and their management controllers, and the host keys it may trust. */
+/** Writes the files for an engine: the inventory of nodes and management controllers, and the trusted host keys. */
 final class HandedOver {
 
     private HandedOver() {}
@@ -84,7 +84,7 @@ final class HandedOver {
         return yaml.toString();
     }
 
-    /** A line of the definition, or what the application's own program is asked. */
+    /** Returns the named command line of the definition. Defaults to the control program followed by the action. */
     private static String line(JsonNode application, String name, String action) {
         return application.path(name).asText(application.path("control").asText() + " " + action);
     }

@@ -13,17 +13,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every command line that a node received, whole, in the order of arrival; it survives a restart.
+ * Records in full every command line that a node received, in the order of arrival. Survives a restart.
  *
- * <p>Kept as lines that are only appended: one when a command arrives, one when it ends.
+ * <p>The file is append-only. It gets one line when a command arrives and one when the command ends.
  */
 final class Journal {
 
     /**
      * A command line that arrived.
      *
-     * @param time when, ISO-8601
-     * @param exit its exit code (128 and the signal's number for a killed one), null while it runs or if it never ran
+     * @param time the time of arrival, ISO-8601
+     * @param exit the exit code, 128 plus the signal's number if killed, or 126 if refused; null until the command ends
      */
     record Entry(String time, String command, @Nullable Integer exit) {}
 
@@ -91,7 +91,7 @@ final class Journal {
         return readLines(file);
     }
 
-    /** The objects of a file with one a line; a last line that was cut off by a crash is left out. */
+    /** Reads one JSON object per line. Skips unparsable lines, such as a last line that a crash cut off. */
     static List<ObjectNode> readLines(Path file) {
         List<ObjectNode> read = new ArrayList<>();
         if (!Files.exists(file)) {

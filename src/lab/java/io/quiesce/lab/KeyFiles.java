@@ -23,7 +23,7 @@ final class KeyFiles {
 
     private KeyFiles() {}
 
-    /** The key in a file; made, with mode 600 and a {@code .pub} beside it, if there is none. */
+    /** Loads the key from a file. If the file is missing, creates it with mode 600 and a {@code .pub} beside it. */
     static KeyPair keyPair(Path file, String comment) {
         try {
             if (!Files.exists(file)) {

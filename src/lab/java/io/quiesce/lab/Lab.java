@@ -19,12 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Storage clusters that are pretended, each node behind a real SSH server on loopback and a real shell, with a
- * management controller beside it.
+ * Pretended storage clusters. Each node has a real SSH server on loopback, a real shell and a management controller.
  *
- * <p>Everything lives in one directory and survives a restart; what an engine needs to reach the nodes are its files
- * {@code inventory.yml}, {@code known_hosts} and {@code identity}, and to reach the controllers {@code controllers.pem}
- * and {@code controllers.password}. One lab at a time may use a directory. Thread-safe.
+ * <p>All state is in one directory and survives a restart. An engine reaches the nodes with the files {@code
+ * inventory.yml}, {@code known_hosts} and {@code identity}. It reaches the controllers with {@code controllers.pem} and
+ * {@code controllers.password}. One lab at a time may use a directory. Thread-safe.
  */
 public final class Lab implements AutoCloseable {
 
@@ -60,7 +59,7 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * Starts the lab in a directory, with what is there from an earlier time.
+     * Starts the lab in a directory, and continues from any state that is stored there.
      *
      * @throws LabFailure if Python 3 is missing, or the directory cannot be used
      */
@@ -124,8 +123,7 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * Makes a cluster as new: state, journals, effects and faults are cleared, all nodes are on, at the same ports and
-     * with the same keys.
+     * Clears a cluster's state, journals, effects and faults, and switches all nodes on. Ports and keys stay the same.
      *
      * @throws LabFailure if there is no such cluster
      */
@@ -183,7 +181,7 @@ public final class Lab implements AutoCloseable {
         return timer;
     }
 
-    /** What a node's end means for its VMs is written down beside, because a Python program does it. */
+    /** Updates the state of the VMs after a node went off. Works in the background, because it runs Python. */
     void settleSoon(String cluster) {
         threads.execute(() -> cluster(cluster).ifPresent(it -> {
             try {
@@ -194,12 +192,12 @@ public final class Lab implements AutoCloseable {
         }));
     }
 
-    /** Every other shutdown cuts the line of whoever asked before the exit status is out. */
+    /** Every second shutdown cuts the caller's connection before the exit status is sent. */
     boolean nextShutdownCutsItsOwnLine() {
         return shutdowns.getAndIncrement() % 2 == 1;
     }
 
-    /** Closes every port; what nodes were doing goes on, and is found again at the next start. */
+    /** Closes every port. Work in progress on the nodes continues, and the next start finds it again. */
     @Override
     public void close() {
         if (closed.getAndSet(true)) {

@@ -80,7 +80,7 @@ final class LabCluster {
         }
     }
 
-    /** Has the stand-ins write down what the clock has brought since somebody looked. */
+    /** Has the stand-ins bring the cluster's state files up to the current time. */
     void settle() {
         lab.programs().settle(directory, lab.options().pace());
     }

@@ -58,7 +58,7 @@ public final class LabMain {
                     context -> context.registerBean(Lab.class, () -> lab);
             application.addInitializers(withLab);
             ConfigurableApplicationContext context = application.run(
-                    // the product's own settings are not the lab's
+                    // a separate config name keeps Spring from loading the product's settings
                     "--spring.config.name=quiesce-lab", "--server.address=127.0.0.1", "--server.port=" + port);
             print(lab, context.getEnvironment().getProperty("local.server.port", String.valueOf(port)));
             return context;
@@ -104,7 +104,7 @@ public final class LabMain {
         }
     }
 
-    /** As little of Spring Boot as serves the lab; not a configuration that a component scan would find. */
+    /** The minimum of Spring Boot for the lab. Not a {@code @Configuration}, so that no component scan finds it. */
     @ImportAutoConfiguration({
         PropertyPlaceholderAutoConfiguration.class,
         ServletWebServerFactoryAutoConfiguration.class,

@@ -17,16 +17,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One pretended node: its ports, its power, its faults and what it was sent.
+ * One pretended node: its ports, its power, its faults and the commands that it received.
  *
- * <p>Its state is its directory; this class moves what depends on time ({@link #look}), which the lab calls often.
- * Thread-safe.
+ * <p>The state is stored in the node's directory. The lab calls {@link #look} often to apply changes that depend on
+ * time. Thread-safe.
  */
 final class LabNode implements Machine {
 
     private static final Logger log = LoggerFactory.getLogger(LabNode.class);
     private static final double BOOT_MILLIS = 10_000;
-    /** The lines are cut and the port is closed at some moment up to this after a shutdown was asked for. */
+    /** After a shutdown begins, the connections and the port close at a random moment within this time. */
     private static final double CUT_WITHIN_MILLIS = 600;
 
     private final String cluster;
@@ -89,17 +89,14 @@ final class LabNode implements Machine {
         return port;
     }
 
-    /** Where its management controller is. */
     int controllerPort() {
         return controllerPort;
     }
 
-    /** What its management controller was asked. */
     ControllerJournal controllerJournal() {
         return controllerJournal;
     }
 
-    /** Whether its management controller answers. */
     synchronized boolean controllerAnswers() {
         return controller.mode() == NodeServer.Mode.OPEN;
     }
@@ -121,23 +118,23 @@ final class LabNode implements Machine {
         return Journal.readLines(directory.resolve("effects.jsonl"));
     }
 
-    /** Whether its system runs: {@code on} or {@code off}; not before its port is as it says. */
+    /** Whether the system runs: {@code on} or {@code off}. Synchronized, so that the port already matches. */
     synchronized String power() {
         return StateFile.read(directory.resolve("power.json")).path("power").asText("on");
     }
 
-    /** Whether it was asked to go down, or to come up, and has not got there yet. */
+    /** Whether the node is shutting down or booting. */
     boolean isChanging() {
         ObjectNode now = StateFile.read(directory.resolve("power.json"));
         return now.path("goingDownAt").isNumber() || now.path("bootingUntil").isNumber();
     }
 
-    /** The key that belongs to this node, whatever it presents now. */
+    /** Returns the node's original key, even while the fault {@code host-key-changed} is on. */
     KeyPair trueHostKey() {
         return hostKey;
     }
 
-    /** The key that it presents now. */
+    /** Returns the key that the node currently presents to clients. */
     synchronized KeyPair hostKey() {
         if (!faults.on("host-key-changed")) {
             return hostKey;
@@ -152,7 +149,7 @@ final class LabNode implements Machine {
         return !goingDown && !faults.on("login-refused");
     }
 
-    /** What a command finds in its environment: this and nothing else. */
+    /** Returns the complete environment of a command. The command inherits no other variable. */
     Map<String, String> environment() {
         return Map.ofEntries(
                 Map.entry("PATH", directory.resolve("bin").toString()),
@@ -167,7 +164,7 @@ final class LabNode implements Machine {
                 Map.entry("LAB_PACE", Double.toString(lab.options().pace())));
     }
 
-    /** Runs a command that arrived as the transport faults allow: now, later or never. */
+    /** Runs a received command now, later or never, depending on the transport faults. */
     void admit(String line, Runnable run) {
         if (faults.on("hangs")) {
             return;
@@ -189,7 +186,7 @@ final class LabNode implements Machine {
         }
     }
 
-    /** Cuts one connection without a word. */
+    /** Closes one connection without a disconnect message. */
     void cut(Session session) {
         session.close(true);
     }
@@ -199,8 +196,8 @@ final class LabNode implements Machine {
     }
 
     /**
-     * Whether the answer of a command that just ended never arrives because the node is going down: every other
-     * shutdown takes its own line with it, as on real hosts.
+     * Whether the exit status of a command that just ended is lost because the node is going down. Every second
+     * shutdown cuts its own connection, as happens on real hosts.
      */
     boolean cutsThisAnswer() {
         synchronized (this) {
@@ -213,7 +210,7 @@ final class LabNode implements Machine {
         return lab.nextShutdownCutsItsOwnLine();
     }
 
-    /** Notices what has happened to the power file and what the clock has brought. */
+    /** Advances a shutdown or a boot according to the power file and the clock, and opens or closes the ports. */
     synchronized void look() {
         if (closed) {
             return;
@@ -235,7 +232,7 @@ final class LabNode implements Machine {
                 return;
             }
             if (lab.clock().millis() >= cutAtMillis) {
-                // sshd stops among the first: the power stays on long after the port was closed
+                // sshd stops early in a shutdown, so the port closes long before the power goes off
                 settle(false);
                 return;
             }
@@ -278,7 +275,7 @@ final class LabNode implements Machine {
         }
     }
 
-    /** What a connect meets, as the fault for it says. */
+    /** Returns the mode of a port under this fault: silent or closed while the fault is on, otherwise open. */
     private NodeServer.Mode mode(String fault) {
         return faults.parameters(fault)
                 .map(p -> p.path("mode").asText("refused").equals("silent")
@@ -287,7 +284,7 @@ final class LabNode implements Machine {
                 .orElse(NodeServer.Mode.OPEN);
     }
 
-    /** Ends what its commands have started, sessions of its own included, and is off. */
+    /** Ends all processes of the node, including those in detached sessions, and marks the node as off. */
     private void goDark(Consumer<Path> ending) {
         settle(false);
         ending.accept(directory);
@@ -321,7 +318,7 @@ final class LabNode implements Machine {
                 powerFile.read(), seconds(), lab.options().scaledMillis(PowerState.BETWEEN_MILLIS) / 1000.0);
     }
 
-    /** On takes the time of a boot; off is at once. */
+    /** Switching on takes the time of a boot. Switching off is immediate. */
     void switchPower(boolean on) {
         if (on) {
             powerOn();
@@ -353,7 +350,7 @@ final class LabNode implements Machine {
         }
     }
 
-    /** The same as {@code shutdown} on the node, faults included; what boots or hangs does not listen. */
+    /** Runs {@code shutdown} on the node, faults included. A node that is booting or hangs ignores the button. */
     @Override
     public void pressButton() {
         if (isRunning(StateFile.read(directory.resolve("power.json"))) && !faults.on("hangs")) {
@@ -376,7 +373,7 @@ final class LabNode implements Machine {
                         .put("object", name));
     }
 
-    /** Stops before the cluster is seeded again. */
+    /** Stops the node and clears its journals, effects and faults, before the cluster is seeded again. */
     synchronized void suspend() {
         closed = true;
         settle(false);
@@ -392,7 +389,7 @@ final class LabNode implements Machine {
         }
     }
 
-    /** Goes on after the cluster was seeded again. */
+    /** Restarts the node after the cluster was seeded again. */
     synchronized void resume() {
         faults.reload();
         rememberPorts();

@@ -1,9 +1,9 @@
 package io.quiesce.lab;
 
 /**
- * How a lab runs.
+ * The options of a lab.
  *
- * @param pace what every time that the lab itself imposes is multiplied with: 1.0 is as designed, tests use 0.05
+ * @param pace the factor for every delay that the lab imposes: 1.0 is normal, tests use 0.05
  */
 public record LabOptions(double pace) {
 
@@ -17,7 +17,6 @@ public record LabOptions(double pace) {
         return new LabOptions(1.0);
     }
 
-    /** A time that the lab imposes, at this pace. */
     long scaledMillis(double millis) {
         return Math.round(millis * pace);
     }

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What the lab shows of itself, read from the files of its state. */
+/** Builds the JSON views of the lab from its state files. */
 final class LabView {
 
     private LabView() {}
@@ -40,7 +40,7 @@ final class LabView {
         return view;
     }
 
-    /** What really changed on the nodes of a cluster, node by node. */
+    /** Returns the changes that really took place on the nodes of a cluster, node by node. */
     static ArrayNode effects(LabCluster cluster) {
         ArrayNode all = StateFile.JSON.createArrayNode();
         for (LabNode node : cluster.nodes()) {
@@ -49,7 +49,7 @@ final class LabView {
         return all;
     }
 
-    /** A cluster with what a person wants to see beside: VMs and volumes, or membership, groups and mounts, or services; and what each node was sent last. */
+    /** Like {@link #cluster}, plus each node's last command, VMs, volumes, VxVM membership and services. */
     static ObjectNode details(LabCluster cluster) {
         ObjectNode view = named(cluster);
         JsonNode volumes = any(cluster.directory().resolve("state/volumes.json"));
@@ -90,7 +90,7 @@ final class LabView {
         return view;
     }
 
-    /** What a node is to its cluster of VxVM, and what is there because of it. */
+    /** Returns a node's VxVM membership, with its mounts, online resources and programs. */
     private static ObjectNode member(JsonNode cluster, String node) {
         JsonNode known = cluster.path("nodes").path(node);
         ObjectNode view = StateFile.JSON.createObjectNode();

@@ -18,9 +18,9 @@ import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 
 /**
- * The lab over HTTP: its page {@code /lab} and, for tests and tools, what is below {@code /lab/}.
+ * The lab over HTTP: the page {@code /lab}, and an API below {@code /lab/} for tests and tools.
  *
- * <p>Deliberately without {@code @Configuration}, so that no component scan finds it: import it where there is a {@link
+ * <p>This class has no {@code @Configuration}, so that no component scan finds it. Import it where there is a {@link
  * Lab} bean. Every refusal is JSON, {@code {"error": sentence}}.
  */
 public class LabWeb {
@@ -28,7 +28,7 @@ public class LabWeb {
     private static final Logger log = LoggerFactory.getLogger(LabWeb.class);
     private static final String NODE = "/lab/clusters/{cluster}/nodes/{node}";
 
-    /** Something in the path does not exist. */
+    /** The request's path names a cluster, node or fault that does not exist. */
     private static final class NotThere extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -121,7 +121,7 @@ public class LabWeb {
         return json(node.faults().all());
     }
 
-    /** A fault of VxVM strikes when somebody looks; whoever switches it wants to find it there. */
+    /** Applies a switched fault at once. A VxVM fault would otherwise wait until a program next reads the state. */
     private static void switched(LabCluster cluster, LabNode node) {
         node.look();
         if (cluster.stack().equals("vxvm")) {
@@ -158,7 +158,7 @@ public class LabWeb {
                 .orElseThrow(() -> new NotThere("there is no node " + name + " in the cluster " + cluster.name()));
     }
 
-    /** The body as JSON; none is an empty object. */
+    /** Parses the body as JSON. A missing body gives an empty object. */
     private static JsonNode body(ServerRequest request) throws Exception {
         if (request.headers()
                 .contentType()

@@ -21,19 +21,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts commands and hears how they end, through one small Python program that lives as long as the lab
- * ({@code launcher.py} says why it is not {@link ProcessBuilder} alone).
+ * Starts commands and reports how they end, through one small Python program that runs as long as the lab. {@code
+ * launcher.py} explains why {@link ProcessBuilder} alone is not enough.
  *
  * <p>Thread-safe. Watchers are called on one thread and must not block.
  */
 final class Launcher implements AutoCloseable {
 
-    /** What becomes of one command. */
+    /** Receives the events of one command. */
     interface Watcher {
-        /** It runs; all three pipes are open on its side. */
+        /** The process is running and has opened all three pipes. */
         void started(long pid);
 
-        /** It could not be started. */
+        /** The command could not be started, or the launcher died before the command ended. */
         void failed(String why);
 
         void ended(Ending ending);
@@ -42,8 +42,8 @@ final class Launcher implements AutoCloseable {
     /**
      * How a process ended.
      *
-     * @param code its exit code, or 128 and the number of the signal that killed it
-     * @param signal the signal that killed it, without SIG; empty if it exited
+     * @param code the exit code, or 128 plus the number of the signal that killed the process
+     * @param signal the name of that signal, without SIG; empty if the process exited
      */
     record Ending(int code, String signal) {}
 
@@ -86,7 +86,7 @@ final class Launcher implements AutoCloseable {
         }
     }
 
-    /** A named pipe nobody else uses; it is deleted once both sides have opened it. */
+    /** Returns an unused named pipe. The caller deletes it once both sides have opened it. */
     Path pipe() throws IOException {
         try {
             if (freePipes.size() < PIPES_AT_ONCE / 2) {
@@ -103,7 +103,7 @@ final class Launcher implements AutoCloseable {
         }
     }
 
-    /** Starts a command whose three pipes are open on this side already; the id is for {@link #signal}. */
+    /** Starts a command whose three pipes the caller has already opened. Returns the id for {@link #signal}. */
     long start(
             List<String> command, Map<String, String> environment, Path directory, List<Path> pipes, Watcher watcher) {
         long id = ids.incrementAndGet();
@@ -183,7 +183,7 @@ final class Launcher implements AutoCloseable {
         }
     }
 
-    /** Stops starting commands; those that run go on, as on a host whose sshd was stopped. */
+    /** Stops the launcher. Running commands continue, as on a host whose sshd was stopped. */
     @Override
     public void close() {
         watchers.clear();

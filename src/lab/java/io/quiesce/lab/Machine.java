@@ -1,6 +1,6 @@
 package io.quiesce.lab;
 
-/** What a management controller has to do with: the power of its machine, and a button. Thread-safe. */
+/** A machine as its management controller sees it: the power and the power button. Thread-safe. */
 interface Machine {
 
     String name();
@@ -9,12 +9,12 @@ interface Machine {
 
     Faults faults();
 
-    /** Gives it power, so that it boots. Does nothing if it has power. */
+    /** Switches the power on, so that the machine boots. Does nothing if the power is on. */
     void powerOn();
 
-    /** Takes its power away at once and without mercy. Does nothing if it has none. */
+    /** Cuts the power at once, without a shutdown. Does nothing if the power is off. */
     void powerOff();
 
-    /** Presses the power button shortly: what runs there is asked to shut down, and may not listen. */
+    /** Presses the power button briefly. The operating system is asked to shut down, and may ignore that. */
     void pressButton();
 }

@@ -25,16 +25,16 @@ import org.slf4j.LoggerFactory;
 /**
  * One command line that a node received, from the request to the end of its output.
  *
- * <p>Closing the channel or the connection does not kill the process. Event-driven: the process is started and collected
- * by the {@link Launcher}; one thread for each of its two outputs copies to the channel, which blocks it when the
- * client's window is full.
+ * <p>Closing the channel or the connection does not kill the process. The {@link Launcher} starts the process and
+ * reports its end by callback. Two threads copy stdout and stderr to the channel. They block while the client's window
+ * is full.
  */
 final class NodeCommand implements Command, Launcher.Watcher {
 
     private static final Logger log = LoggerFactory.getLogger(NodeCommand.class);
     private static final int CHUNK_BYTES = 32 * 1024;
 
-    /** Debian keeps programs there that are not in PATH. A node has its own in PATH, and this machine may have others there. */
+    /** Debian's PostgreSQL folder. It is cut from commands, so that the node's programs run, not this machine's. */
     private static final String OUT_OF_PATH = "/usr/lib/postgresql/15/bin/";
 
     private final LabNode node;
@@ -69,7 +69,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
 
     @Override
     public void setInputStream(InputStream in) {
-        // what arrives goes to the receiver
+        // input arrives through StandardInput, the channel's data receiver
     }
 
     @Override
@@ -84,7 +84,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
 
     @Override
     public void setExitCallback(ExitCallback callback) {
-        // the channel is told directly, because the callback would close it at once
+        // ended() sends the exit status itself, because the callback would close the channel at once
     }
 
     @Override

@@ -18,14 +18,14 @@ final class NodeProcesses {
     private static final int ROUNDS = 5;
     private static final long PROGRAM_SECONDS = 60;
 
-    /** Inferred: real systems wait for ten seconds and more; nothing that a node runs here needs longer to end. */
+    /** The grace period before a kill. Inferred: real systems wait 10 s or more, but lab processes end sooner. */
     private static final Duration TO_END = Duration.ofSeconds(2);
 
     private static final Duration LOOK_EVERY = Duration.ofMillis(20);
 
     private NodeProcesses() {}
 
-    /** Runs a program as the node itself would, and waits for its end; whatever it says and answers is lost. */
+    /** Runs a program in the node's environment and waits for its end. Discards the output and the exit code. */
     static void run(Path home, Map<String, String> environment, String... line) {
         ProcessBuilder builder = new ProcessBuilder(line)
                 .directory(home.toFile())
@@ -46,7 +46,7 @@ final class NodeProcesses {
         }
     }
 
-    /** Ends them as a system does that goes down: they are asked to, and killed when they have not after a moment. */
+    /** Ends the node's processes as a system shutdown does: SIGTERM first, then SIGKILL after a grace period. */
     static void endAll(Path nodeDirectory) {
         long asked = System.nanoTime();
         long left = each(nodeDirectory, ProcessHandle::destroy);
@@ -57,7 +57,7 @@ final class NodeProcesses {
         killAll(nodeDirectory);
     }
 
-    /** Kills them all, and looks again for those that were being started meanwhile. */
+    /** Kills the node's processes, in several rounds to catch those that were started meanwhile. */
     static void killAll(Path nodeDirectory) {
         for (int round = 0; round < ROUNDS; round++) {
             if (each(nodeDirectory, ProcessHandle::destroyForcibly) == 0) {
@@ -66,7 +66,7 @@ final class NodeProcesses {
         }
     }
 
-    /** For how many of them this is so. */
+    /** Applies {@code act} to each process of the node, and counts the processes for which it returns true. */
     private static long each(Path nodeDirectory, Predicate<ProcessHandle> act) {
         String mark = "LAB_NODE_DIR=" + nodeDirectory;
         try (Stream<Path> processes = Files.list(Path.of("/proc"))) {

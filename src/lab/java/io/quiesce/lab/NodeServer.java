@@ -21,10 +21,10 @@ import org.apache.sshd.server.forward.DirectTcpipFactory;
 import org.apache.sshd.server.forward.ForwardingFilter;
 import org.jspecify.annotations.Nullable;
 
-/** The SSH port of one node: open, silent (connects, no banner) or closed. Not thread-safe: its node guards it. */
+/** A node's SSH port: open, silent (connects, no banner) or closed. Not thread-safe: {@link LabNode} synchronizes. */
 final class NodeServer {
 
-    /** What a connect to the port meets. */
+    /** How the port responds to a connection attempt. */
     enum Mode {
         OPEN,
         SILENT,
@@ -86,7 +86,7 @@ final class NodeServer {
         }
     }
 
-    /** The kernel accepts for a socket that nobody serves: the client waits for a banner. */
+    /** Listens but never accepts. The kernel completes the connection, and the client waits for a banner. */
     private static ServerSocket silent(int port) throws IOException {
         return new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
     }
@@ -129,7 +129,7 @@ final class NodeServer {
         }
     }
 
-    /** A node may serve as a jump host to other nodes of the lab, and to nothing else. */
+    /** Allows forwarding only to loopback addresses, so that a node can be a jump host to other lab nodes. */
     private static final class LoopbackOnly implements org.apache.sshd.server.forward.TcpForwardingFilter {
         @Override
         public boolean canListen(SshdSocketAddress address, Session session) {

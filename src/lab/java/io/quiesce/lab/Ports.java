@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The loopback ports of one lab: each is given out once, and the same again after a restart. Those that are given out are
- * held until the lab listens on them itself, so that no lab which starts at the same time gets them too. Thread-safe.
+ * Assigns the loopback ports of one lab: each port once, and the same port after a restart. An assigned port stays
+ * bound until the lab listens on it, so that another starting lab cannot take it. Thread-safe.
  */
 final class Ports {
 
@@ -26,9 +26,9 @@ final class Ports {
     private int next = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
 
     /**
-     * A port that nobody else has.
+     * Reserves a free port.
      *
-     * @param known the one that was had before, which is given again if nobody has taken it; 0 if there was none
+     * @param known the port from before the restart, which is reused if it is free; 0 if there was none
      */
     synchronized int settle(int known) {
         int port = known;
@@ -40,7 +40,7 @@ final class Ports {
         return port;
     }
 
-    /** Lets go of a port, on which the lab listens next. */
+    /** Releases a reserved port, so that the lab can listen on it. */
     synchronized void release(int port) {
         ServerSocket socket = held.remove(port);
         if (socket != null) {

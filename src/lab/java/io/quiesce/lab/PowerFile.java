@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 
-/** A node's {@code power.json}, which its own {@code shutdown} writes too. Not thread-safe: its node guards it. */
+/** A node's {@code power.json}, which {@code shutdown} writes too. Not thread-safe: {@link LabNode} synchronizes. */
 final class PowerFile {
 
     private final Path file;
@@ -20,7 +20,7 @@ final class PowerFile {
         this.content = StateFile.read(file);
     }
 
-    /** What it says now; read again only if it was replaced, because the lab looks often. */
+    /** Returns the current content. It is cached until the file changes, because the lab polls often. */
     ObjectNode read() {
         try {
             BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);

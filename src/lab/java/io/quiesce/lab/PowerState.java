@@ -3,9 +3,9 @@ package io.quiesce.lab;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /**
- * What a node's management controller says about its power, in the words of Redfish (DMTF DSP0268).
+ * The power state that a node's management controller reports, in the terms of Redfish (DMTF DSP0268).
  *
- * <p>Power is not the system: a node has power while it boots, while it hangs, and until it has halted. Pure.
+ * <p>On does not mean that the system runs. A node has power while it boots, hangs or shuts down. Pure.
  */
 enum PowerState {
     ON("On"),
@@ -39,12 +39,12 @@ enum PowerState {
         return now - power.path("offAt").asDouble(0) < between ? POWERING_OFF : OFF;
     }
 
-    /** Whether it has power, or is about to have. */
+    /** Whether the node has power or is powering on. */
     boolean isOn() {
         return this == ON || this == POWERING_ON;
     }
 
-    /** The value of {@code PowerState}. */
+    /** The value of the Redfish property {@code PowerState}. */
     String redfish() {
         return redfish;
     }

@@ -23,7 +23,7 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 /** The lab's own programs, written out of the jar, and the Python that runs them. */
 final class Programs {
 
-    /** Starts the commands; it belongs to this package, not to a resource folder of stand-ins. */
+    /** The script that starts commands. It is a resource of this package, not of a folder of stand-ins. */
     static final String LAUNCHER = "launcher.py";
 
     private static final long PROGRAM_SECONDS = 60;
@@ -80,7 +80,7 @@ final class Programs {
         Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** What an earlier version left behind must not be found by an import. */
+    /** Deletes the files that an earlier version left behind, so that Python cannot import them. */
     private static void removeOthers(Path directory, Set<Path> written) throws IOException {
         try (Stream<Path> all = Files.walk(directory)) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
@@ -91,7 +91,7 @@ final class Programs {
         }
     }
 
-    /** The real Python behind {@code python3}, because a wrapper in PATH may need what a node does not have. */
+    /** Finds the real interpreter behind {@code python3}. A wrapper in PATH may not work in a node's environment. */
     private static Path findPython() {
         try {
             Process asking = new ProcessBuilder(
@@ -132,17 +132,16 @@ final class Programs {
         }
     }
 
-    /** The cluster that a definition describes. */
     static String clusterName(Path definition) {
         return String.valueOf(definition.getFileName()).replaceFirst("\\.json$", "");
     }
 
-    /** Makes everything of a cluster as its definition says, as if nothing had happened yet. */
+    /** Creates the initial state of a cluster from its definition. */
     void seed(Path clusterDirectory, Path definition, double pace) {
         run(pace, file("seed.py").toString(), clusterDirectory.toString(), definition.toString());
     }
 
-    /** Brings the files of a cluster up to now; does nothing for stand-ins that do not move with the clock. */
+    /** Brings a cluster's files up to the current time. Does nothing if the stand-ins have no {@code settle.py}. */
     void settle(Path clusterDirectory, double pace) {
         Path program = file("settle.py");
         if (Files.exists(program)) {
@@ -151,7 +150,7 @@ final class Programs {
     }
 
     private void run(double pace, String program, String... arguments) {
-        // no site packages, which none of them uses; what one has compiled serves the next, and the nodes' programs too
+        // skip the unused site packages, and share one bytecode cache with the nodes' programs
         Path compiled = directory.resolveSibling(".pycache");
         List<String> command =
                 new ArrayList<>(List.of(python.toString(), "-SEs", "-X", "pycache_prefix=" + compiled, program));

@@ -5,12 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** A file that only its owner may read, from its first byte on. */
+/** Writes files that only their owner can read, even while they are being written. */
 final class SecretFile {
 
     private SecretFile() {}
 
-    /** Writes a file that is not there yet, with mode 600; it appears as a whole. */
+    /** Writes a new file atomically, with mode 600. The file must not exist yet. */
     static void write(Path file, byte[] content) throws IOException {
         Path parent = file.toAbsolutePath().getParent();
         if (parent != null) {

@@ -28,7 +28,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** A certificate that vouches for itself, as management controllers make one at the factory, in PEM files. */
+/** A self-signed certificate and its key in PEM files, as management controllers have from the factory. */
 final class SelfSigned {
 
     private static final int SERIAL_BITS = 64;

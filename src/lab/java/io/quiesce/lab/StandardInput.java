@@ -11,10 +11,10 @@ import org.apache.sshd.server.channel.ChannelSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client sends to a command's standard input.
+ * Passes the client's data to a command's standard input.
  *
- * <p>Held in memory until the command reads it, at most one SSH window of it; most commands get none, and then no
- * thread is used.
+ * <p>Buffers at most one SSH window in memory until the command reads it. Most commands get no input, so no thread
+ * waits for data.
  */
 final class StandardInput implements ChannelDataReceiver {
 
@@ -47,7 +47,7 @@ final class StandardInput implements ChannelDataReceiver {
         proceed();
     }
 
-    /** From now on what arrives is written here. */
+    /** Writes the buffered input and all further input to this pipe. */
     void to(OutputStream pipe) {
         synchronized (this) {
             sink = pipe;
@@ -86,12 +86,12 @@ final class StandardInput implements ChannelDataReceiver {
             try {
                 to.write(next);
             } catch (IOException nobodyReads) {
-                // as with sshd, what a command does not read is dropped
+                // as with sshd, input that the command does not read is dropped
             }
             try {
                 from.getLocalWindow().release(next.length);
             } catch (IOException gone) {
-                // the connection is gone; its end closes this
+                // the connection is gone, and its teardown closes this receiver
             }
         }
     }
@@ -100,7 +100,7 @@ final class StandardInput implements ChannelDataReceiver {
         try {
             pipe.close();
         } catch (IOException e) {
-            // nothing is buffered here
+            // the pipe has no buffer to flush, so no data is lost
         }
     }
 }

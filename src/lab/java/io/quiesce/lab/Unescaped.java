@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a command line says once {@code printf %b} has put its octal escapes back. Guards, faults and the journal read
- * this, since a name may stand behind such an escape.
+ * Decodes the octal escapes in a command line, as {@code printf %b} does. Guards, faults and the journal read the
+ * decoded line, because an escape may hide a name.
  */
 final class Unescaped {
 
