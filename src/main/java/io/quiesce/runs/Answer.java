@@ -17,16 +17,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the page of a run says first: how it fares, what is happening or has happened, and what to do now. Pure.
+ * The summary at the top of a run's page: the status, the current or last activity, and the advice. Pure.
  *
- * @param word what the sign means
- * @param next the runbook that makes sense now; null if none does
+ * @param word the label of the status icon
+ * @param next the runbook to offer next; null if there is none
  */
 record Answer(Tone tone, String word, String sentence, String todo, @Nullable Next next) {
 
     private static final int MOST_NAMED = 5;
 
-    /** What is no thing that is done one after the other is not counted. */
+    /** Drain units whose amount is not shown. They are not items that are worked off one by one. */
     private static final Set<String> NOT_COUNTED = Set.of("reasons", "doubts");
 
     /**
@@ -41,13 +41,13 @@ record Answer(Tone tone, String word, String sentence, String todo, @Nullable Ne
     }
 
     /**
-     * Of a run at one moment.
+     * Summarizes a run at one moment.
      *
      * @param tasks the questions that wait for a person
-     * @param broken whether something of it is stuck
+     * @param broken whether the run has an incident
      * @param drain the latest drain; null before the first
-     * @param spans what was at work when
-     * @param ends the ends that there are
+     * @param spans the timeline of the run
+     * @param ends the end events of all runbooks
      */
     static Answer of(
             Facts run,
@@ -79,23 +79,22 @@ record Answer(Tone tone, String word, String sentence, String todo, @Nullable Ne
                 "Nothing. People are asked when the run needs one.");
     }
 
-    /** The same for a run after which others were at work: nothing follows it any more. */
+    /** Returns a copy that offers no next runbook, for a run that later runs have superseded. */
     Answer longAgo() {
         return next == null ? this : new Answer(tone, word, sentence, "Nothing. Other runs came after this one.", null);
     }
 
-    /** The same with another runbook that makes sense now. */
     Answer followedBy(Next other) {
         return new Answer(tone, word, sentence, todo, other);
     }
 
-    /** The same of a run one of whose steps is due and has no place yet; unchanged if a person is needed. */
+    /** Adds that a step waits for a free worker. Changes nothing if the run needs a person. */
     Answer waitingForTurn() {
         String turn = " A step waits for its turn, because Quiesce already does as many as its settings allow.";
         return tone == Tone.work ? new Answer(tone, word, sentence + turn, todo, next) : this;
     }
 
-    /** The same with the reason instead of the way to it; unchanged if there is none to tell. */
+    /** Replaces the advice with the reason for the outcome, unless the reason is empty. */
     Answer because(String reason) {
         return reason.isEmpty() ? this : new Answer(tone, word, sentence, reason, next);
     }
@@ -128,7 +127,7 @@ record Answer(Tone tone, String word, String sentence, String todo, @Nullable Ne
         return things.isEmpty() ? "Read the notes below for what is left to do." : "Look after %s.".formatted(things);
     }
 
-    /** A run that has ended well, and still owes something, has not ended as well as its end says. */
+    /** Returns the status of an ended run. A debt lowers a good end to {@link Tone#remarks}. */
     static Tone tone(Facts run, Optional<End> end) {
         if (run.state() == State.deleted || run.outcome() == null) {
             return Tone.bad;
@@ -137,7 +136,7 @@ record Answer(Tone tone, String word, String sentence, String todo, @Nullable Ne
         return tone == Tone.good && !run.owed().isEmpty() ? Tone.remarks : tone;
     }
 
-    /** The phase that began last, or the step where no phase is on. */
+    /** Returns the name of the latest active phase, or else of the latest active step, or else of the runbook. */
     private static String atWork(Facts run, List<Span> spans) {
         List<Span> on = spans.stream().filter(span -> span.ended() == null).toList();
         return on.stream()
@@ -148,7 +147,7 @@ record Answer(Tone tone, String word, String sentence, String todo, @Nullable Ne
                 .orElse(run.runbook().name());
     }
 
-    /** What is known of the drain that goes on; what an earlier phase has left undone is no part of this one. */
+    /** Describes the progress of the current drain. Ignores a drain that an earlier phase left unfinished. */
     private static String left(@Nullable Drain drain, List<Span> spans, Instant now) {
         return drain == null || drain.left() == 0 || NOT_COUNTED.contains(drain.unit()) || !drain.isAtWork(spans)
                 ? ""

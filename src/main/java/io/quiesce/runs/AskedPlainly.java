@@ -8,8 +8,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Says what open questions ask. Nobody has to answer one that nobody hears of, so a form that cannot be read hides none: the name of
- * its task stands for it. Must be asked outside of a transaction, which such a form would take along. Thread-safe.
+ * Summarizes open questions. If a form cannot be read, the task's name is used, so that people still hear of the
+ * question. Call it outside a transaction, because an unreadable form would cause a rollback. Thread-safe.
  */
 @Component
 final class AskedPlainly {

@@ -16,11 +16,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The nodes of the inventory as they were seen last. Thread-safe. */
+/** Reports the last known state of the inventory's nodes. Thread-safe. */
 @Component
 final class ClusterNodes {
 
-    /** What a run has left on its nodes is removed after its end. */
+    /** Sightings up to this long after a run's end still belong to the run, because its clean-up comes last. */
     private static final Duration AFTERWARDS = Duration.ofMinutes(1);
 
     private final Inventory inventory;
@@ -31,14 +31,10 @@ final class ClusterNodes {
         this.seen = seen;
     }
 
-    /**
-     * A node.
-     *
-     * @param at when it was seen so; null if nobody has looked yet
-     */
+    /** @param at when the node was last probed; null if never */
     record NodeSeen(String name, NodePresence presence, @Nullable Instant at) {
 
-        /** The name of its sign. */
+        /** Returns the name of the node's status icon. */
         public String sign() {
             return at == null ? "unseen" : presence.name().toLowerCase(Locale.ROOT);
         }
@@ -52,7 +48,7 @@ final class ClusterNodes {
         }
     }
 
-    /** By cluster, in the order of the inventory. */
+    /** Returns the nodes of each cluster, in inventory order. */
     Map<String, List<NodeSeen>> all() {
         Map<Target, Seen> known = new HashMap<>();
         seen.all().forEach(each -> known.put(each.target(), each));
@@ -61,7 +57,7 @@ final class ClusterNodes {
         return nodes;
     }
 
-    /** Those of a run's cluster; none if somebody has looked since the run was over, since they tell of others then. */
+    /** Returns the nodes of the run's cluster; empty if a node was probed after the run and its clean-up. */
     List<NodeSeen> duringOrRightAfter(Facts run) {
         List<NodeSeen> nodes = all().getOrDefault(run.cluster(), List.of());
         Instant over = run.ended() == null ? Instant.MAX : run.ended().plus(AFTERWARDS);

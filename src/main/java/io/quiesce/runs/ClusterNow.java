@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A cluster of the inventory as the front page shows it. Pure.
  *
- * @param nodes as they were seen last
- * @param lease who has it now; null if it is free
- * @param holder the run that has it; null if it is free, or nothing is known of that run any more
- * @param asks whether that run waits for a person
- * @param kept why it is not free although that run is over; null if the run is on
- * @param last the last run on it that is over, which tells the state in which it was seen last, or that this is not known
- *     since the run was deleted; null before the first
- * @param end the end that this run reached, if its diagram still describes it
+ * @param nodes the last known state of each node
+ * @param lease the current lease; null if the cluster is free
+ * @param holder the run that holds the lease; null if the cluster is free or the run's history is gone
+ * @param asks whether the holder waits for a person
+ * @param kept why the lease outlasts its run; null if it does not
+ * @param last the ended run that determines the cluster's state, see {@link LastRuns}; null before the first. If that
+ *     run was deleted, the state is unknown
+ * @param end the end event that {@code last} reached, if the diagram still has it
  */
 record ClusterNow(
         String name,
@@ -39,22 +39,22 @@ record ClusterNow(
         @Nullable Facts last,
         Optional<End> end) {
 
-    /** More nodes than these are told by how many there are, and by name only where one is not on. */
+    /** The most nodes listed by name. A larger cluster names only nodes that are not on, and counts the rest. */
     private static final int NAMED = 12;
 
-    /** Only runs look at nodes: what was seen before may have changed by hand. */
+    /** How long a sighting is trusted. Only runs probe nodes, and a person may have switched one since. */
     private static final Duration FRESH = Duration.ofMinutes(15);
 
     ClusterNow {
         nodes = List.copyOf(nodes);
     }
 
-    /** The runbook that makes sense next, since the last run has left something to bring back. */
+    /** Returns the key of the runbook that should follow the last run; empty while the cluster is leased. */
     public Optional<String> next() {
         return lease == null ? end.flatMap(End::next) : Optional.empty();
     }
 
-    /** What people call that runbook now; empty if they call it by its name. */
+    /** Returns the label that the end event gives the next runbook; empty if the runbook's own name applies. */
     public Optional<String> nextName() {
         return end.flatMap(End::nextName);
     }
@@ -62,11 +62,11 @@ record ClusterNow(
     /**
      * A runbook of this cluster.
      *
-     * @param notNow why it makes no sense now, as far as anybody has seen; empty if it does, or if that is not known
+     * @param notNow why starting the runbook makes no sense at present; empty if no such reason is known
      */
     record Start(Runbook runbook, Optional<String> notNow) {}
 
-    /** @param all runbooks, of whichever stack */
+    /** @param all the runbooks of all stacks */
     public List<Start> starts(List<Runbook> all, Instant now) {
         return all.stream()
                 .filter(runbook -> stack.isOf(runbook.key()))
@@ -86,7 +86,7 @@ record ClusterNow(
         return areOff ? Optional.of("All nodes are off") : Optional.empty();
     }
 
-    /** Whether the last run has left all of it off, but for nodes that stay on by themselves. */
+    /** Whether the last run shut down the whole cluster, except for nodes that are meant to stay on. */
     private boolean isOff() {
         return last != null
                 && last.node().isEmpty()
@@ -108,7 +108,7 @@ record ClusterNow(
         return last == null || next().isEmpty() ? Tone.over : Answer.tone(last, end);
     }
 
-    /** What there is to know of it, in a few words. */
+    /** Describes the cluster's state in a few words. */
     public String state() {
         if (kept != null) {
             return kept.words();
@@ -127,14 +127,14 @@ record ClusterNow(
         return last.node().isEmpty() ? ending : last.node() + ": " + ending;
     }
 
-    /** The same where its name is not beside it, such as {@code ovs/n1: Server is off.} */
+    /** Returns the state with the cluster's name in front, such as {@code ovs/n1: Server is off.} */
     String sentence() {
         String state = state();
         boolean isOfNode = last != null && !last.node().isEmpty() && state.startsWith(last.node() + ": ");
         return name + (isOfNode ? "/" : ": ") + state + ".";
     }
 
-    /** How many nodes are not named, since they are on like most. */
+    /** Counts the nodes that are on and not listed by name. */
     public long othersOn() {
         return nodes.size() <= NAMED
                 ? 0
@@ -143,7 +143,7 @@ record ClusterNow(
                         .count();
     }
 
-    /** How many nodes are off or unknown and not named, since there are so many. */
+    /** Counts the nodes that are off or unknown and not listed by name. */
     public long othersNotOn() {
         return nodes.size() - named().size() - othersOn();
     }
@@ -157,7 +157,7 @@ record ClusterNow(
                         .toList();
     }
 
-    /** When somebody has looked at any of its nodes. */
+    /** Returns the time of the latest sighting of any node. */
     public Optional<Instant> seen() {
         return nodes.stream()
                 .flatMap(node -> Optional.ofNullable(node.at()).stream())

@@ -7,18 +7,18 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Which commands of a run are looked for; an empty text asks for nothing.
+ * A filter on the commands of a run. An empty string matches every command.
  *
- * @param text stands in the command line, in what it printed, or in the detail of its end; capitals do not count
+ * @param text searched for in the command line, the output and the outcome's detail, ignoring case
  * @param node the node's name
  * @param step the step's id
- * @param how what became of it
+ * @param how the kind of outcome
  */
 record CommandQuery(String text, String node, String step, How how) {
 
     static final CommandQuery ALL = new CommandQuery("", "", "", How.any);
 
-    /** What became of commands. */
+    /** The kinds of outcome to filter by. */
     enum How {
         any(""),
         fine(Evidence.FINE),
@@ -52,7 +52,7 @@ record CommandQuery(String text, String node, String step, How how) {
         text = text.strip();
     }
 
-    /** The condition in SQL on rows of {@code command}, to be added to another one. */
+    /** Returns the SQL to append to a where clause on {@code command}. */
     String condition() {
         List<String> conditions = new ArrayList<>();
         if (!node.isEmpty()) {
@@ -72,7 +72,7 @@ record CommandQuery(String text, String node, String step, How how) {
         return conditions.isEmpty() ? "" : " and " + String.join(" and ", conditions);
     }
 
-    /** The values of what {@link #condition} names. */
+    /** Returns the values of the named parameters in {@link #condition}. */
     Map<String, Object> parameters() {
         Map<String, Object> parameters = new HashMap<>();
         if (!node.isEmpty()) {

@@ -33,24 +33,24 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads what the transcript keeps of a run, in portions that a page can show. Thread-safe. */
+/** Reads a run's transcript in portions that a page can show. Thread-safe. */
 @Component
 final class Evidence {
 
-    /** How much of an output goes with its command; the rest is asked for by {@link #output}. */
+    /** How much of an output is returned with its command. {@link #output} returns the whole stored text. */
     static final int FIRST_CHARACTERS = 4096;
 
     private static final String COMMANDS =
             "select no, step, node, kind, line, input, person, sent_at, ended_at, outcome,"
                     + " exit_code, coalesce(detail, '') as detail from command";
 
-    /** More than is kept of any output; H2 takes no length near the largest integer. */
+    /** Longer than any stored output. H2 rejects a length near the largest integer. */
     private static final int ALL_CHARACTERS = 100_000_000;
 
-    /** What became of a command, as a condition; each command is in one of the four. */
-    /** Commands that may have changed something. What a power control was only asked is a read, too. */
+    /** Matches commands that may have changed something. A query to a power control counts as a read. */
     static final String ACTS = "c.kind <> 'read' and c.line not in ('power state', 'power uuid')";
 
+    // each command matches exactly one of the following four conditions
     static final String FINE = "outcome = 'exited' and exit_code = 0";
 
     static final String ANSWERED = "(outcome = 'exited' and exit_code <> 0 or outcome = 'not started')";
@@ -73,7 +73,7 @@ final class Evidence {
                 .list();
     }
 
-    /** A drain with its last samples, up to so many. */
+    /** Returns a drain with its latest {@code atMost} samples. */
     Drain drain(String rootId, String name, int atMost) {
         record Row(Instant at, long left, long total, String unit) {}
         List<Row> rows = new ArrayList<>(
@@ -107,7 +107,6 @@ final class Evidence {
         }
     }
 
-    /** How many commands of a run are like that. */
     long count(String rootId, CommandQuery query) {
         return jdbc.sql("select count(*) from command where root_id = :root" + query.condition())
                 .param("root", rootId)
@@ -117,10 +116,10 @@ final class Evidence {
     }
 
     /**
-     * The last commands of a run that are like that before one of them, the newest first.
+     * Returns the latest matching commands of a run, the newest first.
      *
-     * @param before the number of a command
-     * @param names says a step's label
+     * @param before only commands with a lower number are returned
+     * @param names maps a step's id to its label
      */
     List<Command> commands(String rootId, CommandQuery query, int atMost, long before, UnaryOperator<String> names) {
         List<Command> sent = jdbc.sql(COMMANDS + " where root_id = :root and no < :before" + query.condition()
@@ -136,7 +135,7 @@ final class Evidence {
         return withOutputs(sent, FIRST_CHARACTERS);
     }
 
-    /** The first commands of a run behind one of them, up to so many, the oldest first, with all that is kept of their outputs. */
+    /** Returns the commands after number {@code behind}, the oldest first, with their whole stored output. */
     List<Command> commandsInFull(String rootId, long behind, int atMost, UnaryOperator<String> names) {
         List<Command> sent = jdbc.sql(
                         COMMANDS + " where root_id = ? and no > ? order by no fetch first " + atMost + " rows only")
@@ -153,7 +152,7 @@ final class Evidence {
                 .toList();
     }
 
-    /** How the commands went, by node and step, in the order of the first of each. */
+    /** Counts command outcomes per node and step. The tallies are ordered by their first command. */
     List<Tally> grid(String rootId, UnaryOperator<String> names) {
         return jdbc.sql("select node, step, sum(case when " + FINE + " then 1 else 0 end),"
                         + " sum(case when " + ANSWERED + " then 1 else 0 end),"
@@ -237,14 +236,14 @@ final class Evidence {
                                     row.getString("beginning"),
                                     row.getLong("bytes"),
                                     row.getLong("kept") > characters
-                                            // a file has no server to ask for the rest
+                                            // not in an exported file, which cannot fetch the rest
                                             || characters < ALL_CHARACTERS && row.getObject("repeats") != null,
                                     row.getString("sha256")));
                 });
         return outputs;
     }
 
-    /** All that is kept of one output of a command of this run; empty if there is none. */
+    /** Returns the whole stored text of one output stream; empty if the run has no such output. */
     Optional<String> output(String rootId, long number, String stream) {
         return jdbc.sql(
                         """
@@ -260,7 +259,7 @@ final class Evidence {
                 .optional();
     }
 
-    /** What a command of this run was given on its standard input; empty if that was nothing. */
+    /** Returns a command's standard input; empty if it had none. */
     Optional<String> input(String rootId, long number) {
         return jdbc.sql("select input from command where root_id = ? and no = ? and input <> ''")
                 .params(rootId, number)
@@ -268,7 +267,7 @@ final class Evidence {
                 .optional();
     }
 
-    /** What commands of a run were given on standard input, each text once. */
+    /** Returns the distinct standard inputs of a run's commands. */
     List<Given> inputs(String rootId) {
         return jdbc
                 .sql("select distinct input from command where root_id = ? and input <> ''")
@@ -280,7 +279,7 @@ final class Evidence {
                 .toList();
     }
 
-    /** The last answers of people, up to so many, the newest first. */
+    /** Returns the latest decisions, the newest first. */
     List<Decision> decisions(String rootId, int atMost, UnaryOperator<String> names) {
         return jdbc.sql("select no, decided_at, task, person, choice, comment_text from decision where root_id = ?"
                         + " order by no desc fetch first " + atMost + " rows only")
@@ -296,7 +295,7 @@ final class Evidence {
                 .list();
     }
 
-    /** The nodes on which each process instance has acted, by its id; one that has only read is missing. */
+    /** Maps each process instance's id to the nodes it acted on. Instances that only read have no entry. */
     Map<String, List<String>> actedOn(String rootId) {
         Map<String, List<String>> nodes = new HashMap<>();
         jdbc.sql("select w.instance_id, c.node from command c join work w on w.id = c.work_id"
@@ -309,7 +308,7 @@ final class Evidence {
         return nodes;
     }
 
-    /** What people have left out by their answers, the earliest first. */
+    /** Returns the work that people decided to skip, force or accept as it is, the earliest first. */
     List<LeftOut> leftOut(String rootId) {
         record Answered(
                 String question,
@@ -351,7 +350,7 @@ final class Evidence {
         return leftOut;
     }
 
-    /** What a drain that was on between two moments had left at the later one; empty if there was none. */
+    /** Returns the remaining amount in the last drain sample of the period; empty if there is no sample. */
     private String left(String rootId, Instant from, Instant to) {
         return jdbc.sql("select remaining, unit from sample where root_id = ? and taken_at between ? and ?"
                         + " order by no desc fetch first 1 rows only")
@@ -373,7 +372,7 @@ final class Evidence {
         return jdbc.sql(entries).param(rootId).query(Long.class).single();
     }
 
-    /** The sequence flows taken, in this order. */
+    /** Returns the sequence flows in the order in which the run took them. */
     List<Taken> path(String rootId) {
         return jdbc.sql("select instance_id, flow, taken_at from path where root_id = ? order by no")
                 .param(rootId)
@@ -384,7 +383,7 @@ final class Evidence {
                 .list();
     }
 
-    /** What a task of this run showed when a person answered it; empty if there is no such decision. */
+    /** Returns the data that a task showed when a person answered it; empty if the run has no such decision. */
     Optional<JsonNode> shown(String rootId, long number) {
         return jdbc.sql("select shown from decision where root_id = ? and no = ?")
                 .params(rootId, number)
@@ -394,7 +393,7 @@ final class Evidence {
                 .map(ShownTables::asInForm);
     }
 
-    /** The last notes, up to so many, the newest first. */
+    /** Returns the latest notes, the newest first. */
     List<Note> notes(String rootId, int atMost) {
         return jdbc.sql("select noted_at, text from note where root_id = ? order by no desc fetch first " + atMost
                         + " rows only")

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** Tells how runs fare, for a list of them. Thread-safe. */
+/** Determines the status of each run in a list. Thread-safe. */
 @Component
 final class Fares {
 
@@ -21,7 +21,7 @@ final class Fares {
         this.choices = choices;
     }
 
-    /** By the ids of the runs. */
+    /** Maps each run's id to its status. */
     Map<String, Tone> of(List<Facts> runs) {
         Set<String> broken = waits.broken();
         Set<String> asking = waits.asking();
@@ -31,7 +31,7 @@ final class Fares {
         return tones;
     }
 
-    /** As the page of the run says it. */
+    /** Returns the same status as the run's own page. */
     private static Tone tone(Facts run, Set<String> broken, Set<String> asking, Ends ends) {
         if (run.state() != State.running) {
             return Answer.tone(run, ends.of(run));

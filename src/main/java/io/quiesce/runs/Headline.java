@@ -8,18 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The first line of the front page: what waits for somebody, and how the clusters are. Pure. */
+/** The first line of the front page: open questions, stuck steps and the state of the clusters. Pure. */
 record Headline(Tone tone, String sentence) {
 
-    /** Clusters in trouble that are named; the page has all. */
+    /** The most clusters that the headline names. The page below lists them all. */
     private static final int NAMED = 2;
 
     /**
-     * At one moment.
-     *
-     * @param questions how many wait for a person
-     * @param longest how long the first of them has waited; null if there is none
-     * @param stuck how many steps broke
+     * @param questions the number of questions that wait for a person
+     * @param longest how long the oldest question has waited; null if there is none
+     * @param stuck the number of stuck steps
      */
     static Headline of(long questions, @Nullable Duration longest, long stuck, List<ClusterNow> clusters) {
         List<String> sentences = new ArrayList<>();

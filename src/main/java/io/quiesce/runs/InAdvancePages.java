@@ -69,7 +69,7 @@ final class InAdvancePages {
         return "in-advance";
     }
 
-    /** @param until the last day on which it counts */
+    /** @param until the last day on which the approval is valid */
     @PostMapping("/in-advance")
     String ask(
             @RequestParam(name = "cluster", defaultValue = "") List<String> clusters,
@@ -85,7 +85,7 @@ final class InAdvancePages {
             throw RunRefused.wrong("Choose one or more of these clusters: %s. You chose '%s'."
                     .formatted(String.join(", ", known), String.join(", ", clusters)));
         }
-        // one database does not keep a zero byte
+        // PostgreSQL cannot store a zero byte in text
         String why = reason.replace("\0", "").strip();
         if (why.isEmpty() || why.length() > RunAbort.LONGEST_REASON) {
             throw RunRefused.wrong(
@@ -121,7 +121,7 @@ final class InAdvancePages {
         return "redirect:/in-advance";
     }
 
-    /** Whoever may answer may also take back: without an approval people are asked, and nothing is lost. */
+    /** Any user who may answer questions may withdraw. That is safe: without an approval, the run asks people. */
     @PostMapping("/in-advance/{no}/withdraw")
     String withdraw(@PathVariable("no") long no) {
         Visitor visitor = visitor();

@@ -11,8 +11,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Says why a run that is over still holds its cluster, and gives it back on behalf of an administrator who has looked: one that
- * is kept as effect unknown, or one after whose run cleaning up is stuck.
+ * Explains why an ended run still holds its cluster: an effect is unknown, or the clean-up is unfinished. Releases the
+ * cluster for an administrator who has inspected it, unless the clean-up is still at work.
  */
 @Component
 final class KeptCluster {
@@ -30,9 +30,9 @@ final class KeptCluster {
     }
 
     /**
-     * Why the cluster of a run is not free when the run is over; empty if it is free, or merely held by a run that is on.
+     * Returns why the lease outlasts the run; empty if the cluster is free or just held by an active run.
      *
-     * @param on whether the run is
+     * @param on whether the run is still active
      */
     Optional<Kept> why(String rootId, boolean on) {
         if (leases.isEffectUnknown(rootId)) {

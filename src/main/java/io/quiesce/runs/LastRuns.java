@@ -16,13 +16,13 @@ import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds the run that tells how a cluster stands: the last one that has left something to bring back. A look at the services that was
- * broken off says nothing of a server that is off.
+ * Finds the run that determines a cluster's state: the latest one that left something to bring back, or else the latest
+ * one. For example, an aborted service check must not hide that an earlier run switched a server off.
  */
 @Component
 final class LastRuns {
 
-    /** Whoever looks for what is left looks no further back. */
+    /** How many ended runs of each cluster are examined. */
     private static final int LOOKED_AT = 5;
 
     private final RunSearch search;
@@ -35,17 +35,17 @@ final class LastRuns {
         this.choices = choices;
     }
 
-    /** By cluster; a cluster on which no run has ended yet is missing. */
+    /** Maps each cluster to the run that determines its state. Clusters without an ended run have no entry. */
     Map<String, Facts> all(Ends ends) {
         return telling(search.lastEnded("", LOOKED_AT), ends);
     }
 
-    /** Those of all clusters, by their ids. */
+    /** Returns the ids of the runs that {@link #all} finds. */
     Set<String> ids() {
         return all(choices.ends()).values().stream().map(Facts::id).collect(Collectors.toCollection(HashSet::new));
     }
 
-    /** Whether this run tells how its cluster stands: others that came later have cleared nothing of what it left. */
+    /** Whether this run still determines its cluster's state, because no later run has superseded it. */
     boolean tells(Facts run) {
         return Optional.ofNullable(telling(search.lastEnded(run.cluster(), LOOKED_AT), choices.ends())
                         .get(run.cluster()))
@@ -65,7 +65,7 @@ final class LastRuns {
         return telling;
     }
 
-    /** @param ended on one cluster, the latest first */
+    /** @param ended the ended runs of one cluster, the latest first */
     static Optional<Facts> telling(List<Facts> ended, Ends ends) {
         Set<String> cleared = new HashSet<>();
         for (Facts run : ended) {

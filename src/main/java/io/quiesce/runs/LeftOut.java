@@ -4,22 +4,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A step that went on although something of it was left, since people decided so.
+ * A decision to go on although a step had work left.
  *
- * @param instance the process instance in which that was asked
- * @param activity the task at which it was
- * @param what is left, such as {@code 3 volumes}; empty if nothing counts it
- * @param person whose answer it was, the second one's where two had to agree
+ * @param instance the process instance that asked the question
+ * @param activity the id of the user task in the diagram
+ * @param what the remaining amount, such as {@code 3 volumes}; empty if it was not counted
+ * @param person who answered; the second person if two had to agree
  */
 record LeftOut(String instance, String activity, Way way, String what, String person) {
 
-    /** What people decided about the rest. */
+    /** The decision about the remaining work. */
     enum Way {
-        /** It was not done. */
+        /** The work was skipped. */
         leftOut,
-        /** It was done by force. */
+        /** The work was done by force. */
         forced,
-        /** It stays as it is. */
+        /** The problems were accepted as they are. */
         accepted;
 
         static final String CONFIRM = "confirm";
@@ -30,10 +30,10 @@ record LeftOut(String instance, String activity, Way way, String what, String pe
         private static final Set<String> ABOUT_PROBLEMS = Set.of("Task_ResolveServices", "Task_ReviewDifferences");
 
         /**
-         * By the question, which goes by the id of its task in the first release, and the answer.
+         * Classifies an answer. A question is identified by the id that its task had in the first release.
          *
-         * @param before the answer before this one: it says which force a second person confirms
-         * @param next the question after this one: where it asks a second person, that answer counts
+         * @param before the previous answer, which names the action that a second person confirms
+         * @param next the following question; if it asks a second person to confirm, only that answer counts
          * @return empty if the answer leaves nothing out
          */
         static Optional<Way> of(String question, String choice, String before, String next) {

@@ -13,28 +13,28 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that the pages show of a run at one moment. Its components are the fields of the JSON answer; times are
- * ISO-8601 in UTC, a null says that something has not happened.
+ * Everything that the pages show of a run at one moment. Its components are the fields of the JSON response. Times are
+ * ISO-8601 in UTC, and null means that the event has not happened.
  *
- * @param answer what the page says first
- * @param nodes the nodes of its cluster as they were seen last; none if somebody has looked since the run was over
- * @param ahead by node, what the run still has to do with it; empty if it is over, or its plan switches no node
+ * @param answer the summary at the top of the page
+ * @param nodes the last known state of the cluster's nodes; empty if a node was probed after the run
+ * @param ahead the remaining work for each node; empty if the run has ended or its plan switches no node
  * @param instances the process instances of the run, the root first, then in the order of their start
  * @param tasks the user tasks that wait for a person, the oldest first
- * @param noAbort why the run, which is on, cannot be aborted any more; null if it can, or has ended
- * @param hindrance why this run, which is on, does not go on at present, nor any other; null if it does
- * @param kept why the cluster of the run is not free although the run is over, or will not be when it is; null otherwise
+ * @param noAbort why the active run can no longer be aborted; null if it can, or has ended
+ * @param hindrance the trouble that currently holds up all runs; null if there is none or this run has ended
+ * @param kept why the cluster stays leased after the run's end, or will; null otherwise
  * @param drain the drain that was asked for, or the latest one; null before the first sample
  * @param drains the names of all drains of the run, the earliest first
  * @param commands the last commands, the newest first
  * @param commandCount how many commands the run has in all
- * @param grid what was sent to each node by each step, in the order of the first command of each
- * @param spans when steps were at work, tasks waited and called processes were on, in the order of their beginnings
- * @param leftOut what of its steps people have left out, the earliest first
- * @param decisions the last answers of people, the newest first
- * @param decisionCount how many answers there are in all
+ * @param grid the command outcomes per node and step, ordered by their first command
+ * @param spans the periods in which steps, tasks and called processes were active, ordered by start
+ * @param leftOut the work that people decided to skip, force or accept as it is, the earliest first
+ * @param decisions the latest decisions, the newest first
+ * @param decisionCount how many decisions there are in all
  * @param reports the bug reports that can be fetched, the newest first
- * @param notes the last of what happened beside, the newest first
+ * @param notes the latest notes, the newest first
  * @param noteCount how many notes there are in all
  */
 record LiveRun(
@@ -75,7 +75,7 @@ record LiveRun(
         notes = List.copyOf(notes);
     }
 
-    /** Whether anything may still become of it: also after its end, while what it left behind is removed. */
+    /** Whether the run is active or its clean-up is unfinished. */
     boolean mayChange() {
         return run.state() == State.running || kept == Kept.cleaning || kept == Kept.stuck;
     }
@@ -89,11 +89,11 @@ record LiveRun(
 
     /** Why a cluster is not free although its run is over. */
     enum Kept {
-        /** What the run left behind is being removed. */
+        /** The clean-up is in progress. */
         cleaning("Being cleaned up"),
-        /** That broke, and waits for a person. */
+        /** The clean-up failed and waits for a person. */
         stuck("Cleaning up is stuck"),
-        /** Something that the run began may go on. */
+        /** A command of the run may still be running on a node. */
         unknown("Effect unknown");
 
         private final String words;
@@ -108,12 +108,12 @@ record LiveRun(
     }
 
     /**
-     * Who, what, why and when.
+     * The key facts of a run.
      *
      * @param node the node that the run is about; empty if it is about the whole cluster
-     * @param outcome the id of the end that the run reached, or null
-     * @param ending how it ended, in the words of that end, or why it was deleted, and what it owes; null while it is running
-     * @param owed what it still owed when it was over
+     * @param outcome the id of the end event that the run reached, or null
+     * @param ending the end event's name or the reason for deletion, followed by the debts; null while running
+     * @param owed the debts that remained when the run ended
      */
     record Facts(
             String id,
@@ -129,7 +129,7 @@ record LiveRun(
             List<Debt> owed,
             State state) {
 
-        /** What the run is about, such as {@code vx-lab/vx-1}. */
+        /** Returns the cluster and the node, if any, such as {@code vx-lab/vx-1}. */
         public String place() {
             return node.isEmpty() ? cluster : cluster + "/" + node;
         }
@@ -144,15 +144,15 @@ record LiveRun(
     record Runbook(String id, String key, String name, int version) {}
 
     /**
-     * One process of the run and where it is in its diagram.
+     * One process instance of the run and its position in the diagram.
      *
      * @param parent the instance that called it; null for the root
      * @param calledFrom the call activity that called it; null for the root
      * @param active where tokens are: steps that work, tasks and events that wait, and steps queued to begin
-     * @param finished what was left in the ordinary way at least once
-     * @param cancelled what was only ever interrupted
+     * @param finished the activities that completed normally at least once
+     * @param cancelled the activities that were interrupted and never completed
      * @param flows the sequence flows taken, and how often
-     * @param nodes on which it has acted, in the order in which it began to
+     * @param nodes the nodes that the instance acted on, ordered by the first act
      */
     record Instance(
             String id,
@@ -183,27 +183,27 @@ record LiveRun(
             List<String> groups) {}
 
     /**
-     * What was left of a drain, over time.
+     * The progress of a drain over time.
      *
-     * @param samples pairs of milliseconds since 1970 and what was left then, in {@code unit}; the oldest first
-     * @param rows what was left at the latest sample, one object each
+     * @param samples pairs of epoch milliseconds and the remaining amount in {@code unit}; the oldest first
+     * @param rows the items that remained at the latest sample, one object each
      */
     record Drain(
             String name, String unit, long total, long left, Instant updated, List<long[]> samples, JsonNode rows) {
 
-        /** Such as {@code 1 volume}: the unit comes in the plural. */
+        /** Formats an amount, such as {@code 1 volume}. The caller passes the unit in the plural. */
         static String amount(long number, String unit) {
             return number + " " + (number == 1 ? unit.replaceAll("s$", "") : unit);
         }
 
-        /** What was left when its phase ended was left out: nobody waits for it any more. */
+        /** Whether the run still waits for this drain. It does not once the phase of the latest sample has ended. */
         boolean isAtWork(List<Span> spans) {
             return spans.stream()
                     .filter(span -> span.kind() == Kind.phase && !updated.isBefore(span.started()))
                     .noneMatch(phase -> phase.ended() != null && !updated.isAfter(phase.ended()));
         }
 
-        /** What was known at the latest sample, in one sentence. */
+        /** Describes the progress as of the latest sample, in one sentence. */
         @JsonProperty
         String known() {
             return known(updated);
@@ -233,16 +233,16 @@ record LiveRun(
     }
 
     /**
-     * How the commands went that one step sent to one node.
+     * Counts the commands that one step sent to one node, by outcome.
      *
-     * @param fine were answered with exit code 0
-     * @param answered were answered otherwise, or could not be sent
-     * @param unknown were sent and got no answer: they may have had their effect or not
-     * @param underway are not over
+     * @param fine commands that exited with code 0
+     * @param answered commands that exited with another code or could not be sent
+     * @param unknown commands that were sent and got no answer; they may or may not have taken effect
+     * @param underway commands that have not ended
      */
     record Tally(String node, String step, String stepName, long fine, long answered, long unknown, long underway) {}
 
-    /** What may be seen in the times of a run. */
+    /** The kinds of span in a run's timeline. */
     enum Kind {
         step,
         task,
@@ -250,13 +250,13 @@ record LiveRun(
     }
 
     /**
-     * When something was on.
+     * A period in which an activity was active.
      *
-     * @param instance the process instance in which it was
-     * @param ended null while one of them is not over
-     * @param times how often it was on between; only what was on many times is put together
-     * @param millis how long in all, as far as it is over
-     * @param cancelled whether none of them was left in the ordinary way
+     * @param instance the id of the process instance
+     * @param ended null while any of the executions is unfinished
+     * @param times the number of executions in the span; only an activity that ran many times is merged
+     * @param millis the total duration of the finished executions
+     * @param cancelled whether all executions were interrupted
      */
     record Span(
             String instance,
@@ -296,19 +296,19 @@ record LiveRun(
             @Nullable Output out,
             @Nullable Output err) {}
 
-    /** What a command was given on its standard input, without it; the SHA-256 is in hexadecimal digits. */
+    /** The size and the hexadecimal SHA-256 of a command's standard input. */
     record Input(long bytes, String sha256) {}
 
     /**
-     * The beginning of what a command printed.
+     * The beginning of a command's output.
      *
-     * @param bytes how much it printed in all
-     * @param cut whether {@code text} is less than what is kept
-     * @param sha256 of all that it printed, also of what is not kept; in hexadecimal digits, empty if it is not known
+     * @param bytes the size of the whole output
+     * @param cut whether more than {@code text} is stored
+     * @param sha256 the hexadecimal hash of the whole output, including parts not stored; empty if unknown
      */
     record Output(String text, long bytes, boolean cut, String sha256) {}
 
-    /** What a person answered; what was shown then is asked for by {@code no}. */
+    /** A person's answer. Clients use {@code no} to fetch the data that the task showed. */
     record Decision(long no, Instant at, String task, String taskName, String person, String choice, String comment) {}
 
     /**

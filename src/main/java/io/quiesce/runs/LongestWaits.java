@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** What waits for somebody in all runs together, the longest wait first. Thread-safe. */
+/** Finds the open questions and stuck steps of all runs, the longest wait first. Thread-safe. */
 @Component
 final class LongestWaits {
 
     private static final String OPEN_TASKS = " from ACT_RU_TASK T join ACT_RU_EXECUTION E on E.ID_ = T.PROC_INST_ID_";
 
-    /** The engine repeats an incident at each caller; it counts where it arose. */
+    /** Selects only original incidents. The engine copies each incident to every calling process. */
     private static final String INCIDENTS = " from ACT_RU_INCIDENT I join ACT_RU_EXECUTION E on E.ID_ = I.PROC_INST_ID_"
             + " where (I.CAUSE_INCIDENT_ID_ is null or I.CAUSE_INCIDENT_ID_ = I.ID_)";
 
@@ -54,7 +54,7 @@ final class LongestWaits {
 
     record Waiting(Facts run, OpenTask task) {}
 
-    /** @param step the name of what is stuck */
+    /** @param step the name of the stuck step */
     record Stuck(Facts run, String step, Incident incident) {}
 
     private record Broken(String definition, Incident incident) {}
@@ -75,7 +75,7 @@ final class LongestWaits {
         for (Found<String> question : oldest) {
             Facts run = facts.get(question.rootId());
             OpenTask task = tasks.get(question.what());
-            // answered since the first look
+            // the question may have been answered since the first query
             if (run != null && task != null) {
                 waiting.add(new Waiting(run, task));
             }
@@ -90,14 +90,14 @@ final class LongestWaits {
                 .list());
     }
 
-    /** The runs of which something goes on only when somebody has looked. */
+    /** Returns the ids of the runs that have an incident. */
     Set<String> broken() {
         return Set.copyOf(jdbc.sql("select distinct E.ROOT_PROC_INST_ID_" + INCIDENTS)
                 .query(String.class)
                 .list());
     }
 
-    /** Steps that go on only when somebody has looked. */
+    /** Returns the steps that have an incident and need a person. */
     Longest<Stuck> stuck(int atMost) {
         List<Found<Broken>> oldest = jdbc.sql("select E.ROOT_PROC_INST_ID_, I.PROC_DEF_ID_,"
                         + " coalesce(I.FAILED_ACTIVITY_ID_, I.ACTIVITY_ID_, ''), I.INCIDENT_TYPE_,"

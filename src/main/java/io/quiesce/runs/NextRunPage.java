@@ -20,13 +20,13 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 
 /**
- * Starts what makes sense after a run by one click, on the same cluster or node: the runbook that its end names, or the same one
- * again if its plan was rejected.
+ * Starts a follow-up run on the same cluster or node with one click. The runbook is the one that the end event names,
+ * or the same one again if the plan was rejected.
  */
 @Controller
 final class NextRunPage {
 
-    /** What this page has put before the reason of the run before. */
+    /** Matches the prefixes that this page added to the previous run's reason. */
     private static final Pattern EARLIER = Pattern.compile("^(?:After '[^']*': )+");
 
     private final RunList runs;
@@ -71,7 +71,7 @@ final class NextRunPage {
         Optional<Next> same = again.of(run);
         Next next = same.or(() -> choices.ends().next(run))
                 .orElseThrow(() -> RunRefused.notNow("No runbook follows the end of this run."));
-        // who clicks twice comes to the same run
+        // a second click leads to the run that the first one started
         Optional<Lease> begun = leases.of(run.cluster())
                 .filter(lease -> lease.runbook().equals(next.key()))
                 .filter(lease ->

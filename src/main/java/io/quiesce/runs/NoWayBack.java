@@ -4,15 +4,13 @@ import io.quiesce.plan.Moments;
 import io.quiesce.transcript.Transcript.PointOfNoReturn;
 import java.util.Optional;
 
-/** Why a run that is on cannot be aborted any more, in a sentence; pure. */
+/** Explains in a sentence why an active run can no longer be aborted. Pure. */
 final class NoWayBack {
 
     private NoWayBack() {}
 
     /**
-     * Says why.
-     *
-     * @param passed empty if it is not known why
+     * @param passed the point of no return; empty if the run has recorded none
      * @param asks whether a task of the run waits for a person
      */
     static String because(Optional<PointOfNoReturn> passed, boolean asks) {

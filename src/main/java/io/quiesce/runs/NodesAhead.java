@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What a run that is on still has to do with each node, in a few words. Pure. */
+/** Describes in a few words the work that an active run has left on each node. Pure. */
 final class NodesAhead {
 
     private NodesAhead() {}
 
     /**
-     * By node.
+     * Maps each node's name to its remaining work. The map is empty if the plan switches no node on or off.
      *
-     * @param acts what was approved; a plan that switches no node says nothing here
-     * @param drain what the run waits for now
+     * @param acts the acts of the approved plan
+     * @param drain the drain that the run is waiting for
      */
     static Map<String, String> of(List<PlannedAct> acts, List<NodeSeen> nodes, Optional<Drain> drain) {
         Map<String, Power> switched = new HashMap<>();
@@ -41,7 +41,7 @@ final class NodesAhead {
         long left = drain.rows().findValuesAsText("node").stream()
                 .filter(node.name()::equals)
                 .count();
-        // of very many only some are kept
+        // a large sample stores only some of its rows, so the count could be too low
         return left == 0 || drain.rows().size() < drain.left()
                 ? Optional.empty()
                 : Optional.of(Drain.amount(left, drain.unit()) + " left");

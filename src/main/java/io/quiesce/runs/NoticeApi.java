@@ -19,7 +19,7 @@ final class NoticeApi {
         this.identity = identity;
     }
 
-    /** Tells every group once, and answers what became of each message. */
+    /** Sends one test notice to every group and returns the result of each delivery. */
     @PostMapping("/notices/test")
     List<Result> test() {
         Visitor visitor = Visitor.of(identity);

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/** Lets notices call a run as its page does. */
+/** Gives notices the same names for runs, questions and steps that the pages use. */
 @Component
 final class NoticedRuns implements KnownRuns {
 

@@ -23,19 +23,19 @@ import org.springframework.transaction.support.TransactionTemplate;
 /**
  * Removes runs that ended long ago, if a setting asks for it.
  *
- * <p>One transaction removes all of one run: the engine's history and our evidence. So nobody ever sees half of it. These
- * runs stay, however old they are:
+ * <p>One transaction removes both the engine's history and our evidence, so a run is never half visible. These runs
+ * stay, however old they are:
  *
  * <ul>
- *   <li>one that is on, holds its cluster, or still has work to do;
+ *   <li>one that is active, holds its cluster, or still has work to do;
  *   <li>one whose records a later run reads, see {@link NeededRuns};
- *   <li>the last one of each cluster. It tells the state of the cluster on the front page.
+ *   <li>the one that determines a cluster's state on the front page, see {@link LastRuns}.
  * </ul>
  */
 @Component
 final class OldRuns {
 
-    /** What we keep of a run, by its root id. Rows that others refer to come last. */
+    /** The tables that hold a run's evidence by root id. Tables that others refer to come last. */
     static final List<String> EVIDENCE = List.of(
             "run_word",
             "sample",
@@ -62,7 +62,7 @@ final class OldRuns {
             "command",
             "work");
 
-    /** The next look removes more. */
+    /** The batch size. The next scheduled pass removes more runs. */
     private static final int AT_ONCE = 500;
 
     private static final Logger log = LoggerFactory.getLogger(OldRuns.class);
@@ -101,7 +101,7 @@ final class OldRuns {
                     log.info("{} runs were removed that ended more than {} days ago", removed, keepFor.toDays());
                 }
             } catch (RuntimeException e) {
-                // whoever looks after the work says once that the database is away
+                // Work already logs a database outage, once
                 if (DatabaseTrouble.of(e).isEmpty()) {
                     throw e;
                 }
@@ -110,9 +110,9 @@ final class OldRuns {
     }
 
     /**
-     * Removes runs that ended before a moment, the oldest first, and what people were refused before it.
+     * Removes the runs that ended before the given time, the oldest first, and the refused attempts before it.
      *
-     * @return how many runs
+     * @return the number of runs removed
      */
     int remove(Instant before) {
         Set<String> stay = lastRuns.ids();
@@ -155,7 +155,7 @@ final class OldRuns {
         return candidates;
     }
 
-    /** Removes all of one run, unless something of it is still on. */
+    /** Removes a run completely. Returns false if the run still has a lease, an execution or unfinished work. */
     private boolean remove(String run) {
         if (isOn(run)) {
             return false;
@@ -166,7 +166,7 @@ final class OldRuns {
         if (!instances.isEmpty()) {
             history.deleteHistoricProcessInstancesBulk(instances);
         }
-        // the engine would keep who did what in a run that is gone
+        // the engine does not delete the user operation log with the history
         jdbc.sql("delete from ACT_HI_OP_LOG where ROOT_PROC_INST_ID_ = ?")
                 .param(run)
                 .update();
@@ -195,7 +195,7 @@ final class OldRuns {
                 > 0;
     }
 
-    /** The machine that people agreed to last belongs to its node: the next plan compares the node with it. */
+    /** Keeps the machine last approved for each node, because the next plan compares the node with it. */
     private void forgetMachines(String run) {
         jdbc.sql(
                         """

@@ -10,8 +10,8 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Lets only those look at runs whose group works on them or reviews them. Whoever deploys comes as far as the front page, which
- * says what is not deployed.
+ * Restricts the run pages to the groups that operate or review runs. Users who may deploy can also open the front page,
+ * which lists the files that are not deployed.
  */
 @Component
 final class OnlyOnlookers implements WebMvcConfigurer {

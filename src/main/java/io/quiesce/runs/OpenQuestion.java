@@ -10,15 +10,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question of a run that waits for a person. Its components are the fields of the JSON answer.
+ * A question of a run that waits for a person. Its components are the fields of the JSON response.
  *
- * @param task to be named in the answer
- * @param question which one of those that Quiesce knows; the id of the task in the diagram if it is an editor's own
- * @param groups whose members may answer
- * @param person who has it open; null if nobody has
- * @param mayAnswer whether whoever asks may answer
- * @param whyNot why not; empty if this person may
- * @param title the heading of its form; the name of the task if there is none
+ * @param task the task id to send with the answer
+ * @param question the id of the built-in question, or the task's id in the diagram for an editor's own question
+ * @param groups the groups whose members may answer
+ * @param person the assignee; null if the task is unclaimed
+ * @param mayAnswer whether the requesting user may answer
+ * @param whyNot why that user may not answer; empty if the user may
+ * @param title the heading of the form, or else the name of the task
  */
 record OpenQuestion(
         String task,

@@ -27,17 +27,17 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What there is to know at the front door: clusters, what is on, and what waits for somebody. Thread-safe. */
+/** Collects the data of the front page: clusters, runs, open questions and stuck steps. Thread-safe. */
 @Component
 final class Overview {
 
-    /** Of each list, so that the clusters are seen too; the page says how many more there are. */
+    /** The default length of each list, short enough to keep the clusters in view. The page counts the rest. */
     private static final int AT_FIRST = 10;
 
-    /** So many fit on a page that somebody asked for. */
+    /** The maximum length of each list when the user asks for all entries. */
     private static final int AT_MOST = 10_000;
 
-    /** Of the runs that are over; the others are behind a link. */
+    /** How many ended runs are shown. A link leads to the others. */
     private static final int LATELY = 5;
 
     private static final RunQuery RUNNING = RunQuery.of(Map.of("state", "running"), ZoneOffset.UTC);
@@ -84,13 +84,13 @@ final class Overview {
     }
 
     /**
-     * All of it.
+     * The content of the front page.
      *
-     * @param at when it was looked at
-     * @param running those that no cluster shows, the newest first
-     * @param waiting decisions that wait for a person, the longest wait first
-     * @param stuck what needs somebody to look, the longest wait first
-     * @param ended the last runs that are over
+     * @param at when the data was read
+     * @param running the active runs that are not shown with a cluster, the newest first
+     * @param waiting the open questions, the longest wait first
+     * @param stuck the stuck steps, the longest wait first
+     * @param ended the most recently ended runs
      */
     record Now(
             Instant at,
@@ -106,22 +106,18 @@ final class Overview {
             ended = List.copyOf(ended);
         }
 
-        /** How long something has been so, in words that do not change all the time. */
+        /** Formats the time since {@code moment} roughly, so that the text rarely changes. */
         public String since(Instant moment) {
             return Took.roughly(Duration.between(moment, at));
         }
     }
 
-    /** @param sentence what is asked, without the cluster */
+    /** @param sentence the question, without the cluster's name */
     record Asking(Facts run, OpenTask task, String sentence) {}
 
     record Ended(Facts run, Tone tone) {}
 
-    /**
-     * Looks at everything.
-     *
-     * @param all whether the lists go on to their ends
-     */
+    /** @param all whether to return the full lists instead of their first entries */
     Now now(boolean all) {
         int atMost = all ? AT_MOST : AT_FIRST;
         Longest<Waiting> waiting = waits.questions(atMost);

@@ -22,7 +22,7 @@ final class PageRefusals {
         this.lab = lab;
     }
 
-    /** Keeps what a person wanted to do. What somebody only wanted to read leaves no trace. */
+    /** Records a refused POST as an attempt. Refused reads are not recorded. */
     @ExceptionHandler
     ModelAndView refused(RunRefused refused, HttpServletRequest request) {
         if (request.getMethod().equals("POST")) {

@@ -19,7 +19,7 @@ final class PageZone {
         this.clock = clock;
     }
 
-    /** What the clock in the bar says until the page's own script goes on with it. */
+    /** The time that the clock in the bar shows until the page's script takes over. */
     @ModelAttribute("clock")
     Instant clock() {
         return Instant.now(clock);

@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What the daemon of a power supply calls. */
+/** The endpoints that the daemon of a power supply calls. */
 @RestController
 final class PowerFailureApi {
 
@@ -47,10 +47,10 @@ final class PowerFailureApi {
         this.clock = clock;
     }
 
-    /** What would become of a cluster if its power failed now. */
+    /** Says whether a cluster's shutdown is approved, should its power fail now. */
     record Ready(String cluster, boolean approved, String text) {}
 
-    /** Whoever sets a daemon up sees here that it gets through, and nothing happens. */
+    /** Lets a person who sets up a daemon test its access. Changes nothing. */
     @GetMapping("/power-failure")
     List<Ready> ready(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters) {
         reporter();
@@ -77,7 +77,7 @@ final class PowerFailureApi {
         return new Ready(cluster, false, why);
     }
 
-    /** @param clusters those that lose their power; an empty choice is never all */
+    /** @param clusters the clusters that are losing power; an empty list never means all */
     @PostMapping("/power-failure")
     ResponseEntity<List<Begun>> begin(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters) {
         String person = reporter();
@@ -89,7 +89,7 @@ final class PowerFailureApi {
                 .body(begun);
     }
 
-    /** The last run of its cluster, which ended well, and after which a restart makes sense. */
+    /** Whether this run determines its cluster's state, ended well, and names a follow-up such as a restart. */
     private boolean isOff(String run) {
         return runs.facts(List.of(run)).stream()
                 .filter(lastRuns::tells)

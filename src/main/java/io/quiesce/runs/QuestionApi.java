@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The questions of a run, as data, and their answers. An answer goes the way of those in Tasklist, and by the same rules. */
+/** Serves a run's questions as JSON and accepts answers. Answers pass the same checks as in Tasklist. */
 @RestController
 final class QuestionApi {
 
@@ -52,7 +52,7 @@ final class QuestionApi {
         this.json = json;
     }
 
-    /** The one that has waited longest comes first. */
+    /** Returns the open questions, the oldest first. */
     @GetMapping("/runs/{rootId}/questions")
     List<OpenQuestion> open(@PathVariable("rootId") String rootId) {
         if (runs.rootOf(rootId).isEmpty()) {
@@ -68,11 +68,11 @@ final class QuestionApi {
                 .toList();
     }
 
-    /** What became of an answer. */
+    /** Confirms that an answer was accepted. */
     record Taken(String run, String task, String text) {}
 
     /**
-     * Answers a question, whoever has it open.
+     * Answers a question, even if another person has claimed it.
      *
      * @param answer {@code decision}, {@code comment} and the other fields of the form, by name
      */
@@ -93,15 +93,15 @@ final class QuestionApi {
         return new Taken(rootId, taskId, "Your answer was taken.");
     }
 
-    /** Lists and objects become what the engine keeps of a form in Tasklist. */
-    @SuppressWarnings("NullAway") // the engine's own sign for nothing
+    /** Converts lists and objects to JSON variables, as a form in Tasklist does. */
+    @SuppressWarnings("NullAway") // the engine takes null for no value
     private Object variable(@Nullable Object value) {
         return value instanceof Collection<?> || value instanceof Map<?, ?>
                 ? SpinValues.jsonValue(json.valueToTree(value).toString()).create()
                 : value;
     }
 
-    /** The engine has kept the attempt already. */
+    /** Does not record the refused attempt, because that has already happened inside the engine. */
     @ExceptionHandler
     ResponseEntity<Refusal> refused(RestException refused) {
         HttpStatus status = Optional.ofNullable(

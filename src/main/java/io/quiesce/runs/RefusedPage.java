@@ -7,7 +7,7 @@ import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 
-/** Lists what people were refused and what was about no run: starts and deployments. The notes of a run have the others. */
+/** Lists refused attempts outside any run, such as starts and deployments. A run's notes hold the others. */
 @Controller
 final class RefusedPage {
 

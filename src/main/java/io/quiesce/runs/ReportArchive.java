@@ -14,8 +14,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * A bug report and its logs as one file, the same byte for byte whenever and wherever it is made: with the time of the report, in
- * UTC, and not compressed, since what comes of that depends on a library of the machine.
+ * Packs a bug report and its logs into an archive that is reproducible byte for byte. Entries carry the report's time
+ * in UTC. They are not compressed, because the result would depend on the machine's compression library.
  */
 final class ReportArchive {
 

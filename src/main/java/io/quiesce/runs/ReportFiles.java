@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/** The files in which bug reports of runs are taken away, made when somebody asks and the same each time. Thread-safe. */
+/** Builds the download files of bug reports on request. A file has the same bytes each time. Thread-safe. */
 @Component
 final class ReportFiles {
 
-    /** What a file holds: the report alone, or an archive of it and its logs. */
+    /** The file format: an archive of the report and its logs, or the report alone. */
     enum Ending {
         zip,
         md
@@ -47,7 +47,7 @@ final class ReportFiles {
                 : form.markdown().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** All files of a run's reports, without what is in them; the newest report first. */
+    /** Lists the files of a run's reports without their content, the newest report first. */
     List<ReportFile> of(String rootId) {
         List<ReportFile> files = new ArrayList<>();
         for (Kept kept : reports.of(rootId)) {

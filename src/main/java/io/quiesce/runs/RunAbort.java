@@ -22,11 +22,11 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Aborts a run on behalf of a person, by the message that its diagram waits for. A run whose diagram draws no abort is aborted
- * without one.
+ * Aborts a run on behalf of a person by sending the message that its diagram waits for. If the diagram has no abort
+ * handler, {@link UndrawnAbort} ends the run.
  *
- * <p>People have no right to send messages by themselves: the right is checked here, and the engine is asked without a
- * name. Who it was stands in the run's notes.
+ * <p>Users have no engine permission to send messages. This class checks the right itself and calls the engine without
+ * authentication. The run's notes record who aborted it.
  */
 @Component
 final class RunAbort {
@@ -36,14 +36,14 @@ final class RunAbort {
 
     static final int LONGEST_REASON = 2000;
 
-    /** Where a person has decided it, as the decisions of the run say it: there is no task for it. */
+    /** Recorded as the task of an abort decision, which has no user task. */
     private static final String WHERE = "the page of the run";
 
     private static final String MOVES_ON = "The run moves on just now; ask for the abort again.";
 
     private static final Logger log = LoggerFactory.getLogger(RunAbort.class);
 
-    /** A step of the run may move its token at the same moment; then the abort is asked for again. */
+    /** An abort is retried if it races with a step that moves the run's token. */
     private static final int ATTEMPTS = 5;
 
     private final RuntimeService runtime;
@@ -117,12 +117,12 @@ final class RunAbort {
 
     private void correlate(String rootId, String person, String reason) {
         for (int attempt = 1; ; attempt++) {
-            // asked first, since the engine logs a message that nobody waits for as an error
+            // check first: the engine logs an error for a message that no execution waits for
             whyNot(rootId).ifPresent(why -> {
                 throw RunRefused.notNow(why);
             });
             try {
-                // the note is kept with the abort: it is written after the engine has taken the message
+                // one transaction: the note is stored only if the engine accepts the abort
                 transaction.executeWithoutResult(status -> {
                     if (whereabouts.waitsFor(MESSAGE, rootId)) {
                         runtime.createMessageCorrelation(MESSAGE)
@@ -150,7 +150,7 @@ final class RunAbort {
         }
     }
 
-    /** Why a run that is on cannot be aborted just now; empty if it can. */
+    /** Returns why an active run cannot be aborted at present; empty if it can. */
     Optional<String> whyNot(String rootId) {
         if (whereabouts.waitsFor(MESSAGE, rootId)) {
             return Optional.empty();

@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
-/** What programs ask about runs, our own pages among them. */
+/** The JSON API for runs. Our own pages use it too. */
 @RestController
 final class RunApi {
 
@@ -65,18 +65,18 @@ final class RunApi {
         return reader.look(rootId, commands, drain).orElseThrow(() -> RunRefused.unknown("run", rootId));
     }
 
-    /** The run as it is now, and again each time something in it has changed, until it is over and cleaned up. */
+    /** Streams the run's current state and then every change, until the run has ended and is cleaned up. */
     @GetMapping(path = "/runs/{rootId}/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
     ResponseEntity<SseEmitter> events(@PathVariable("rootId") String rootId) {
         SseEmitter events = feed.follow(rootId).orElseThrow(() -> RunRefused.unknown("run", rootId));
         return ResponseEntity.ok()
                 .cacheControl(CacheControl.noStore())
-                // a proxy that collects what it hands on would hand on nothing until the run is over
+                // a buffering proxy would hold back all events until the run ends
                 .header("X-Accel-Buffering", "no")
                 .body(events);
     }
 
-    /** The commands of a run that are as asked for, the newest first, by portions. */
+    /** Returns one page of the run's matching commands, the newest first. */
     @GetMapping("/runs/{rootId}/commands")
     FoundCommands commands(
             @PathVariable("rootId") String rootId,
@@ -90,7 +90,7 @@ final class RunApi {
                 .orElseThrow(() -> RunRefused.unknown("run", rootId));
     }
 
-    /** What a task showed when a person answered it, by the name of the variable that it showed. */
+    /** Returns the data that a task showed when a person answered it, keyed by variable name. */
     @GetMapping("/runs/{rootId}/decisions/{number}")
     JsonNode shown(@PathVariable("rootId") String rootId, @PathVariable("number") long number) {
         return evidence.shown(rootId, number)
@@ -129,7 +129,7 @@ final class RunApi {
                 .body(new Accepted(rootId, "What was stuck is being tried again."));
     }
 
-    /** An administrator has looked at the cluster that a run which is over keeps, and gives it back. */
+    /** Releases the cluster that an ended run still holds, after an administrator has inspected it. */
     @PostMapping(path = "/runs/{rootId}/give-back", consumes = MediaType.APPLICATION_JSON_VALUE)
     Accepted giveBack(@PathVariable("rootId") String rootId, @RequestBody Why request) {
         String reason = request.reason();

@@ -17,11 +17,11 @@ import org.apache.commons.csv.CSVPrinter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs as a table for a spreadsheet, by RFC 4180. A cell that a spreadsheet would take for a formula gets an apostrophe before
- * it: reasons and names are written by people. Never closes what it writes to, so that a table that breaks off does not look whole.
+ * Writes runs as CSV (RFC 4180). People type reasons and names, so a cell that looks like a formula gets a leading
+ * apostrophe. Never closes the output, because a truncated download would then look complete.
  *
- * <p>{@code started} and {@code ended} are in UTC, as programs read them since the first release. People read the last columns, which
- * have the same in the zone of the pages.
+ * <p>{@code started} and {@code ended} are in UTC, and programs rely on that. The last columns repeat both times for
+ * people, in the time zone of the pages.
  */
 final class RunCsv {
 
@@ -52,16 +52,16 @@ final class RunCsv {
     private final CSVPrinter printer;
 
     /**
-     * Begins the table with its head.
+     * Writes the header row.
      *
-     * @param zone of the pages
+     * @param zone the time zone of the pages
      */
     RunCsv(Appendable out, ZoneId zone) throws IOException {
         this.zone = zone;
         this.printer = CSVFormat.RFC4180.builder().setHeader(COLUMNS).get().print(out);
     }
 
-    /** @param approvers who agreed to the plan of each run, by its id */
+    /** @param approvers maps each run's id to the person who approved its plan */
     void add(Collection<Facts> runs, Map<String, String> approvers) throws IOException {
         for (Facts run : runs) {
             printer.printRecord(

@@ -18,13 +18,13 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What people and pages take away of runs: diagrams, outputs, bug reports, and the record of a whole run. */
+/** Serves the downloads of a run: diagrams, outputs, bug reports and the whole record. */
 @RestController
 final class RunDownloads {
 
     private static final Duration A_VERSION_NEVER_CHANGES = Duration.ofDays(1);
 
-    /** Taken for what it is said to be, whatever it looks like: it holds what hosts printed. */
+    /** Stops browsers from guessing the content type or running scripts. The files contain output from hosts. */
     private static final Map<String, String> AS_IT_IS =
             Map.of("X-Content-Type-Options", "nosniff", "Content-Security-Policy", "sandbox; default-src 'none'");
 
@@ -77,14 +77,14 @@ final class RunDownloads {
         return file.read(rootId).orElseThrow(() -> RunRefused.unknown("run", rootId));
     }
 
-    /** What a command was given on its standard input, as plain text. */
+    /** Returns a command's standard input as plain text. */
     @GetMapping("/runs/{rootId}/commands/{number}/in")
     ResponseEntity<byte[]> input(@PathVariable("rootId") String rootId, @PathVariable("number") long number) {
         return text(evidence.input(rootId, number)
                 .orElseThrow(() -> RunRefused.unknown("input in this run", Long.toString(number))));
     }
 
-    /** All that is kept of what a command printed, as plain text. */
+    /** Returns a command's whole stored output as plain text. */
     @GetMapping("/runs/{rootId}/commands/{number}/{stream:out|err}")
     ResponseEntity<byte[]> output(
             @PathVariable("rootId") String rootId,
@@ -108,7 +108,7 @@ final class RunDownloads {
         return file(new MediaType(MediaType.TEXT_MARKDOWN, StandardCharsets.UTF_8), rootId, number, masked, Ending.md);
     }
 
-    /** The same, with the logs that go with it. */
+    /** Returns a bug report together with its logs. */
     @GetMapping("/runs/{rootId}/reports/{number}.zip")
     ResponseEntity<byte[]> archive(
             @PathVariable("rootId") String rootId,

@@ -26,24 +26,24 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter.SseEventBuilder;
 
 /**
- * Tells onlookers how a run is each time something in it has changed, as server-sent events: {@code run} with a
- * {@link LiveRun}, or {@code trouble} with a sentence while it cannot be read.
+ * Sends each change of a run to its onlookers as a server-sent event. The event is {@code run} with a {@link LiveRun},
+ * or {@code trouble} with a sentence while the run cannot be read.
  *
- * <p>One look a second serves all who look at the same run; a run that nobody looks at costs nothing. An onlooker whose line
- * is slow is told the latest only, and holds up nobody else. Thread-safe.
+ * <p>One poll per second serves all onlookers of a run; a run without onlookers is not polled. An onlooker with a slow
+ * connection gets only the latest event and does not delay the others. Thread-safe.
  */
 @Component
 final class RunFeed implements SmartLifecycle {
 
-    /** How many commands stand in an event; more are asked for. */
+    /** How many commands an event carries. Clients request older ones separately. */
     static final int COMMANDS = 20;
 
     private static final Duration EVERY = Duration.ofSeconds(1);
 
-    /** Without a word for so long, a proxy between would take the line for dead. */
+    /** The keep-alive interval, in polls. A proxy would close a connection that stays silent for long. */
     private static final int LOOKS_BETWEEN_SIGNS_OF_LIFE = 15;
 
-    /** Then the browser asks again by itself, and who it is, is checked again. */
+    /** The lifetime of a stream. The browser then reconnects by itself and is authenticated again. */
     private static final Duration LONGEST = Duration.ofMinutes(5);
 
     private static final Logger log = LoggerFactory.getLogger(RunFeed.class);
@@ -69,18 +69,14 @@ final class RunFeed implements SmartLifecycle {
         };
     }
 
-    /** A run with onlookers, and what all of them were told last; null if that must be said again. */
+    /** A run's onlookers and the JSON last sent to them. Setting {@code told} to null forces a resend. */
     private static final class Watched {
 
         final Set<Onlooker> onlookers = ConcurrentHashMap.newKeySet();
         volatile @Nullable String told;
     }
 
-    /**
-     * Begins to tell about a run.
-     *
-     * @return empty if there is no such run
-     */
+    /** Opens an event stream for a run; empty if there is no such run. */
     Optional<SseEmitter> follow(String rootId) {
         return look(rootId).map(live -> {
             SseEmitter emitter = new SseEmitter(LONGEST.toMillis());
@@ -99,14 +95,14 @@ final class RunFeed implements SmartLifecycle {
         watched.compute(onlooker.rootId, (id, known) -> {
             Watched run = known == null ? new Watched() : known;
             run.onlookers.add(onlooker);
-            // what has changed since the look that the onlooker was told of
+            // force a resend: the run may have changed since this onlooker's first event
             run.told = null;
             return run;
         });
         onlooker.emitter.onCompletion(() -> leave(onlooker));
         onlooker.emitter.onTimeout(onlooker.emitter::complete);
         onlooker.emitter.onError(broken -> leave(onlooker));
-        // whoever comes just as all are sent away
+        // stop() may have missed an onlooker that joined at the same moment
         if (!open) {
             onlooker.end();
         }
@@ -130,7 +126,7 @@ final class RunFeed implements SmartLifecycle {
             try {
                 lookAt(rootId, run);
             } catch (Throwable failure) {
-                // also an error: what is thrown on ends the looks at all runs
+                // catch errors too: anything thrown from here would end the polling of all runs
                 run.told = null;
                 if (DatabaseTrouble.of(failure).isEmpty()) {
                     log.warn("the run {} cannot be read for its onlookers", rootId, failure);
@@ -175,7 +171,7 @@ final class RunFeed implements SmartLifecycle {
         clock.scheduleWithFixedDelay(this::lookAtAll, EVERY.toMillis(), EVERY.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Before the web server, which waits for every request that is not over. */
+    /** Stops the feed before the web server, which waits for all open requests. */
     @Override
     public int getPhase() {
         return Integer.MAX_VALUE;
@@ -193,7 +189,7 @@ final class RunFeed implements SmartLifecycle {
         return open;
     }
 
-    /** One who looks at a run; what comes while the last event is still on its way replaces what waits. */
+    /** One client of the feed. While an event is being sent, each new event replaces the pending one. */
     private final class Onlooker {
 
         private final String rootId;
@@ -219,7 +215,7 @@ final class RunFeed implements SmartLifecycle {
             }
         }
 
-        /** After what waits to be said. */
+        /** Closes the stream after sending the pending event. */
         void end() {
             ending.set(true);
             send();

@@ -37,16 +37,13 @@ import org.springframework.stereotype.Component;
 import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.context.Context;
 
-/**
- * Writes the record of a run as a file: as JSON, or as a page that holds that JSON and all that it takes to show it, and asks
- * no server for anything. Thread-safe.
- */
+/** Writes a run's record as JSON, or as a page that embeds the JSON and needs no server. Thread-safe. */
 @Component
 final class RunFile {
 
     private static final int ALL = Integer.MAX_VALUE;
 
-    /** A command may have printed a megabyte to either side. */
+    /** Commands read per batch. Each may have a megabyte of both standard output and standard error. */
     private static final int AT_ONCE = 10;
 
     private final RunReader reader;
@@ -160,13 +157,13 @@ final class RunFile {
     }
 
     void writeJson(RunRecord record, Writer out) throws IOException {
-        // never closed: that would end the file in good order also where it breaks off
+        // never close the generator: that would make a truncated file look complete
         json.writeValue(json.createGenerator(out).useDefaultPrettyPrinter(), record);
         out.flush();
     }
 
     void writePage(RunRecord record, Writer out) throws IOException {
-        // where the record goes: together they are too large to be made in one piece
+        // a placeholder for the record, which is too large to render with the page in memory
         String place = UUID.randomUUID().toString();
         String page = templates.process(
                 "run-file",
@@ -195,7 +192,7 @@ final class RunFile {
         out.flush();
     }
 
-    /** What a host printed must not end the element that the record stands in. */
+    /** Escapes markup, so that a host's output cannot close the HTML element that holds the record. */
     private static final class NoMarkup extends CharacterEscapes {
 
         private static final long serialVersionUID = 1L;

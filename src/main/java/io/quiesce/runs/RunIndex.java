@@ -8,14 +8,14 @@ import org.springframework.jdbc.support.MetaDataAccessException;
 import org.springframework.stereotype.Component;
 
 /**
- * Sees to an index of all that runs are searched for and put in order by, on the engine's table of process instances. An H2
- * finds 20,000 runs in it within 50 ms, and needs a second to read the rows themselves. A PostgreSQL needs no such index, and
- * takes no row into one that is longer than a third of a page.
+ * On H2, indexes the engine's table of process instances by all columns that the run search filters or sorts by. H2
+ * scans 20,000 runs in the index within 50 ms, but needs a second for the rows themselves. PostgreSQL needs no such
+ * index, and rejects index rows longer than a third of a page.
  */
 @Component
 final class RunIndex {
 
-    /** The engine makes its tables itself, later than ours are made. */
+    /** Depends on the engine so that its tables exist. The engine creates them after our migrations have run. */
     RunIndex(ProcessEngine engine, DataSource database) throws MetaDataAccessException {
         String product = JdbcUtils.extractDatabaseMetaData(database, metadata -> metadata.getDatabaseProductName());
         if (product.equals("H2")) {

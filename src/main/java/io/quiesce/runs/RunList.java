@@ -25,10 +25,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Which runs there are, and the facts of each. Thread-safe.
+ * Reads runs and their key facts from the engine's history. Thread-safe.
  *
- * <p>Cluster and reason are what the run was started with, and the node is that of the business key: variables can be
- * overwritten later by whoever completes a task. How it ended is read from the end event it reached, for the same reason.
+ * <p>Cluster and reason come from the start values, the node from the business key, and the outcome from the end event.
+ * Current variables are not used, because a user who completes a task can overwrite them.
  */
 @Component
 final class RunList {
@@ -62,7 +62,7 @@ final class RunList {
         return factsOf(ids.stream().map(roots::get).filter(Objects::nonNull).toList());
     }
 
-    /** The process instances of a run, the root first, up to so many; empty if there is no such run. */
+    /** Returns the first process instances of a run, the root first; empty if there is no such run. */
     List<HistoricProcessInstance> instances(String rootId, int atMost) {
         List<HistoricProcessInstance> instances =
                 Visitor.bypassingRights(identity, () -> history.createHistoricProcessInstanceQuery()
@@ -160,13 +160,13 @@ final class RunList {
         if (root.getEndTime() == null) {
             return State.running;
         }
-        // REST and Cockpit say "externally terminated", the engine's Java interface says why only
+        // REST and Cockpit set "externally terminated"; the Java API sets only a delete reason
         boolean deleted = root.getDeleteReason() != null
                 || HistoricProcessInstance.STATE_EXTERNALLY_TERMINATED.equals(root.getState());
         return deleted ? State.deleted : State.ended;
     }
 
-    /** To the engine, a run that was aborted without a diagram's help is a deleted one. */
+    /** A run aborted without an abort handler has an outcome too, although the engine records it as deleted. */
     private static boolean reached(State state, End end) {
         return state == State.ended || end.id().equals(UndrawnAbort.OUTCOME);
     }
@@ -184,7 +184,7 @@ final class RunList {
         };
     }
 
-    /** The end alone would promise too much, such as that an environment is off whose volumes were not flushed. */
+    /** Appends the debts. The end's name alone could say "off" and hide that volumes were not flushed. */
     private static String told(String end, List<Debt> owed) {
         return Stream.concat(Stream.of(end), owed.stream().map(Debt::words)).collect(Collectors.joining(", "));
     }
@@ -199,7 +199,7 @@ final class RunList {
                         instance.getProcessDefinitionVersion(), () -> versionIn(instance.getProcessDefinitionId())));
     }
 
-    /** The id of a definition outlives it, and is made of its key, its version and a number. */
+    /** Reads the version of a deleted definition from its id, which has the form {@code key:version:number}. */
     private static int versionIn(String definitionId) {
         String[] parts = definitionId.split(":", -1);
         return parts.length == 3 && parts[1].matches("[0-9]{1,9}") ? Integer.parseInt(parts[1]) : 0;
@@ -207,7 +207,7 @@ final class RunList {
 
     private Map<String, Map<String, String>> startedWith(Collection<String> ids) {
         Map<String, Map<String, String>> asked = new HashMap<>();
-        // what a run is started with is set by the process instance itself and by none of its activities
+        // start values carry the id of the process instance as their activity instance id
         jdbc.sql("select PROC_INST_ID_, NAME_, TEXT_ from ACT_HI_DETAIL where ACT_INST_ID_ in (:ids)"
                         + " and NAME_ in ('cluster', 'reason') and TEXT_ is not null"
                         + " order by TIME_, SEQUENCE_COUNTER_")
@@ -222,8 +222,8 @@ final class RunList {
     private record End(String id, String name) {}
 
     /**
-     * The end that each run reached. The engine keeps it with the run, but for one that was interrupted, by an abort say:
-     * there it keeps the event sub-process, and the end is the last one of all.
+     * Returns the end event that each run reached. For an interrupted run, such as an aborted one, the engine records
+     * the event sub-process instead. The last end event in the run's history is used then.
      */
     private Map<String, End> ends(Collection<String> ids) {
         Map<String, End> ends = ends(ids, "a.ACT_ID_ = p.END_ACT_ID_");

@@ -32,7 +32,7 @@ final class RunPages {
     private static final int MOST_IN_A_FILE = 100_000;
     private static final int AT_ONCE = 500;
 
-    /** Without it a spreadsheet takes the letters for those of an old code page. */
+    /** Without this mark, a spreadsheet decodes the file with a legacy code page. */
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     private final Overview overview;
@@ -82,9 +82,9 @@ final class RunPages {
     }
 
     /**
-     * What is on, for those who may look at runs; for whoever else comes so far, what is not deployed and nothing of runs.
+     * Shows the front page. A user who may not look at runs sees only the files that are not deployed.
      *
-     * @param all whether lists that are long are shown to their ends
+     * @param all whether long lists are shown in full
      */
     @GetMapping("/")
     String home(@RequestParam(name = "all", defaultValue = "false") boolean all, Model model) {
@@ -101,7 +101,7 @@ final class RunPages {
         return page("home", model);
     }
 
-    /** Runs that were searched for; what cannot be searched for is said, and stays in the form. */
+    /** Shows the search results. For an invalid query, shows the error and keeps the input in the form. */
     @GetMapping("/runs")
     String list(@RequestParam Map<String, String> parameters, Model model, HttpServletResponse response) {
         try {
@@ -128,7 +128,7 @@ final class RunPages {
         return page("runs", model);
     }
 
-    /** All runs that were searched for, as a file. Who saves it with a browser opens it in a spreadsheet, programs do not. */
+    /** Exports the search results. Only browsers get a byte order mark, since their users open a spreadsheet. */
     @GetMapping("/runs.csv")
     void csv(
             @RequestParam Map<String, String> parameters,

@@ -19,18 +19,18 @@ import java.util.TreeSet;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * Which runs somebody looks for, as the address of the page says it. What is empty is not asked for.
+ * A search for runs, parsed from the page's URL. An empty value does not filter.
  *
- * @param words beginnings of words of the reason, comments, notes, commands and outputs; a letter alone or an address is the word
- *     itself; a run must have each
+ * @param words prefixes that must all occur in the run's reason, comments, notes, commands or outputs; a single letter
+ *     or an address must match a whole word
  * @param node a node that the run is about or has sent anything to
- * @param version of the runbook; 0 for any
+ * @param version the runbook's version; 0 for any
  * @param person who started, aborted or deleted the run, decided anything in it or gave its cluster back
- * @param outcome the id of the end that it reached
- * @param from the earliest start; the moment itself is included
- * @param to the latest start; the moment itself is not included
- * @param page the first is 1
- * @param given what was given, by name, for links to the same
+ * @param outcome the id of the end event that the run reached
+ * @param from the earliest start, inclusive
+ * @param to the latest start, exclusive
+ * @param page the page number, starting at 1
+ * @param given the request parameters, for links to the same search
  */
 record RunQuery(
         List<String> words,
@@ -55,7 +55,7 @@ record RunQuery(
     private static final int MOST_WORDS = 8;
     private static final int MOST_PAGES = 100_000;
 
-    /** By what runs are put in order, each as the address calls it. */
+    /** The sort keys. The URL spells them in lower case. */
     enum Order {
         STARTED,
         ENDED,
@@ -75,10 +75,10 @@ record RunQuery(
     }
 
     /**
-     * Reads what was asked for.
+     * Parses the request parameters.
      *
-     * @param zone of dates and times without one
-     * @throws RunRefused if something is not known or not what was expected, with a sentence that names it
+     * @param zone the time zone for dates and times that name none
+     * @throws RunRefused if a parameter is unknown or invalid; the message names the parameter
      */
     static RunQuery of(Map<String, String> parameters, ZoneId zone) {
         Map<String, String> given = new LinkedHashMap<>();
@@ -114,7 +114,7 @@ record RunQuery(
                 given);
     }
 
-    /** What cannot be searched for, as it was given: for the fields of the form and nothing else. */
+    /** Wraps invalid parameters so that the form can show them again. Do not search with the result. */
     static RunQuery refused(Map<String, String> parameters, ZoneId zone) {
         Map<String, String> given = new LinkedHashMap<>(parameters);
         given.replaceAll((name, value) -> value.strip());
@@ -189,7 +189,7 @@ record RunQuery(
                 .formatted(sort, String.join(", ", known)));
     }
 
-    /** A day alone means its beginning; as the end of a time, that of the next one. */
+    /** A date without a time means the start of that day. As an upper bound it means the start of the next day. */
     private static Optional<Instant> moment(Map<String, String> given, String name, ZoneId zone, int daysAfter) {
         String value = given.get(name);
         if (value == null) {
@@ -223,31 +223,31 @@ record RunQuery(
         return words.stream().anyMatch(Words::isNumber);
     }
 
-    /** Whether anything but words does. */
+    /** Whether any filter other than the search text is set. */
     public boolean narrowsMore() {
         return given.keySet().stream()
                 .anyMatch(name -> !Set.of("sort", "page", "text").contains(name));
     }
 
-    /** The value of one thing as it was given, for the field of a form; empty if it was not. */
+    /** Returns a parameter as the user typed it, for a form field; empty if it is absent. */
     public String value(String name) {
         return given.getOrDefault(name, "");
     }
 
-    /** The address of the same search, from {@code ?} on, put in another order: the other way round if it is this one. */
+    /** Returns the query string of this search sorted by {@code word}. Reverses the order if already sorted by it. */
     public String sorted(String word) {
         boolean other = order.word().equals(word) ? !descending : word.equals("started") || word.equals("took");
         return with("sort", (other ? "-" : "") + word);
     }
 
-    /** The address of another page of it, from {@code ?} on. */
+    /** Returns the query string of another page of this search, including the {@code ?}. */
     public String onPage(int number) {
         Map<String, String> changed = new LinkedHashMap<>(given);
         changed.put("page", Integer.toString(number));
         return address(changed);
     }
 
-    /** The address of all of it, from {@code ?} on. */
+    /** Returns the query string of this search without a page number, including the {@code ?}. */
     public String onOnePage() {
         Map<String, String> changed = new LinkedHashMap<>(given);
         changed.remove("page");

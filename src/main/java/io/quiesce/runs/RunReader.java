@@ -27,13 +27,13 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Looks at a run, while it is on and after its end. Thread-safe; one look is about twenty short queries. */
+/** Reads the state of an active or ended run. Thread-safe. One read takes about twenty short queries. */
 @Component
 final class RunReader {
 
     static final int MOST_COMMANDS = 200;
 
-    /** More than any command has. */
+    /** Higher than any command number. */
     static final long NEWEST = Long.MAX_VALUE;
 
     private static final int MOST_SAMPLES = 1000;
@@ -91,9 +91,9 @@ final class RunReader {
     }
 
     /**
-     * Looks at a run.
+     * Reads a run.
      *
-     * @param commands how many commands to show, between 0 and {@value #MOST_COMMANDS}; other numbers are moved there
+     * @param commands how many commands to show; clamped to the range from 0 to {@value #MOST_COMMANDS}
      * @param drain the drain to show; null for the latest
      * @return empty if there is no such run
      */
@@ -104,11 +104,7 @@ final class RunReader {
                 instances -> read(rootId, instances, bounded(commands), MOST_ENTRIES, drain));
     }
 
-    /**
-     * Looks at everything of a run but its commands.
-     *
-     * @return empty if there is no such run
-     */
+    /** Reads a run with all its entries but without its commands; empty if there is no such run. */
     Optional<LiveRun> lookAtAll(String rootId) {
         return of(rootId, ALL, instances -> read(rootId, instances, 0, ALL, null));
     }
@@ -202,7 +198,7 @@ final class RunReader {
                 .orElse(Map.of());
     }
 
-    /** To ten seconds: onlookers are told of a run again whenever a sentence has changed. */
+    /** Rounds down to ten seconds, because every change in a sentence sends onlookers a new event. */
     private Instant now() {
         long seconds = clock.instant().getEpochSecond();
         return Instant.ofEpochSecond(seconds - seconds % 10);

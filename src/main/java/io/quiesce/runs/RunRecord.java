@@ -9,21 +9,21 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that is known of a run, to be filed. Its components are the fields of the JSON file.
+ * The complete record of a run, for archiving. Its components are the fields of the JSON file.
  *
- * @param made when this began to be read; of a run that is on, some of what happened meanwhile may be in it
- * @param madeFor who asked for it
- * @param run as the pages show it, but for its commands, and with all of its entries
+ * @param made when reading began; the record of an active run may include some later events
+ * @param madeFor the user who requested the record
+ * @param run the run as the pages show it, with all entries but without commands
  * @param plan the plan that was made last, or null if there was none
  * @param drains all drains with all samples
- * @param shown what each decision's task showed, by the decision's number
- * @param reportFiles the files of the bug reports, the newest report first. The record does not hold them: their logs are
- *     outputs that it has already
- * @param path the sequence flows taken, in this order
+ * @param shown the data that each decision's task showed, keyed by the decision's number
+ * @param reportFiles the files of the bug reports, the newest report first. Their content is omitted, because the
+ *     record already has their logs as command output
+ * @param path the sequence flows in the order taken
  * @param diagrams the diagrams as BPMN, by the id of their definition
- * @param missing what could not be read any more, a sentence each
- * @param commands all commands, the oldest first, with all that is kept of what they printed; read while they are gone through
- * @param inputs what these commands were given on standard input, each text once; read after them
+ * @param missing one sentence for each part that could no longer be read
+ * @param commands all commands with their whole stored output, the oldest first; loaded during iteration
+ * @param inputs the distinct standard inputs of the commands; loaded after the commands
  */
 record RunRecord(
         Instant made,
@@ -48,19 +48,19 @@ record RunRecord(
         missing = List.copyOf(missing);
     }
 
-    /** What was going to be done, its fingerprint, and who agreed to exactly that; null if nobody has. */
+    /** A plan and its hash. {@code approvedBy} is null unless a person approved exactly this plan. */
     record Plan(String hash, @Nullable String approvedBy, JsonNode body) {}
 
-    /** What stands on the standard input of each command whose {@code input} has this SHA-256. */
+    /** The standard input of every command whose {@code input} has this SHA-256. */
     record Given(String sha256, String text) {}
 
     /**
-     * A file of a bug report, by which one that somebody shows can be told to be that one.
+     * Describes a file of a bug report, so that a copy can be verified against the record.
      *
      * @param report the number of the report in the run
-     * @param masked whether names and addresses are masked in it
-     * @param path where it is downloaded, below the address of Quiesce
-     * @param sha256 in hexadecimal digits
+     * @param masked whether names and addresses are masked in the file
+     * @param path the download path, relative to the base URL of Quiesce
+     * @param sha256 the file's hash, in hexadecimal
      */
     record ReportFile(int report, boolean masked, String name, String path, long bytes, String sha256) {}
 

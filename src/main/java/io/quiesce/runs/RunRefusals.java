@@ -30,7 +30,7 @@ final class RunRefusals {
 
     record Refusal(String type, String message) {}
 
-    /** Keeps what a person wanted to do. What somebody only wanted to read leaves no trace. */
+    /** Records a refused POST as an attempt. Refused reads are not recorded. */
     @ExceptionHandler
     ResponseEntity<Refusal> refused(RunRefused refused, HttpServletRequest request) {
         if (request.getMethod().equals("POST")) {

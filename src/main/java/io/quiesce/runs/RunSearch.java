@@ -20,15 +20,15 @@ import org.springframework.stereotype.Component;
 /**
  * Finds runs. Thread-safe.
  *
- * <p>Reads the engine's table of process instances by SQL: its queries know neither words nor nodes, and count all that
- * they find, while people want to know whether there is more.
+ * <p>Reads the engine's table of process instances with SQL. The engine's query API cannot filter by word or node. It
+ * also counts every match, while users only need to know whether there are more.
  */
 @Component
 final class RunSearch {
 
     static final int PER_PAGE = 50;
 
-    /** So many are counted; that there are more is all that is said then. */
+    /** Counting stops at this number. Beyond it, the page only says that there are more. */
     static final int COUNTED = 1_000;
 
     private static final String ROOTS = "p.SUPER_PROCESS_INSTANCE_ID_ is null";
@@ -79,7 +79,7 @@ final class RunSearch {
         return found(query, ids, count(condition));
     }
 
-    /** The page that these runs begin with; any after it only tell that there are more. */
+    /** Builds a page from the first ids. Further ids only show that there is a next page. */
     private Found found(RunQuery query, List<String> ids, int counted) {
         return new Found(
                 runs.facts(ids.subList(0, Math.min(ids.size(), PER_PAGE))),
@@ -89,7 +89,7 @@ final class RunSearch {
                 ids.size() > PER_PAGE);
     }
 
-    /** The ids of all that is found, in the order of the query. */
+    /** Returns the ids of the matching runs, in the query's sort order. */
     List<String> all(RunQuery query, int atMost) {
         Condition condition = condition(query);
         return hasWords(query)
@@ -99,7 +99,7 @@ final class RunSearch {
                 : ids(query, condition, " fetch first " + atMost + " rows only");
     }
 
-    /** The runs that were over last, the latest first. */
+    /** Returns the ids of the most recently ended runs, the latest first. */
     List<String> lately(int atMost) {
         return jdbc.sql("select p.ID_ from ACT_HI_PROCINST p where " + ROOTS + " and p.END_TIME_ is not null"
                         + " order by p.END_TIME_ desc, p.ID_ fetch first " + atMost + " rows only")
@@ -108,10 +108,10 @@ final class RunSearch {
     }
 
     /**
-     * Of each cluster the runs that were over last, the latest first. Runs that have changed nothing, since nobody agreed to their
-     * plan and they sent nothing but reads, come last: commands are looked through only of twenty-one.
+     * Maps each cluster to its most recently ended runs, the latest first. Runs with an unapproved plan that only read
+     * come last, because they changed nothing. Only the latest 21 runs of a cluster are examined.
      *
-     * @param only the cluster that is asked for; empty for all
+     * @param only the cluster to search; empty for all
      */
     Map<String, List<String>> lastEnded(String only, int atMost) {
         String cluster = "case when position('/' in p.BUSINESS_KEY_) > 0"
@@ -141,7 +141,7 @@ final class RunSearch {
         return !words(query).isEmpty();
     }
 
-    /** A node stands among the words of the runs that have to do with it. */
+    /** Includes the node filter, because a run's nodes are indexed among its words. */
     private static List<Wanted> words(RunQuery query) {
         List<Wanted> words = new ArrayList<>();
         if (!query.node().isEmpty()) {
@@ -151,7 +151,7 @@ final class RunSearch {
         return words;
     }
 
-    /** With one letter so many words begin that nobody who types it means them; who types 10.0.0.1 does not mean 10.0.0.12. */
+    /** A single letter would match too many words as a prefix, and 10.0.0.1 must not match 10.0.0.12. */
     private static boolean isWhole(String word) {
         return word.codePointCount(0, word.length()) == 1 || Words.isAddress(word);
     }
@@ -189,7 +189,7 @@ final class RunSearch {
                 : column + direction + ", p.START_TIME_ desc, p.ID_";
     }
 
-    /** What is asked for in SQL, with its parameters in their order. */
+    /** The from and where clauses of a search, with their positional parameters. */
     private record Condition(String from, List<Object> parameters) {
 
         StatementSpec ask(JdbcClient jdbc, String sql) {
@@ -261,7 +261,7 @@ final class RunSearch {
         };
     }
 
-    /** The engine keeps times without a zone, in that of the server. */
+    /** The engine stores times as the server's local time, without a zone. */
     private static Object time(Instant moment) {
         return Timestamp.from(moment);
     }

@@ -15,13 +15,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Tells which runs have words. Thread-safe.
+ * Filters runs by the words they contain. Thread-safe.
  *
- * <p>All runs that have a word are read at once, from the word to the runs. The beginning of a word that stands for so many
- * words that this would take long is in nearly every run, so runs are asked one after the other, as far as somebody reads.
+ * <p>Normally one query fetches all runs that have a word. That is slow for a very common prefix, which nearly every
+ * run has. For such a prefix the runs are checked in batches, only as far as the caller reads.
  *
- * <p>This class chooses between the two ways, because the databases choose badly. H2 would look at 20,000 runs for
- * a word that three of them have.
+ * <p>This class chooses between the two ways, because the databases choose badly. H2 would look at 20,000 runs for a
+ * word that three of them have.
  */
 @Component
 final class RunsByWord {
@@ -33,15 +33,15 @@ final class RunsByWord {
     private final int mostRead;
 
     /**
-     * What a run must have: a word between these, in UTF-8.
+     * A range of words in UTF-8. A run matches if it has a word in the range.
      *
-     * @param from the first of them
-     * @param to the first that comes after them
-     * @param isWhole whether it is one word only, of which no run has more
+     * @param from the lower bound, inclusive
+     * @param to the upper bound, exclusive
+     * @param isWhole whether the range is a single word, which has at most one row per run
      */
     record Wanted(byte[] from, byte[] to, boolean isWhole) {
 
-        /** A word that begins so; no letter in UTF-8 has the byte that is put after it. */
+        /** Matches all words with this prefix. The upper bound ends in a byte that never occurs in UTF-8. */
         static Wanted beginning(String beginning) {
             return upTo(beginning, AFTER_ALL_LETTERS);
         }
@@ -67,18 +67,14 @@ final class RunsByWord {
     /**
      * For tests.
      *
-     * @param mostRead words that are read at once
+     * @param mostRead the most rows fetched for a prefix before the runs are checked in batches instead
      */
     RunsByWord(JdbcClient jdbc, int mostRead) {
         this.jdbc = jdbc;
         this.mostRead = mostRead;
     }
 
-    /**
-     * Those runs that have all of the words, in the given order.
-     *
-     * @return reads the database while it is read itself
-     */
+    /** Returns the runs that have all the words, in the given order. The stream may query the database lazily. */
     Stream<String> having(List<Wanted> words, List<String> runs) {
         List<String> left = runs;
         List<Wanted> frequent = new ArrayList<>();
@@ -113,7 +109,7 @@ final class RunsByWord {
         Map<String, Object> values = new HashMap<>(Map.of("runs", runs));
         for (Wanted word : words) {
             int number = values.size();
-            // no "exists": a PostgreSQL would rather read all runs that have the word, for each two hundred anew
+            // avoid "exists": PostgreSQL would read all runs that have the word, again for each batch
             sql.append(" and (select 1 from run_word w where w.root_id = p.ID_ and w.word >= :from")
                     .append(number)
                     .append(" and w.word < :to")

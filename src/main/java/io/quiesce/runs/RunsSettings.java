@@ -8,8 +8,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 /**
  * Says how long runs are kept.
  *
- * @param keepFor how long after its end a run is removed; null for never. A week is the least: a restart also reads of
- *     shutdowns that were broken off on the day before the last one
+ * @param keepFor how long after its end a run is removed; null for never. The minimum is a week, because a restart also
+ *     reads the records of shutdowns aborted in the day before the last shutdown
  */
 @ConfigurationProperties("quiesce.runs")
 record RunsSettings(@Nullable Duration keepFor) {

@@ -14,7 +14,7 @@ import org.camunda.bpm.engine.history.HistoricVariableUpdate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds what it takes to start a run again whose plan was rejected. Such a run has done nothing yet. Thread-safe. */
+/** Finds the runbook and values to repeat a run whose plan was rejected. That run changed nothing. Thread-safe. */
 @Component
 final class SameAgain {
 
@@ -40,7 +40,7 @@ final class SameAgain {
         this.choices = choices;
     }
 
-    /** The runbook of a run whose plan was rejected; empty for any other run, and where people cannot start it any more. */
+    /** Returns the runbook if the run's plan was rejected and the runbook can still be started. */
     Optional<Next> of(Facts run) {
         String runbook = run.runbook().key();
         return run.state() == State.ended
@@ -52,7 +52,7 @@ final class SameAgain {
                 : Optional.empty();
     }
 
-    /** Nobody ever approved it. A run that a power failure has begun is over with that. */
+    /** Whether every answer to the plan was a rejection. False for a run that a power failure started. */
     private boolean isRejected(String rootId) {
         List<String> answers = jdbc.sql(
                         "select choice from decision where root_id = :run and task = 'Task_ApprovePlan'"
@@ -69,7 +69,7 @@ final class SameAgain {
         return search.all(ofCluster, 1).equals(List.of(run.id()));
     }
 
-    /** What a run was started with, by name. */
+    /** Returns the variables that the run was started with. */
     Map<String, Object> values(String rootId) {
         Map<String, Object> values = new HashMap<>();
         Visitor.bypassingRights(identity, () -> history.createHistoricDetailQuery()

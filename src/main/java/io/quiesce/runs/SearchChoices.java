@@ -27,7 +27,7 @@ import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.springframework.stereotype.Component;
 
-/** What people choose from when they look for runs. Thread-safe. */
+/** Supplies the choices of the search form: runbooks, their ends, clusters and nodes. Thread-safe. */
 @Component
 final class SearchChoices {
 
@@ -35,7 +35,7 @@ final class SearchChoices {
     private final RepositoryService repository;
     private final IdentityService identity;
 
-    /** By the ids of their definitions, which never change. */
+    /** Caches runbooks by definition id. A definition never changes. */
     private final Map<String, Runbook> read = new ConcurrentHashMap<>();
 
     SearchChoices(Inventory inventory, RepositoryService repository, IdentityService identity) {
@@ -45,11 +45,11 @@ final class SearchChoices {
     }
 
     /**
-     * A runbook as it is now.
+     * The latest version of a runbook.
      *
-     * @param purpose what it does, in one sentence of its diagram; empty if that says nothing
-     * @param ends in which a run of it may end, in the order of the diagram
-     * @param needsNodes whether it makes no sense while all nodes are off
+     * @param purpose the first sentence of the diagram's documentation; empty if there is none
+     * @param ends the possible ends of a run, in diagram order
+     * @param needsNodes whether the runbook needs at least one node that is on
      */
     record Runbook(String key, String name, String purpose, List<End> ends, boolean needsNodes) {
 
@@ -57,19 +57,19 @@ final class SearchChoices {
             ends = List.copyOf(ends);
         }
 
-        /** One that always makes sense. */
+        /** Creates a runbook that also makes sense while all nodes are off. */
         Runbook(String key, String name, String purpose, List<End> ends) {
             this(key, name, purpose, ends, false);
         }
     }
 
     /**
-     * An end of the whole run.
+     * An end event of the whole run.
      *
-     * @param interruption the event sub-process in which it lies, such as an abort; empty for one of the process itself
-     * @param tone how a run has fared that reached it, if the diagram tells
-     * @param next the runbook that makes sense afterwards, if the diagram names one
-     * @param nextName what people call that then, if the diagram has a better name than that of the runbook
+     * @param interruption the enclosing event sub-process, such as an abort; empty for an end of the main process
+     * @param tone the status of a run that ends here, if the diagram gives one
+     * @param next the key of the follow-up runbook, if the diagram names one
+     * @param nextName the label to show instead of that runbook's name, if the diagram gives one
      */
     record End(
             String id,
@@ -79,7 +79,7 @@ final class SearchChoices {
             Optional<String> next,
             Optional<String> nextName) {}
 
-    /** What people may start, by name. */
+    /** Returns the runbooks that can be started in Tasklist, sorted by name. */
     List<Runbook> runbooks() {
         return Visitor.bypassingRights(
                 identity,
@@ -126,7 +126,7 @@ final class SearchChoices {
         return new Ends(runbooks());
     }
 
-    /** The event sub-processes in which this end lies: they are what the engine keeps as the end of a run that reached it. */
+    /** Returns the event sub-processes that contain this end event. The engine records them as the run's end. */
     Set<String> interruptions(String end) {
         return runbooks().stream()
                 .flatMap(runbook -> runbook.ends().stream())
@@ -183,7 +183,7 @@ final class SearchChoices {
         };
     }
 
-    /** The first sentence of what the diagram says of itself. */
+    /** Returns the first sentence of the process documentation. */
     private static String purpose(BpmnModelInstance model, String key) {
         return process(model, key).stream()
                 .flatMap(process -> process.getDocumentations().stream())
@@ -192,7 +192,7 @@ final class SearchChoices {
                 .orElse("");
     }
 
-    /** The engine's own reader would load what an old diagram names as its schema. */
+    /** Avoids the engine's parser, which would load any schema that an old diagram refers to. */
     private BpmnModelInstance model(ProcessDefinition definition) {
         try (InputStream diagram = repository.getProcessModel(definition.getId())) {
             return DiagramText.read(FileText.of(diagram.readAllBytes()).text());

@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * The script and the style of the run page as they stand within a page that needs no server, and the content security policy
- * that lets these run and nothing else.
+ * The run page's scripts and styles, inlined for a page that needs no server. The content security policy allows
+ * exactly these.
  *
- * <p>Our modules import names from modules beside them and export declarations, and nothing more: each becomes a function that
- * answers what it exports.
+ * <p>Our modules only import names from sibling modules and export declarations. Each can therefore be bundled as a
+ * function that returns its exports.
  *
- * @param libraries scripts of others, which come before ours
- * @param script ours, a module
+ * @param libraries third-party scripts, which load before ours
+ * @param script our own code, as one module
  */
 record SelfContained(List<String> libraries, String script, String style, String policy) {
 
@@ -38,7 +38,6 @@ record SelfContained(List<String> libraries, String script, String style, String
         libraries = List.copyOf(libraries);
     }
 
-    /** The run page's. */
     static SelfContained runPage() {
         Map<String, String> modules = new LinkedHashMap<>();
         add("run", modules);
@@ -64,7 +63,7 @@ record SelfContained(List<String> libraries, String script, String style, String
         return new SelfContained(libraries, script, style, policy);
     }
 
-    /** Adds a module behind those that it needs. */
+    /** Adds a module after the modules that it imports. */
     private static void add(String name, Map<String, String> modules) {
         if (modules.containsKey(name)) {
             return;

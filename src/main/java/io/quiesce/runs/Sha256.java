@@ -4,12 +4,11 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** By what somebody sees whether bytes are still the same. */
 final class Sha256 {
 
     private Sha256() {}
 
-    /** In lower-case hexadecimal digits, as {@code sha256sum} prints it. */
+    /** Returns the hash in lower-case hexadecimal, as {@code sha256sum} prints it. */
     static String of(byte[] bytes) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));

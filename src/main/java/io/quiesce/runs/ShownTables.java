@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * Shows the rows of a decision's task as its form did: with the form's columns, by their titles. The variables behind a form
- * hold more than that, and steps read it.
+ * Reduces the tables stored with a decision to the columns and titles that the form showed. The variables behind a form
+ * have further fields, which steps read.
  */
 final class ShownTables {
 
@@ -23,7 +23,7 @@ final class ShownTables {
 
     private ShownTables() {}
 
-    /** @param kept what was kept with a decision; of earlier releases it stays as it is, since nobody kept the columns */
+    /** @param kept the data stored with a decision; returned unchanged if an earlier release stored no columns */
     static JsonNode asInForm(JsonNode kept) {
         if (!(kept instanceof ObjectNode) || !kept.path(TABLES).isArray()) {
             return kept;
@@ -45,7 +45,7 @@ final class ShownTables {
         return shown;
     }
 
-    /** Of two tables for the same rows a form shows the one whose columns the rows fill. */
+    /** If a form has several tables for the same rows, picks the first whose columns all have values. */
     private static JsonNode columns(ArrayNode rows, List<JsonNode> choices) {
         return choices.stream()
                 .filter(columns -> each(columns).allMatch(column -> each(rows)

@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Names steps as their diagram does, also one that could not begin, which history does not know. Must be asked outside of a
- * transaction, which a diagram that cannot be read would take along. Thread-safe.
+ * Looks up step names in the diagram, because the history lacks steps that failed to start. Call it outside a
+ * transaction, because an unreadable diagram would cause a rollback. Thread-safe.
  */
 @Component
 final class StepNames {

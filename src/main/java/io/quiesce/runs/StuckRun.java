@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Tries again, on behalf of a person, what is stuck in a run: steps that broke, outcomes that could not be used, jobs that the
- * engine has given up, and cleaning up after a deletion. Nobody who looks at a run can tell these apart, nor needs to.
+ * Retries everything stuck in a run: failed steps, unusable outcomes, jobs without retries, and the clean-up after a
+ * deletion. The person who asks cannot tell these apart and does not need to.
  */
 @Component
 final class StuckRun {
@@ -58,7 +58,7 @@ final class StuckRun {
             }
             transcript.note(rootId, "%s had what was stuck tried again.".formatted(visitor.person()));
             if (!jobs.isEmpty()) {
-                // once: whoever asked sees at once whether that was enough
+                // only one attempt, so that the person sees the result at once
                 management.setJobRetries(jobs, 1);
             }
             work.retryAll(rootId);

@@ -1,13 +1,13 @@
 package io.quiesce.runs;
 
-/** How something fares, as its sign, its colour and its word on the pages say it. */
+/** The status of a run or a cluster. It selects the icon, the colour and the label on the pages. */
 enum Tone {
     waits("Waits for a person"),
     work("At work"),
     good("Done"),
     remarks("Done, with remarks"),
     bad("Not done"),
-    /** Nothing tells whether it went well. */
+    /** Neutral: not known to be good or bad. */
     over("Ended");
 
     private final String word;

@@ -7,7 +7,7 @@ final class Took {
 
     private Took() {}
 
-    /** To the minute, the hour or the day, for what goes on. */
+    /** Formats a duration that is still growing, in whole minutes, hours or days. */
     static String roughly(Duration duration) {
         long minutes = Math.max(0, duration.toMinutes());
         if (minutes < 1) {

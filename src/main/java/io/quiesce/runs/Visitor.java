@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The person behind a request.
  *
  * @param person the login; empty if nobody is logged in
- * @param groups what the person is a member of
+ * @param groups the ids of the person's groups
  */
 record Visitor(String person, Set<String> groups) {
 
@@ -29,7 +29,7 @@ record Visitor(String person, Set<String> groups) {
         groups = Set.copyOf(groups);
     }
 
-    /** Whoever the engine thinks is asking. */
+    /** Returns the engine's currently authenticated user. */
     static Visitor of(IdentityService identity) {
         Authentication now = identity.getCurrentAuthentication();
         return now == null || now.getUserId() == null
@@ -78,8 +78,8 @@ record Visitor(String person, Set<String> groups) {
     }
 
     /**
-     * Does something that the person's rights in the engine do not cover, after a check of ours that does. The engine
-     * knows nobody meanwhile, and checks nothing.
+     * Runs {@code act} without authentication, so that the engine checks no permissions. Our own code must have checked
+     * the person's right before.
      */
     static <T> T bypassingRights(IdentityService identity, Supplier<T> act) {
         Authentication before = identity.getCurrentAuthentication();

@@ -18,21 +18,21 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Where the tokens of a run are and where they have been. Thread-safe.
+ * Finds where the tokens of a run are and where they have been. Thread-safe.
  *
- * <p>Reads the engine's tables by SQL: its queries cannot group, and a drain that loops for hours leaves hundreds of
- * rows that would all be read for a dozen answers, every second that somebody looks.
+ * <p>Reads the engine's tables with SQL, because the query API cannot group. A long drain leaves hundreds of rows,
+ * which would otherwise be loaded every second while a page is open.
  */
 @Component
 final class Whereabouts {
 
-    /** All process instances of a run that is on. */
+    /** Selects all process instances of an active run. */
     private static final String INSTANCES =
             "(select PROC_INST_ID_ from ACT_RU_EXECUTION where ROOT_PROC_INST_ID_ = :root)";
 
     private static final int MOST_INCIDENTS = 50;
 
-    /** What was on more often is told as one stretch of time: a drain looks hundreds of times. */
+    /** An activity that ran more often is merged into one span. A drain samples hundreds of times. */
     private static final int MOST_SPANS_EACH = 20;
 
     private final JdbcClient jdbc;
@@ -42,7 +42,7 @@ final class Whereabouts {
     }
 
     /**
-     * What became of one activity in one process instance.
+     * Counts the executions of one activity in one process instance.
      *
      * @param called the instance that it called; null for everything but a call activity
      */
@@ -56,24 +56,24 @@ final class Whereabouts {
             long cancelled,
             long times) {
 
-        /** Sub-processes hold tokens; they are not where one is. */
+        /** False for containers such as sub-processes. Their tokens are shown at the activities inside. */
         boolean isPlace() {
             return !type.equals("subProcess") && !type.equals("transaction") && !id.endsWith("#multiInstanceBody");
         }
     }
 
-    /** What there is to say of the places of one process instance. */
+    /** The activity ids of one process instance, grouped by state. */
     record Places(List<String> active, List<String> finished, List<String> cancelled) {
 
         static final Places NONE = new Places(List.of(), List.of(), List.of());
     }
 
     /**
-     * All that was visited in a run.
+     * The activities that a run has visited.
      *
-     * @param places by process instance
-     * @param callers by called instance, the call activity
-     * @param names labels by activity id
+     * @param places maps each process instance to its activities
+     * @param callers maps each called instance to its call activity
+     * @param names maps each activity id to its label
      */
     record Visited(Map<String, Places> places, Map<String, String> callers, Map<String, String> names) {
 
@@ -85,7 +85,7 @@ final class Whereabouts {
     Visited visited(String rootId) {
         List<Visit> visits = jdbc.sql("select PROC_INST_ID_, ACT_ID_, coalesce(ACT_NAME_, ''), ACT_TYPE_,"
                         + " CALL_PROC_INST_ID_, sum(case when END_TIME_ is null then 1 else 0 end),"
-                        // an end that escalates is cancelled by whoever catches that, but the run has reached it
+                        // catching an escalation cancels the end event, but the run did reach it
                         + " sum(case when ACT_INST_STATE_ = 2 and ACT_TYPE_ not like '%EndEvent' then 1 else 0 end), count(*)"
                         + " from ACT_HI_ACTINST"
                         + " where ROOT_PROC_INST_ID_ = :root"
@@ -164,7 +164,7 @@ final class Whereabouts {
         return queued;
     }
 
-    /** Jobs of a run that the engine has given up. Of the run itself it writes nothing into some jobs, so its query finds them not. */
+    /** Returns a run's jobs that have no retries left. The query API misses some, which lack the root id. */
     List<String> failedJobs(String rootId) {
         return jdbc.sql("select ID_ from ACT_RU_JOB where RETRIES_ = 0 and PROCESS_INSTANCE_ID_ in " + INSTANCES)
                 .param("root", rootId)
@@ -185,7 +185,7 @@ final class Whereabouts {
         return flows;
     }
 
-    /** When steps were at work, tasks waited and called processes were on, in the order of their beginnings. */
+    /** Returns the periods in which steps, tasks and called processes were active, ordered by start. */
     List<Span> spans(String rootId) {
         return jdbc.sql("select PROC_INST_ID_, ACT_ID_, max(coalesce(ACT_NAME_, ACT_ID_)), ACT_TYPE_, min(START_TIME_),"
                         + " max(END_TIME_), count(*), count(END_TIME_), sum(case when ACT_INST_STATE_ = 2 then 1 else 0 end),"
@@ -230,7 +230,7 @@ final class Whereabouts {
                 > 0;
     }
 
-    /** Whether the run was asked to abort and is at it. */
+    /** Whether the run's abort handler has started. */
     boolean isAborting(String rootId) {
         return jdbc.sql("select count(*) from ACT_HI_ACTINST where PROC_INST_ID_ = :root"
                                 + " and ACT_TYPE_ = 'messageStartEvent' and PARENT_ACT_INST_ID_ <> :root")
@@ -240,7 +240,7 @@ final class Whereabouts {
                 > 0;
     }
 
-    /** What is stuck and needs somebody to look, by run and process instance; an incident shows where it arose only. */
+    /** Returns the latest incidents by run and process instance, without their copies in calling processes. */
     Map<String, Map<String, List<Incident>>> incidents(Collection<String> rootIds) {
         Map<String, Map<String, List<Incident>>> incidents = new HashMap<>();
         if (rootIds.isEmpty()) {

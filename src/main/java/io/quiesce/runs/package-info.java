@@ -2,9 +2,9 @@
  * The pages of runs and their API: where a run is, what it did, and what people decided.
  *
  * <p>This package may know Camunda, JDBC, the web, {@code transcript}, {@code lease}, {@code work}, {@code inventory},
- * {@code notices} and {@code runbooks}. It must not be able to send a command. It changes something only when a person
- * answers a question, aborts a run, tries a stuck run again, or gives a cluster back, and when it removes runs that are
- * older than a setting allows.
+ * {@code notices}, {@code advance}, {@code plan} and {@code runbooks}. It must not be able to send a command. It acts
+ * on request, for example to answer a question, to start, abort or retry a run, or to release a cluster. On its own it
+ * only removes runs that are older than a setting allows.
  *
  * <ul>
  *   <li>A live page shows what the database says, not what this engine does. Another engine may work on the run.
@@ -13,7 +13,7 @@
  *   <li>A hidden page closes its connection. A browser opens only six to one server, and people have more tabs than
  *       that.
  *   <li>Times that only grow with the clock, such as how long a step takes, are counted in the browser. Otherwise
- *       every look would find a change.
+ *       every poll would find a change.
  *   <li>The HTML record of a run contains the script of the live page. So the filed record looks like what people
  *       saw.
  * </ul>
