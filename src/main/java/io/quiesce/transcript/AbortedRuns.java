@@ -9,8 +9,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Who aborted a run whose diagram draws no abort. Such a run reaches no end, so nothing else tells how it ended. Thread-safe; works in
- * the caller's transaction.
+ * Records who aborted a run whose diagram has no abort handler. Such a run reaches no end event that could show its
+ * outcome. Thread-safe; works in the caller's transaction.
  */
 @Component
 public final class AbortedRuns {
@@ -21,7 +21,6 @@ public final class AbortedRuns {
         this.jdbc = jdbc;
     }
 
-    /** Who it was, and why. */
     public record Abort(String person, String reason) {}
 
     public void keep(String rootId, Abort abort) {
@@ -34,7 +33,7 @@ public final class AbortedRuns {
         return Optional.ofNullable(of(List.of(rootId)).get(rootId));
     }
 
-    /** Those of these runs that were aborted so, by their ids. */
+    /** Maps each run's id to its abort. Runs without a recorded abort have no entry. */
     public Map<String, Abort> of(Collection<String> rootIds) {
         Map<String, Abort> aborts = new HashMap<>();
         if (!rootIds.isEmpty()) {

@@ -47,15 +47,15 @@ public final class BugReports {
         }
     }
 
-    /** That there is a report, without it. */
+    /** A stored report without its content. */
     public record Kept(int number, Instant at, String title) {}
 
     /**
-     * Keeps a report, and notes it in the run, unless the same piece of work has kept one before: a step that is repeated
-     * after a crash reports once.
+     * Stores a report and adds a note to the run. Does nothing if the same piece of work has already stored one, so a
+     * step repeated after a crash reports once.
      *
-     * @param begun when the piece of work was begun
-     * @param note the note for a report's number
+     * @param begun when the piece of work began
+     * @param note builds the note from the report's number
      */
     public void keep(String rootId, Instant begun, Form asItIs, Form masked, IntFunction<String> note) {
         transaction.executeWithoutResult(status -> {

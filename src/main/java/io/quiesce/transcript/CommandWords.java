@@ -19,11 +19,11 @@ import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Makes runs searchable by what they sent and what hosts answered.
+ * Indexes the words of command lines and outputs for the run search.
  *
- * <p>The transcript only notes which commands are unread. One thread of low priority reads them later, so no command
- * waits for it. An entry goes in the transaction that keeps its words: an engine that is killed loses none. Engines that
- * share a database share the entries too.
+ * <p>The transcript only queues the commands. One low-priority thread indexes them later, so no command is delayed. One
+ * transaction stores the words and deletes the queue entry, so a killed engine loses nothing. Engines that share a
+ * database share the queue.
  */
 @Component
 final class CommandWords implements SmartLifecycle {
@@ -54,7 +54,7 @@ final class CommandWords implements SmartLifecycle {
 
     private record Said(String rootId, String node, String line) {}
 
-    /** Notes in the caller's transaction that a command has words that nobody has read. */
+    /** Queues a command for indexing, in the caller's transaction. */
     static void unread(JdbcClient jdbc, long command) {
         jdbc.sql("insert into unread_command (command_no) values (?)")
                 .param(command)
@@ -70,7 +70,7 @@ final class CommandWords implements SmartLifecycle {
         } catch (DataAccessException | TransactionException away) {
             log.debug("the words of commands are read later", away);
         } catch (RuntimeException e) {
-            // thrown on, it would end all further looks without a word
+            // rethrowing would silently cancel the scheduled task
             if (!broken) {
                 log.error("The words of commands cannot be read; what hosts answer from now on is not found", e);
             }
@@ -78,11 +78,7 @@ final class CommandWords implements SmartLifecycle {
         }
     }
 
-    /**
-     * Reads some of the commands.
-     *
-     * @return whether there may be more
-     */
+    /** Indexes one batch of queued commands. Returns whether there may be more. */
     boolean readSome() {
         return Boolean.TRUE.equals(transaction.execute(status -> {
             List<Unread> some = jdbc.sql(
@@ -119,7 +115,7 @@ final class CommandWords implements SmartLifecycle {
                             .param(command)
                             .query(row -> {
                                 String text = row.getString(1);
-                                // what it repeats was read with the earlier answer
+                                // the repeated lines are indexed with the earlier output
                                 ofRun.addAll(Words.of(row.getObject(2) == null ? text : Repetition.differing(text)));
                             });
                 });
@@ -131,7 +127,7 @@ final class CommandWords implements SmartLifecycle {
         reader.scheduleWithFixedDelay(this::readAll, PAUSE_MILLIS, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Waits for the portion at hand: the database is closed next. */
+    /** Waits for the current batch, because the database is closed next. */
     @Override
     public void stop() {
         running = false;

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** What runs still owed when they were over. Each change belongs to the caller's transaction. */
+/** Stores the debts that runs had when they ended. Each change belongs to the caller's transaction. */
 @Component
 public final class Debts {
 
@@ -23,7 +23,7 @@ public final class Debts {
         this.transcript = transcript;
     }
 
-    /** The run owes so much of this kind, whatever it owed before. */
+    /** Replaces the run's debt of this kind. An empty collection clears the debt. */
     public void keep(String rootId, Debt.Kind kind, Collection<String> things) {
         Debt.of(kind, things).ifPresentOrElse(debt -> keep(rootId, debt), () -> paid(rootId, kind));
     }
@@ -49,7 +49,7 @@ public final class Debts {
                 .update());
     }
 
-    /** What each of these runs owes, in the order of the kinds; a run that owes nothing is left out. */
+    /** Maps each run's id to its debts, ordered by kind. Runs without debts have no entry. */
     public Map<String, List<Debt>> of(Collection<String> rootIds) {
         Map<String, List<Debt>> debts = new HashMap<>();
         if (!rootIds.isEmpty()) {

@@ -7,13 +7,13 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Keeps what a piece of work writes only if it is still this engine's. An engine that stood still wakes up in the middle
- * of a step, and does not know that another one has gone on. Thread-safe.
+ * Commits the writes of a piece of work only while this engine still owns the work. A stalled engine can resume in the
+ * middle of a step, unaware that another engine has taken over. Thread-safe.
  */
 final class Fence {
 
     private final TransactionTemplate transaction;
-    /** Asks the database; null where no piece of work is done, as when a person answers or the engine moves a token. */
+    /** Checks ownership in the database. Null outside a piece of work, as when a person answers or a token moves. */
     private final ThreadLocal<@Nullable BooleanSupplier> ours = new ThreadLocal<>();
 
     Fence(PlatformTransactionManager transactions) {
@@ -30,10 +30,10 @@ final class Fence {
     }
 
     /**
-     * Writes, and asks afterwards, in one transaction. The other order would leave a gap: the engine could stand still
-     * between the answer and the write. Whoever took over waits for the lock that the write holds.
+     * Writes first and checks ownership afterwards, in one transaction. In the other order, the engine could stall
+     * between the check and the write. An engine that has taken over waits for the lock that the write holds.
      *
-     * @throws Superseded if the piece of work is another engine's by now; then nothing was written
+     * @throws Superseded if another engine has taken over the work; the write is rolled back
      */
     void write(Runnable write) {
         BooleanSupplier stillOurs = ours.get();

@@ -5,8 +5,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * What one person has decided in a run and another one has yet to confirm. Whatever the engine keeps beside it can be changed by
- * administrators, and this cannot. Each change belongs to the caller's transaction.
+ * Stores a forceful decision until a second person confirms it. Administrators can change the engine's own data, but
+ * not this table. Each change belongs to the caller's transaction.
  */
 @Component
 public final class ForceToConfirm {
@@ -21,11 +21,11 @@ public final class ForceToConfirm {
      * A forceful decision.
      *
      * @param person who decided
-     * @param text what the other person reads, as JSON; empty if an earlier release kept none
+     * @param text the text shown to the second person, as JSON; empty if an earlier release stored none
      */
     public record ForcefulDecision(String person, String text) {}
 
-    /** Takes the place of what was asked before. */
+    /** Replaces the run's pending decision, if there is one. */
     public void ask(String rootId, ForcefulDecision asked) {
         answered(rootId);
         jdbc.sql("insert into force_to_confirm (root_id, person, text) values (?, ?, ?)")
@@ -33,7 +33,7 @@ public final class ForceToConfirm {
                 .update();
     }
 
-    /** The other person has confirmed or refused. */
+    /** Removes the pending decision after the second person has confirmed or refused it. */
     public void answered(String rootId) {
         jdbc.sql("delete from force_to_confirm where root_id = ?").param(rootId).update();
     }

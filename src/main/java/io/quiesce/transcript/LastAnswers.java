@@ -6,25 +6,25 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Remembers the whole answer that each read of a run got last. Thread-safe.
+ * Caches the last fully stored output of each read command of a run. Thread-safe.
  *
- * <p>It is a memory only: what it has forgotten, and what another engine has asked, is kept whole once more.
+ * <p>After an eviction, or if another engine sent the earlier read, the next output is just stored in full again.
  */
 final class LastAnswers {
 
-    /** About so many bytes, too: hosts print few characters beyond Latin 1. */
+    /** The cache's capacity. It is about the same in bytes, because hosts print few characters beyond Latin 1. */
     private static final long MOST_CHARACTERS = 16L << 20;
 
-    /** Shorter ones are not worth a reader's way to another command. */
+    /** Shorter outputs are not cached. The saving would not justify referring a reader to another command. */
     private static final int SHORTEST = 2_000;
 
     private final Map<Asked, Answer> answers = new LinkedHashMap<>(16, 0.75f, true);
     private long characters;
 
-    /** What was asked of whom. */
+    /** The cache key: one command of one run on one node. */
     record Asked(String rootId, String cluster, String node, String line, String input) {}
 
-    /** An answer that the database has whole. */
+    /** An output that the database holds in full. */
     record Answer(long command, String text) {}
 
     synchronized Optional<Answer> of(Asked asked) {

@@ -3,11 +3,11 @@ package io.quiesce.transcript;
 import java.util.Set;
 
 /**
- * Names the runs whose records a later run reads, such as the last shutdown of an environment. They stay however old
- * they are. A stack whose runs leave something to each other hands one in.
+ * Names the runs whose records a later run reads, such as the last shutdown of an environment. These runs are kept
+ * however old they are. A stack provides such a bean if its runs depend on earlier ones.
  */
 public interface NeededRuns {
 
-    /** The ids of these runs, of all clusters. */
+    /** Returns the ids of the needed runs on all clusters. */
     Set<String> now();
 }

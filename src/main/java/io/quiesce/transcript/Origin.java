@@ -15,12 +15,12 @@ import java.util.HexFormat;
  */
 public record Origin(String rootId, String workId, String step, String person) {
 
-    /** What the ids of all commands of a run begin with, and no other run's. */
+    /** Returns the prefix of all command ids of a run. No other run has the same prefix. */
     public static String runPrefix(String rootId) {
         return digest(rootId, 10) + ".";
     }
 
-    /** What the ids of all commands of this piece of work on a node begin with. */
+    /** Returns the prefix of all command ids of this piece of work on a node. */
     String prefix(String node) {
         return runPrefix(rootId) + digest(workId, 8) + "." + node + ".";
     }

@@ -22,10 +22,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * A runner of one piece of work: gives each command its full id and its line in the transcript, before it is sent.
+ * The runner of one piece of work. Gives each command its full id and a transcript line before sending it.
  *
- * <p>Callers pass short ids. A read or a request to a power control that comes again gets a number; an act keeps its id,
- * which is what makes it happen once, until the whole piece of work is {@link #settled}.
+ * <p>Callers pass short ids. A repeated read or power request gets a numeric suffix. An act keeps its id, so the node
+ * runs it only once until the piece of work is {@link #settled}.
  */
 public final class Recorded implements CommandRunner {
 
@@ -43,7 +43,7 @@ public final class Recorded implements CommandRunner {
         this.may = may;
     }
 
-    /** A read whose line is cut is sent once more at once: repeating it changes nothing. */
+    /** Retries a read once, immediately, if the connection breaks. Repeating a read is harmless. */
     @Override
     public CommandResult run(Target target, Command command) {
         CommandResult result = send(target, command);
@@ -73,25 +73,24 @@ public final class Recorded implements CommandRunner {
         return turn == 1 ? id : id + "." + turn;
     }
 
-    /** From now on nothing is sent any more, on whichever thread; what was sent already goes on. */
+    /** Makes {@link #run} refuse further commands on all threads. Commands already sent keep running. */
     public void cancel() {
         cancelled = true;
     }
 
     /**
-     * The outcome of the whole piece of work is stored: what the nodes keep of its acts may be removed, also of those that
-     * an earlier round of it, or an engine that is gone, has sent and has not heard of since.
+     * Lets the nodes remove the files of this work's acts, including acts from earlier rounds or from a dead engine.
+     * Call it after the outcome of the whole piece of work is stored.
      */
     public void settled() {
         transcript.acts(origin.workId()).forEach(act -> wire.forget(act.target(), act.id()));
     }
 
     /**
-     * Ends what steps of this run that were overtaken have begun, and of whose end nobody has heard: what is done next must not
-     * meet it.
+     * Stops the acts that cancelled steps of this run may still be running. The next step would collide with them.
      *
-     * @param butNot ids of acts that are left alone, since they were tried before; those that are tried now are added
-     * @return the nodes on which it may go on, since they could not be asked, or since something is left
+     * @param butNot the ids of acts to skip, because a stop was already tried; this method adds the ids it tries
+     * @return the nodes where an act may still be running, because the stop failed or left processes
      */
     public Set<Target> endOvertaken(Set<String> butNot, FanOut everywhere) {
         Map<Target, List<String>> acts = new LinkedHashMap<>();
@@ -121,7 +120,7 @@ public final class Recorded implements CommandRunner {
             tried = true;
         } finally {
             if (!tried) {
-                // the database was away: whoever repeats the step tries again
+                // for example a database outage: the repeated step must try these acts again
                 acts.values().forEach(butNot::removeAll);
             }
         }

@@ -11,7 +11,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Keeps what people tried and were refused. It is committed at once, since the attempt itself is rolled back. Thread-safe. */
+/** Records refused requests. Commits in its own transaction, because the request is rolled back. Thread-safe. */
 @Component
 public final class RefusedAttempts {
 
@@ -28,7 +28,7 @@ public final class RefusedAttempts {
         this.clock = clock;
     }
 
-    /** An attempt that was about no run. */
+    /** A refused attempt that belongs to no run. */
     public record RefusedAttempt(Instant at, String person, String text) {}
 
     /**
@@ -49,7 +49,7 @@ public final class RefusedAttempts {
         });
     }
 
-    /** The last ones without a run, the newest first. */
+    /** Returns the latest attempts that belong to no run, the newest first. */
     public List<RefusedAttempt> latest(int atMost) {
         return jdbc.sql("select refused_at, person, text from refused_attempt order by no desc fetch first " + atMost
                         + " rows only")

@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Keeps of an answer only the lines that differ from an earlier one, and makes it whole again.
+ * Shortens an output to the lines that differ from an earlier output, and restores it.
  *
- * <p>A drain asks the same of every node for hours, and most lines stay as they are. In their place stands which lines of
- * which command they are, such as {@code … lines 4 to 68 as in command no. 4711}.
+ * <p>A drain sends the same read to every node for hours, and most lines never change. A reference replaces these
+ * lines, such as {@code … lines 4 to 68 as in command no. 4711}.
  */
 public final class Repetition {
 
@@ -22,10 +22,10 @@ public final class Repetition {
     private Repetition() {}
 
     /**
-     * The answer without what it repeats.
+     * Replaces the repeated lines of an output with references.
      *
-     * @param command the number of the command that gave the earlier answer
-     * @return empty if that would not even save half, or could not be made whole again
+     * @param command the number of the command that printed the earlier output
+     * @return empty if the result would save less than half, or could not be restored
      */
     static Optional<String> shortened(String answer, String earlier, long command) {
         List<String> lines = lines(answer);
@@ -65,7 +65,7 @@ public final class Repetition {
         return same;
     }
 
-    /** The whole answer again. */
+    /** Restores the full output. */
     public static String whole(String shortened, String earlier) {
         List<String> known = lines(earlier);
         List<String> lines = new ArrayList<>();
@@ -80,14 +80,14 @@ public final class Repetition {
         return String.join("\n", lines);
     }
 
-    /** What the host itself has said in a shortened answer. */
+    /** Returns a shortened output without its reference lines. */
     static String differing(String shortened) {
         return lines(shortened).stream()
                 .filter(line -> !LEFT_OUT.matcher(line).matches())
                 .collect(Collectors.joining("\n"));
     }
 
-    /** All of them, so that joining them gives the same text. */
+    /** Keeps trailing empty lines, so that joining the lines gives the same text. */
     private static List<String> lines(String text) {
         return List.of(text.split("\n", -1));
     }

@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What runs found and did, one JSON text per run and kind, whose form its writer knows. Thread-safe. */
+/** Stores findings and actions as one JSON text per run and kind. The caller defines the format. Thread-safe. */
 @Component
 public final class RunRecords {
 
@@ -29,15 +29,15 @@ public final class RunRecords {
         this.clock = clock;
     }
 
-    /** What a record is about; each kind has its own table. */
+    /** The subject of a record. Each kind has its own table. */
     public enum Kind {
-        /** What a shutdown found and did, for the restart. */
+        /** The findings and actions of a shutdown, for the restart. */
         SHUTDOWN("shutdown_record"),
-        /** What a health check saw last, tried, and may have left behind. */
+        /** A health check's latest observations, its attempts and its possible leftovers. */
         HEALTH("health_record"),
-        /** What a restart saw of RabbitMQ last, and tried. */
+        /** A restart's latest observations of RabbitMQ, and its attempts. */
         RABBITMQ("rabbit_record"),
-        /** What a run took from a node so that it could leave its cluster, for the rejoin. */
+        /** The resources that a run took from a node so that the node could leave its cluster, for the rejoin. */
         LEAVE("leave_record"),
         /** The values that the commands of a diagram use, and the applications that a run has halted, on any stack. */
         DRAWN("drawn_record");
@@ -58,9 +58,9 @@ public final class RunRecords {
     }
 
     /**
-     * Changes the text of a run. Nobody else changes it meanwhile.
+     * Updates a run's record under a row lock.
      *
-     * @param empty what is changed the first time
+     * @param empty the initial text, passed to {@code change} if the run has no record yet
      */
     public void change(Kind kind, String rootId, String cluster, String empty, UnaryOperator<String> change) {
         Runnable once = () -> transaction.executeWithoutResult(
@@ -95,14 +95,14 @@ public final class RunRecords {
      */
     public record OfRun(String rootId, Instant madeAt, String body) {}
 
-    /** The clusters of which there are texts. */
+    /** Returns the clusters that have records of this kind. */
     public List<String> clusters(Kind kind) {
         return jdbc.sql("select distinct cluster from " + kind.table + " order by cluster")
                 .query(String.class)
                 .list();
     }
 
-    /** The texts of a cluster, the newest first, at most so many. */
+    /** Returns the latest records of a cluster, the newest first. */
     public List<OfRun> latest(Kind kind, String cluster, int most) {
         return jdbc.sql("select root_id, made_at, body from " + kind.table + " where cluster = ?"
                         + " order by made_at desc fetch first " + most + " rows only")

@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
- * Keeps the words by which a run is found, in the caller's transaction. Thread-safe.
+ * Stores the search words of a run, in the caller's transaction. Thread-safe.
  *
- * <p>A word is stored as its bytes in UTF-8. PostgreSQL sorts texts by the rules of a language, and then words with
- * the same beginning need not stand together.
+ * <p>A word is stored as UTF-8 bytes. PostgreSQL sorts text by the collation of a language, in which words with the
+ * same prefix need not be adjacent.
  */
 final class RunWords {
 
@@ -24,7 +24,7 @@ final class RunWords {
         this.jdbc = jdbc;
     }
 
-    /** Adds those that the run does not have; a host says mostly the same again. */
+    /** Adds only the words that the run lacks. Hosts mostly repeat their output. */
     void keep(String rootId, Collection<String> words) {
         List<String> all = new ArrayList<>(new LinkedHashSet<>(words));
         for (int from = 0; from < all.size(); from += AT_ONCE) {
@@ -32,7 +32,7 @@ final class RunWords {
         }
     }
 
-    /** Looks each word up by itself. Given a list of words, H2 would compare them with all that the run has. */
+    /** Looks up each word separately. Given a list, H2 would compare it with all words of the run. */
     private void add(String rootId, List<String> words) {
         String rows = words.stream().map(word -> "(cast(? as bytea))").collect(Collectors.joining(", "));
         List<Object> values = new ArrayList<>();

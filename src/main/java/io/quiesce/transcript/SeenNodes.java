@@ -21,13 +21,13 @@ import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** How each node was seen last, and when. Thread-safe. */
+/** Stores each node's last known state and the time of that sighting. Thread-safe. */
 @Component
 public final class SeenNodes implements Lookout {
 
     private static final Logger log = LoggerFactory.getLogger(SeenNodes.class);
 
-    /** A node that answers all the time is written down no more often. */
+    /** The minimum interval between writes for a node that keeps answering. */
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     private final JdbcClient jdbc;
@@ -51,7 +51,7 @@ public final class SeenNodes implements Lookout {
                 .list();
     }
 
-    /** Only pages read this. So a database that is away takes nothing from the step that has looked, or has just acted. */
+    /** Ignores database failures. Only pages read sightings, so a lost one must not fail the step. */
     private static void asFarAsItGoes(Runnable write) {
         try {
             write.run();
@@ -91,7 +91,7 @@ public final class SeenNodes implements Lookout {
                 .update();
     }
 
-    /** A runner that tells what the answers to commands say of their nodes. */
+    /** Wraps a runner so that each command's result updates the state of its node. */
     public CommandRunner watching(CommandRunner shells) {
         return new CommandRunner() {
 
@@ -114,7 +114,7 @@ public final class SeenNodes implements Lookout {
         };
     }
 
-    /** Silence alone is not "off", and does not contradict it either. */
+    /** Marks a silent node as unknown, unless it is known to be off. Silence alone does not prove "off". */
     private void heard(Target target, CommandResult result) {
         Instant now = clock.instant();
         if (NodePresence.of(result) != NodePresence.UP) {

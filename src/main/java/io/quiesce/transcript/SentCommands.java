@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class SentCommands {
 
-    /** Reports show the beginning and the end of less. */
+    /** How much of an output is read. Reports shorten it further, to its beginning and end. */
     private static final int KEPT_CHARACTERS = 16_000;
 
     private static final String SELECT = "select c.no, c.node, c.line, c.sent_at, c.outcome, c.exit_code,"
@@ -45,12 +45,12 @@ public final class SentCommands {
      */
     public record Sent(long no, Instant at, String node, String line, String ended, String printed) {}
 
-    /** What a step sent when it was last at work, the latest first. */
+    /** Returns the commands of a step's latest piece of work, the latest first. */
     public List<Sent> ofLastWork(String rootId, String step, Collection<String> nodes, int atMost) {
         return sent(rootId, step, nodes, LAST_WORK, atMost);
     }
 
-    /** The acts of a step, however often it was at work, the latest first. */
+    /** Returns the acts from all executions of a step, the latest first. */
     public List<Sent> acts(String rootId, String step, Collection<String> nodes, int atMost) {
         return sent(rootId, step, nodes, " and c.kind = 'act'", atMost);
     }

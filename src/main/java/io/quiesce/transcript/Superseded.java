@@ -1,6 +1,6 @@
 package io.quiesce.transcript;
 
-/** A piece of work wanted to write and is another engine's by now. What it has found out is of no use any more. */
+/** Thrown when a piece of work writes after another engine has taken it over. Its results are obsolete. */
 public final class Superseded extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -33,19 +33,19 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Writes the evidence of runs. Thread-safe. What is written about commands and samples is committed at once, whatever
- * becomes of the caller's transaction; a decision or a note belongs to the transaction in which it is true.
+ * Writes the evidence of runs. Thread-safe. Commands and samples are committed at once, in a transaction of their own.
+ * Decisions and notes commit or roll back with the caller's transaction.
  */
 @Component
 public final class Transcript {
 
-    /** What stands in the line of a stop before the id, or the beginning of ids, of what it is to end. */
+    /** The start of a stop's transcript line. The id or id prefix of the commands to stop follows. */
     static final String END_ALL = "end all processes of ";
 
     /** The last line of a stop's output, if nothing is left. */
     static final String NOTHING_LEFT = "0";
 
-    /** Nobody has heard how the act of this line ended, then or since; its id may have ended before, and been started anew. */
+    /** Matches acts whose end is unknown. An earlier exit of the same id does not count: the act was restarted. */
     private static final String UNHEARD = " and (c.outcome is null or c.outcome in ('timed out', 'connection lost'))"
             + " and not exists (select 1 from command e where e.root_id = c.root_id"
             + " and e.command_id = c.command_id and e.outcome = 'exited' and e.no > c.no)";
@@ -69,9 +69,9 @@ public final class Transcript {
     }
 
     /**
-     * Keeps by which words a run is found that has begun, in the caller's transaction.
+     * Indexes the reason and the node of a new run for the search, in the caller's transaction.
      *
-     * @param node what the run is about; empty if it is about the whole cluster
+     * @param node the node that the run is about; empty if it is about the whole cluster
      */
     public void began(String rootId, String node, String reason) {
         Set<String> said = new LinkedHashSet<>(Words.written(reason));
@@ -91,29 +91,28 @@ public final class Transcript {
     }
 
     /**
-     * Does a piece of work on this thread. Whatever it writes about its run is kept only as long as the work is this
-     * engine's; see {@link #write}.
+     * Runs a piece of work on this thread. Its calls to {@link #write} succeed only while this engine owns the work.
      *
-     * @param stillOurs asks the database whether it is
-     * @throws Superseded if it wanted to write and might not
+     * @param stillOurs asks the database whether this engine still owns the work
+     * @throws Superseded if the work writes after another engine has taken it over
      */
     public <T> T within(BooleanSupplier stillOurs, Supplier<T> work) {
         return fence.within(stillOurs, work);
     }
 
     /**
-     * Changes what is kept of a run, in the caller's transaction if there is one. Within a piece of work nothing is changed
-     * if the work is another engine's by now. Everything that a step may write goes through here, in whichever table.
+     * Changes a run's stored data, in the caller's transaction if there is one. Every write of a step must go through
+     * this method, whatever the table.
      *
-     * @throws Superseded if nothing was changed for that reason
+     * @throws Superseded if another engine has taken over this thread's piece of work; the change is rolled back
      */
     public void write(Runnable change) {
         fence.write(change);
     }
 
     /**
-     * Writes down that a command is about to be sent, and answers the number of the line. When there is none, since the
-     * piece of work may send nothing any more, or when this throws, it must not be sent.
+     * Records that a command is about to be sent, and returns the line's number. Returns empty if the piece of work may
+     * no longer send. The caller must not send the command then, nor if this method throws.
      */
     OptionalLong sent(Origin origin, Target target, Command command, String kind, BooleanSupplier may) {
         return atOnce(() -> {
@@ -155,7 +154,7 @@ public final class Transcript {
      */
     public record Told(String task, String line) {}
 
-    /** The lines of a run that change something and may have reached a node, each once. */
+    /** Returns the distinct command lines of a run's acts that may have reached a node. */
     public Set<Told> told(String rootId) {
         return jdbc.sql("select distinct step, line from command where root_id = ? and kind = 'act'"
                         + " and (outcome is null or outcome <> 'not started')")
@@ -164,10 +163,10 @@ public final class Transcript {
                 .set();
     }
 
-    /** An act that a node may still remember. */
+    /** An act whose files a node may still keep. */
     public record Act(Target target, String id) {}
 
-    /** The acts of a piece of work that may have reached their nodes, in whichever round, each once. */
+    /** Returns the distinct acts, from all rounds of a piece of work, that may have reached their nodes. */
     List<Act> acts(String workId) {
         return jdbc.sql("select distinct cluster, node, command_id from command"
                         + " where work_id = ? and kind = 'act'"
@@ -179,14 +178,14 @@ public final class Transcript {
     }
 
     /**
-     * The acts of which nodes keep something that nobody asks for any more: their step was over at this moment. Of a step that
-     * was cancelled only those that have ended: the clean-up of its run asks after the others.
+     * Returns the acts whose files the nodes may remove, because their step had ended by {@code over}. For a cancelled
+     * step, only acts that exited are included. The run's clean-up handles the others.
      */
     public List<Act> forgettable(Instant over) {
         return forgettable("w.ended_at <= ?", over.atOffset(ZoneOffset.UTC));
     }
 
-    /** As {@link #forgettable(Instant)}, of one run, whose steps were over at whatever moment. */
+    /** Like {@link #forgettable(Instant)}, but for one run and regardless of when its steps ended. */
     public List<Act> forgettable(String rootId) {
         return forgettable("w.root_id = ?", rootId);
     }
@@ -202,7 +201,7 @@ public final class Transcript {
                 .list();
     }
 
-    /** The acts of steps of a run that were overtaken, of whose end nobody has heard: they may go on. */
+    /** Returns the acts of a run's cancelled steps whose end is unknown. They may still be running. */
     List<Act> overtaken(String rootId) {
         return jdbc.sql("select distinct c.cluster, c.node, c.command_id from command c join work w on w.id = c.work_id"
                         + " where w.root_id = ? and w.state = 'CANCELLED' and c.kept = true" + UNHEARD
@@ -213,7 +212,7 @@ public final class Transcript {
                 .list();
     }
 
-    /** Nodes keep nothing of these acts any more. */
+    /** Records that the nodes no longer keep files of these acts. */
     public void removed(Collection<String> ids) {
         if (!ids.isEmpty()) {
             atOnce(() -> jdbc.sql("update command set kept = false where kept = true and command_id in (:ids)")
@@ -222,7 +221,7 @@ public final class Transcript {
         }
     }
 
-    /** A node keeps nothing any more of what a run has begun there. */
+    /** Records that a node no longer keeps files of any act of this run. */
     void removed(String rootId, Target target) {
         atOnce(() -> jdbc.sql("update command set kept = false where kept = true and root_id = ? and cluster = ?"
                         + " and node = ?")
@@ -288,7 +287,7 @@ public final class Transcript {
             }
         }
 
-        /** Of a read that mostly repeats the last one only what differs is kept. Of an act all is. */
+        /** If a read mostly repeats an earlier output, stores only the differences. Never shortens an act this way. */
         private void keepAnswer(Output out) {
             String text = storable(kept(out));
             LastAnswers.Answer earlier =
@@ -305,7 +304,7 @@ public final class Transcript {
             }
         }
 
-        /** The database has the answer now, so a later one may refer to it. */
+        /** Caches the output so that later outputs can refer to it. Call it only after the commit. */
         void remember() {
             if (whole != null) {
                 answers.keep(asked, whole);
@@ -321,8 +320,8 @@ public final class Transcript {
     }
 
     /**
-     * What floods us is no answer, and the next look may be flooded too: little of it is kept, and that it is little is
-     * said where it ends.
+     * Returns the text to store. A truncated output is unusable, and the next read may flood us again. Only its
+     * beginning is stored, followed by a line that marks the cut.
      */
     private static String kept(Output output) {
         if (!output.truncated()) {
@@ -364,9 +363,9 @@ public final class Transcript {
     }
 
     /**
-     * Writes down a person's answer, in the caller's transaction: it is kept if, and only if, the answer counts.
+     * Records a person's answer in the caller's transaction. The record is stored only if the answer takes effect.
      *
-     * @param shown what the task showed when it was answered, as JSON
+     * @param shown the data that the task showed when it was answered, as JSON
      */
     public void decided(
             String rootId, String taskId, String task, String person, String choice, String comment, String shown) {
@@ -394,7 +393,7 @@ public final class Transcript {
                 .list();
     }
 
-    /** What the tasks of a run showed at which somebody gave this answer, as JSON. */
+    /** Returns the data shown by each task of the run that was answered with this choice, as JSON. */
     public List<String> shownWhen(String rootId, String choice) {
         return jdbc.sql("select shown from decision where root_id = ? and choice = ? order by no")
                 .params(rootId, choice)
@@ -402,7 +401,7 @@ public final class Transcript {
                 .list();
     }
 
-    /** As {@link #shownWhen(String, String)}, of the answers under one name. */
+    /** Like {@link #shownWhen(String, String)}, but only for the answers of one person. */
     public List<String> shownWhen(String rootId, String choice, String person) {
         return jdbc.sql("select shown from decision where root_id = ? and choice = ? and person = ? order by no")
                 .params(rootId, choice, person)
@@ -410,7 +409,7 @@ public final class Transcript {
                 .list();
     }
 
-    /** What the task showed at which somebody answered last in a run, as JSON; empty if nobody has answered any. */
+    /** Returns the data shown at the run's latest decision, as JSON; empty before the first decision. */
     public Optional<String> lastShown(String rootId) {
         return jdbc.sql("select shown from decision where root_id = ? order by no desc limit 1")
                 .param(rootId)
@@ -425,10 +424,10 @@ public final class Transcript {
                 .update();
     }
 
-    /** What cannot be taken back: a run has asked a node for it. */
+    /** An irreversible request that a run has sent to a node. */
     public record PointOfNoReturn(String node, Instant since) {}
 
-    /** The run is about to ask a node for what cannot be taken back. */
+    /** Records that the run is about to send an irreversible request to a node. */
     public void passesPointOfNoReturn(String rootId, String node) {
         write(() -> {
             returns(rootId);
@@ -438,7 +437,7 @@ public final class Transcript {
         });
     }
 
-    /** The node has not taken the request, so there is a way back. */
+    /** Clears the point of no return, because the node did not accept the request. */
     public void returns(String rootId) {
         write(() -> jdbc.sql("delete from point_of_no_return where root_id = ?")
                 .param(rootId)
@@ -465,9 +464,9 @@ public final class Transcript {
     }
 
     /**
-     * As {@link #note(String, String)}, of what a person did to the run from outside: it is found by this person, too.
+     * Like {@link #note(String, String)}, for a person's action. A search for that person then finds the run.
      *
-     * @param person empty if nobody is known
+     * @param person the login; empty if unknown
      */
     public void note(String rootId, String person, String text) {
         note(rootId, text);
@@ -476,7 +475,7 @@ public final class Transcript {
         }
     }
 
-    /** The nodes that a run has asked to switch themselves off, by name, each with when it did last. Who refused is none. */
+    /** Maps each node to the time of the run's latest power-off request. Ignores unsent and refused requests. */
     public Map<String, Instant> askedToGoOff(String rootId) {
         Map<String, Instant> asked = new TreeMap<>();
         jdbc.sql("select node, max(sent_at) as latest from command where root_id = ? and kind = 'last_act'"
@@ -492,9 +491,9 @@ public final class Transcript {
     }
 
     /**
-     * When a step of a run asked for something last; what it asked for once more counts from the first time.
+     * Returns when a step sent its latest act. A repeated act counts from the first time it was sent.
      *
-     * @param since acts from before do not count
+     * @param since acts sent before this time are ignored
      */
     public Optional<Instant> lastRequest(String rootId, String step, Instant since) {
         return jdbc.sql(
@@ -514,7 +513,10 @@ public final class Transcript {
                 .list();
     }
 
-    /** The nodes on which a run has begun an act of whose end nobody has heard, and of which nobody has seen since that nothing is left. */
+    /**
+     * Returns the nodes where an act of this run may still be running. The act's end is unknown, and no later stop
+     * reported zero processes.
+     */
     public Set<Target> unended(String rootId) {
         return Set.copyOf(jdbc.sql("select distinct cluster, node from command c where root_id = :root and kind = 'act'"
                         + UNHEARD

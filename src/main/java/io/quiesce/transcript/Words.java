@@ -9,20 +9,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Cuts texts into the words by which runs are found again, in small letters. A path is its names. A name is kept whole and from each of its
- * parts on, since runs are found by beginnings of words: {@code ovs-web_1.raw} is also {@code web_1.raw} and {@code raw}.
+ * Splits texts into lower-case search words, and paths into their names. The search matches prefixes, so a name is also
+ * indexed from each of its parts on: {@code ovs-web_1.raw} adds {@code web_1.raw} and {@code raw}.
  */
 public final class Words {
 
-    /** Characters of a word that are kept; a search for a longer one compares these. */
+    /** The most characters stored per word. A longer search word is cut to the same length. */
     static final int LONGEST = 64;
 
-    /** Words that are kept of one text: a flood has more than anybody looks for. */
+    /** The most words indexed per text. A flood of output has more words than are useful for searching. */
     static final int MOST = 2_000;
 
     private static final int SHORTEST_REST = 3;
 
-    /** Names at the end of a path that are looked for: they tell it from others. */
+    /** How many names at the end of a path are searched for. The last names distinguish a path from others. */
     private static final int NAMES_OF_PATH = 4;
 
     private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9;?]*[A-Za-z]");
@@ -35,12 +35,12 @@ public final class Words {
 
     private Words() {}
 
-    /** The words of what a host was told or has printed, each once, {@value #MOST} at most: no sizes, times and other numbers. */
+    /** Returns up to {@value #MOST} distinct words of a command or output, without sizes, times or other numbers. */
     static Set<String> of(String text) {
         return of(text, false);
     }
 
-    /** The words of what was written for people, with its numbers, such as that of a ticket. */
+    /** Returns the words of a text written for people, including numbers such as a ticket's. */
     static Set<String> written(String text) {
         return of(text, true);
     }
@@ -69,11 +69,7 @@ public final class Words {
         }
     }
 
-    /**
-     * What a person looks for.
-     *
-     * @return the beginnings of words, in the order in which they were asked for; empty if there is nothing to look for
-     */
+    /** Splits a search text into prefixes, in the order typed; empty if there is nothing to search for. */
     public static List<String> asked(String text) {
         Set<String> asked = new LinkedHashSet<>();
         Matcher paths = PATH.matcher(text);
@@ -91,28 +87,28 @@ public final class Words {
         return List.copyOf(asked);
     }
 
-    /** Whether this is found only where it was written for people: hosts print so many numbers that theirs are not kept. */
+    /** Whether the word is a number or a date. These are not indexed for commands, because hosts print too many. */
     public static boolean isNumber(String word) {
         return !isAddress(word)
                 && (!LETTER.matcher(word).find() || DATE.matcher(word).matches());
     }
 
-    /** Whether this is the whole address of a node, such as {@code 10.0.0.7}, and not the beginning of another one. */
+    /** Whether the word is a complete IPv4 address, such as {@code 10.0.0.7}. */
     public static boolean isAddress(String word) {
         return ADDRESS.matcher(word).matches();
     }
 
-    /** How a node that a run has to do with stands among its words. */
+    /** Returns the index word for a node that a run involves. */
     public static String node(String name) {
         return "node:" + name.toLowerCase(Locale.ROOT);
     }
 
-    /** How a person who aborted or deleted a run, or gave its cluster back, stands among its words: no word of a text begins so. */
+    /** Returns the index word for a person who intervened in a run. No word of a text has this prefix. */
     public static String person(String id) {
         return "@" + id;
     }
 
-    /** The word that begins there; an address is kept without its port. */
+    /** Returns the word that starts at {@code from}. An address loses its port. */
     private static String cut(String name, int from) {
         Matcher address = ADDRESS.matcher(name).region(from, name.length());
         return address.lookingAt() ? address.group() : name.substring(from, Math.min(name.length(), from + LONGEST));

@@ -16,7 +16,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.stereotype.Component;
 
-/** Gives the runs of earlier releases the words by which they are found, once. SQL cannot cut texts into words. */
+/** A migration that indexes the runs of earlier releases for the search. SQL cannot split texts into words. */
 @Component
 final class WordsOfEarlierRuns implements JavaMigration {
 
@@ -81,7 +81,7 @@ final class WordsOfEarlierRuns implements JavaMigration {
         }
     }
 
-    /** What runs were started with is kept by the engine. */
+    /** Indexes each run's reason and node, which the engine's history holds. */
     private static void startedWith(JdbcClient jdbc, RunWords words) {
         jdbc.sql("select d.PROC_INST_ID_, d.NAME_, d.TEXT_ from ACT_HI_DETAIL d where d.EXECUTION_ID_ = d.PROC_INST_ID_"
                         + " and d.NAME_ in ('reason', 'node') and d.TEXT_ is not null")
