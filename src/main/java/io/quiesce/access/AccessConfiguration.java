@@ -37,20 +37,20 @@ import org.springframework.security.web.util.matcher.RequestMatcher;
 import org.springframework.web.filter.RelativeRedirectFilter;
 
 /**
- * Which door needs which login.
+ * Defines which URLs need which kind of login.
  *
- * <p>Five chains, the first that matches decides: the REST interface (Basic, no session), what is open (Camunda's pages
- * with their own login, style sheets, the lab in lab mode), our own pages (session or Basic), what monitoring reads (up or
- * down for everybody, all else by Basic), and nothing else.
+ * <p>The first of five filter chains that matches decides. Chain 1 is the REST interface (Basic, no session). Chain 2
+ * is open: Camunda's pages with their own login, assets, and the lab in lab mode. Chain 3 is our own pages (session or
+ * Basic). Chain 4 is monitoring (liveness and readiness are open, the rest needs Basic). Chain 5 denies everything
+ * else.
  *
- * <p>Matchers are made by {@link PathPatternRequestMatcher}: a matcher made from a plain string looks at Spring's own
- * servlet only and misses Camunda's. Error and forward dispatches pass, since a refused error page leaves Tasklist
- * blank.
+ * <p>Use {@link PathPatternRequestMatcher}: a plain string matches only Spring's own servlet and misses Camunda's.
+ * Error and forward dispatches pass, since a refused error page leaves Tasklist blank.
  */
 @Configuration(proxyBeanMethods = false)
 class AccessConfiguration {
 
-    /** Our pages bring nothing of their own inside the page: no script, no style, nothing from elsewhere. */
+    /** Our pages use no inline scripts or styles, and load nothing from other origins. */
     private static final String CONTENT_SECURITY = "default-src 'none'; script-src 'self'; style-src 'self';"
             + " img-src 'self' data:; font-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none';"
             + " frame-ancestors 'self'";
@@ -84,7 +84,7 @@ class AccessConfiguration {
         return new EngineLogin(identities);
     }
 
-    /** Before the first request is answered: without an administrator anybody could make the first one by a web page. */
+    /** Runs before the first request. Without an administrator, Camunda's setup page lets anybody create one. */
     @Bean
     SmartInitializingSingleton firstPeople(
             IdentityService identities,
@@ -107,7 +107,7 @@ class AccessConfiguration {
         };
     }
 
-    /** A redirect without a host is right behind each proxy, whatever its scheme and its port. */
+    /** Makes redirects relative, so that they work behind any proxy, whatever its scheme and port. */
     @Bean
     FilterRegistrationBean<RelativeRedirectFilter> redirects() {
         RelativeRedirectFilter relative = new RelativeRedirectFilter();
@@ -117,7 +117,7 @@ class AccessConfiguration {
         return filter;
     }
 
-    /** Before the filters of Camunda's pages, and before Spring Security's. */
+    /** Runs before the filters of Camunda's pages and of Spring Security. */
     @Bean
     FilterRegistrationBean<PageNonceFilter> pageNonce() {
         FilterRegistrationBean<PageNonceFilter> filter = new FilterRegistrationBean<>(new PageNonceFilter());
@@ -133,7 +133,7 @@ class AccessConfiguration {
         return filter;
     }
 
-    /** Behind Spring Security's filters, which know who calls the REST interface. */
+    /** Runs after Spring Security's filters, which identify the caller of the REST interface. */
     @Bean
     FilterRegistrationBean<NumbersOfRuns> numbersOfRuns(
             IdentityService identities, AuthorizationService authorizations) {
@@ -173,7 +173,7 @@ class AccessConfiguration {
                         headers.frameOptions(FrameOptionsConfig::sameOrigin).cacheControl(cache -> cache.disable()))
                 .exceptionHandling(AccessConfiguration::answerNotFound)
                 .authorizeHttpRequests(requests -> requests
-                        // the page on which the first administrator is made: ours is made at the start
+                        // Camunda's setup page creates the first administrator; we do that at startup
                         .requestMatchers(paths("/camunda/app/*/*/setup/**", "/camunda/api/admin/setup/**"))
                         .denyAll()
                         .anyRequest()
@@ -208,7 +208,7 @@ class AccessConfiguration {
                         .contentSecurityPolicy(policy -> policy.policyDirectives(CONTENT_SECURITY))
                         // not the default no-referrer: with it a browser hides the Origin of our own forms
                         .referrerPolicy(referrer -> referrer.policy(ReferrerPolicy.SAME_ORIGIN)))
-                // a line that ends is dispatched once more, when its answer has long begun
+                // an ending event stream is dispatched once more, after its response is committed
                 .authorizeHttpRequests(requests -> requests.dispatcherTypeMatchers(ERROR, FORWARD, ASYNC)
                         .permitAll()
                         .requestMatchers(paths("/login", "/logout"))
@@ -223,8 +223,8 @@ class AccessConfiguration {
     }
 
     /**
-     * Up or down is told without a look at the database, so that the answer comes also while that is away. A wrong password
-     * is refused there too.
+     * Liveness and readiness need no login and thus no database, so they answer during an outage too. A request with a
+     * wrong password is still refused.
      */
     @Bean
     @Order(4)
@@ -262,12 +262,12 @@ class AccessConfiguration {
     }
 
     /**
-     * Sessions belong to Camunda's login, which renews them; Spring Security keeps nothing in them, makes none, and does not
-     * give them another id with each request, of which the requests beside it would know nothing.
+     * Leaves sessions to Camunda's login, which renews them. Spring Security neither creates sessions nor stores
+     * anything in them. It must not change the session id on each request, because parallel requests use the old id.
      */
     private static HttpSecurity stateless(HttpSecurity http) throws Exception {
         return http.csrf(AbstractHttpConfigurer::disable)
-                // it would hold for each port of the host, and so for pages that are not ours. The proxy may send it
+                // HSTS would cover every port of the host, including other applications; a proxy may send it
                 .headers(headers -> headers.httpStrictTransportSecurity(HstsConfig::disable))
                 .requestCache(AbstractHttpConfigurer::disable)
                 .logout(AbstractHttpConfigurer::disable)

@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
- * Says what this start does for the people.
+ * Controls how logins are set up at startup.
  *
- * @param lab it makes the logins of a lab, whose password everybody knows
- * @param resetAdmin it gives the login {@code admin} a new password
- * @param loginsFile it writes new passwords into this file; null if it prints them
+ * @param lab whether to create the lab's logins, whose password is public
+ * @param resetAdmin whether to give the login {@code admin} a new password
+ * @param loginsFile the file that receives new passwords; null to print them
  */
 @ConfigurationProperties("quiesce")
 record AccessSettings(boolean lab, boolean resetAdmin, @Nullable Path loginsFile) {}

@@ -24,7 +24,7 @@ final class AllTasks {
         this.tasks = tasks;
     }
 
-    /** Makes the list, or brings it up to date; answers its id. */
+    /** Creates or updates the Tasklist filter and returns its id. */
     String establish() {
         Filter filter = filters.createTaskFilterQuery().filterName(NAME).list().stream()
                 .findFirst()

@@ -14,10 +14,10 @@ import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Tells the engine who is asking, for as long as the request lasts.
+ * Sets the engine's authenticated user for the duration of the request.
  *
- * <p>Without an identity the engine checks no right at all, so this stands behind the filter that lets only people
- * through.
+ * <p>Without a user, the engine checks no permissions. This filter therefore runs after the one that rejects anonymous
+ * requests.
  */
 final class EngineIdentityFilter extends OncePerRequestFilter {
 
@@ -51,7 +51,7 @@ final class EngineIdentityFilter extends OncePerRequestFilter {
         }
     }
 
-    /** A streamed answer goes on in another dispatch, on another thread. */
+    /** A streamed response continues in another dispatch, on another thread. */
     @Override
     protected boolean shouldNotFilterAsyncDispatch() {
         return false;

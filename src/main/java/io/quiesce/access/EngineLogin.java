@@ -12,7 +12,7 @@ import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.SimpleGrantedAuthority;
 
 /**
- * Knows people by the engine's own logins.
+ * Authenticates people against the engine's own logins.
  *
  * <p>An attempt after wrong passwords takes some seconds, see {@link Guesses}. A refusal does not say why.
  */
@@ -28,7 +28,7 @@ final class EngineLogin implements AuthenticationProvider {
         return !user.isEmpty() && !password.isEmpty() && identities.checkPassword(user, password);
     }
 
-    /** A person whom another door has let in already; empty if that login is gone meanwhile. */
+    /** Authenticates a user who already has a session; empty if the login has since been deleted. */
     Optional<Authentication> known(String user) {
         return identities.createUserQuery().userId(user).count() == 1
                 ? Optional.of(authenticated(user))

@@ -21,9 +21,9 @@ import org.camunda.bpm.engine.repository.Deployment;
  * Three rules that the engine's rights cannot express.
  *
  * <ul>
- *   <li>Whoever may work on a task may not also hand it to others or write its variables from outside.
- *   <li>Whoever deploys may not delete the deployment, which would delete runs and their history with it.
- *   <li>Whoever may start a runbook starts it at its beginning: not behind the approval.
+ *   <li>The right to work on a task does not include reassigning it or writing its variables directly.
+ *   <li>A user who deploys may not delete the deployment, which would delete runs and their history with it.
+ *   <li>Only administrators may start a runbook in the middle, which could skip the approval.
  * </ul>
  */
 final class EngineRules extends AbstractProcessEnginePlugin {

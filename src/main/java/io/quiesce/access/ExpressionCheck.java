@@ -15,19 +15,19 @@ import org.camunda.bpm.engine.impl.TaskQueryImpl;
  */
 final class ExpressionCheck {
 
-    /** What Tasklist's own filters need. */
+    /** The expressions that Tasklist's own filters need. */
     private static final Predicate<String> IN_FILTERS = Pattern.compile(
                     "[$#]\\{\\s*(currentUser|currentUserGroups|now)\\(\\s*\\)\\s*}")
             .asMatchPredicate();
 
     private ExpressionCheck() {}
 
-    /** For a query that somebody sends. */
+    /** Checks an ad hoc query. */
     static void query(AbstractQuery<?, ?> query) {
         check(query, expression -> false, "The query", "A query takes no expressions.");
     }
 
-    /** For a query that a filter keeps, with what a request adds to it. */
+    /** Checks a filter's stored query, including the criteria that a request adds. */
     static void filter(String name, AbstractQuery<?, ?> query) {
         check(
                 query,
@@ -49,7 +49,7 @@ final class ExpressionCheck {
         }
     }
 
-    /** A part lists its own parts, and itself among them. */
+    /** A task query lists itself among its own parts. The set stops the recursion. */
     private static void collect(AbstractQuery<?, ?> query, Set<AbstractQuery<?, ?>> parts) {
         if (parts.add(query) && query instanceof TaskQueryImpl tasks) {
             tasks.getQueries().forEach(part -> collect(part, parts));

@@ -9,12 +9,12 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Makes the guessing of passwords slow. It never keeps the right password out. Thread-safe.
+ * Slows down password guessing without locking a login. Thread-safe.
  *
- * <p>After a wrong password, the next attempt with the same login waits before its password is looked at. A lock instead
- * would let strangers lock anybody out.
+ * <p>After a wrong password, the next attempt with the same login waits before its password is checked. A lock would
+ * let strangers lock anybody out.
  *
- * <p>Who waits holds a thread of the web server. So only some may wait at the same time, and few of one address.
+ * <p>Each waiting attempt holds a web server thread. Their number is therefore limited, in total and per address.
  */
 final class Guesses {
 
@@ -25,7 +25,7 @@ final class Guesses {
     private static final int AT_ONCE = 40;
     private static final int AT_ONCE_OF_ONE_ADDRESS = 8;
 
-    /** Strangers make names up. Names that share a place share their pauses, which does no harm. */
+    /** Logins are hashed into this many slots, because strangers invent names. Logins in a slot share a pause. */
     private static final int PLACES = 4096;
 
     private final Map<Integer, Wrong> wrong = new ConcurrentHashMap<>();
@@ -35,8 +35,8 @@ final class Guesses {
     private final Consumer<Duration> pause;
 
     /**
-     * @param nanos the time, as {@link System#nanoTime} tells it
-     * @param pause waits for so long
+     * @param nanos the clock, like {@link System#nanoTime}
+     * @param pause sleeps for the given duration
      */
     Guesses(LongSupplier nanos, Consumer<Duration> pause) {
         this.nanos = nanos;
@@ -59,7 +59,7 @@ final class Guesses {
         }
     }
 
-    /** How long the attempt after so many wrong ones waits. */
+    /** Returns the pause after the given number of wrong passwords. */
     static Duration pauseAfter(int wrong) {
         if (wrong == 0) {
             return Duration.ZERO;
@@ -69,11 +69,11 @@ final class Guesses {
     }
 
     /**
-     * Lets the password be looked at when it is time.
+     * Checks the password after any pause that is due.
      *
-     * @param address from where the attempt comes
+     * @param address the client's address
      * @param password tells whether the password is right
-     * @return false also if too many wait already. Then nobody has looked at the password
+     * @return whether the password is right; false without a check if too many attempts are already waiting
      */
     boolean accept(String login, String address, BooleanSupplier password) {
         int place = Math.floorMod(login.hashCode(), PLACES);

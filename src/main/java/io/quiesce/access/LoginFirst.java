@@ -12,11 +12,11 @@ import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.web.AuthenticationEntryPoint;
 
 /**
- * Answers whoever is not logged in: a person who opens a page gets the login page, a program gets 401 in JSON.
+ * Handles requests without a login: a person who opens a page gets the login page, a program gets 401 in JSON.
  *
- * <p>Only programs that call the REST interface are asked for Basic, never a browser. A browser that is asked opens a
- * window of its own, even for a request that a script made, and everything else in it stops; and a login that was typed
- * there goes along with whatever another web site makes the browser send later.
+ * <p>Only programs get a Basic challenge, and only from the REST and monitoring endpoints. A browser would open a
+ * blocking dialog, even for a script's request. It would also attach those credentials to later requests that other web
+ * sites trigger.
  */
 final class LoginFirst implements AuthenticationEntryPoint {
 

@@ -48,7 +48,7 @@ final class LoginPage {
             response.setStatus(HttpServletResponse.SC_UNAUTHORIZED);
             return page(to, true, model);
         }
-        // a new session: one that was there before may be known to somebody else
+        // start a new session, because an attacker may know the old session's id
         AuthenticationUtil.revalidateSession(request, AuthenticationUtil.createAuthentication(engine, user));
         return "redirect:" + encoded(local(to));
     }
@@ -69,13 +69,13 @@ final class LoginPage {
         return "login";
     }
 
-    /** As a browser may ask for it. What is encoded already stays so. Spring would also take braces for a variable. */
+    /** Encodes characters that a URL may not contain, and keeps escapes. Spring would read braces as a variable. */
     static String encoded(String to) {
         return NOT_IN_ADDRESS.matcher(to).replaceAll(part -> URLEncoder.encode(part.group(), StandardCharsets.UTF_8)
                 .replace("+", "%20"));
     }
 
-    /** Where the person wanted to go, if that is a page of ours; a link must not lead elsewhere after the login. */
+    /** Returns the target if it is a local path, or else the front page. This prevents an open redirect. */
     static String local(String to) {
         boolean plain = to.startsWith("/") && !to.startsWith("//") && to.chars().noneMatch(c -> c < ' ' || c == '\\');
         return plain ? to : "/";

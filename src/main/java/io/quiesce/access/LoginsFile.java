@@ -14,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes what a start tells of new passwords, where there is no terminal. A service prints to the journal, which many
- * people read and which is sent to other places.
+ * Receives the new passwords that startup prints when there is no terminal. A service prints to the journal, which many
+ * people read and which is forwarded to other systems.
  *
- * <p>The file is made when there is something to tell. Only the user of Quiesce and root can read it.
+ * <p>The file is created at the first write. Only the user of Quiesce and root can read it.
  */
 final class LoginsFile extends OutputStream {
 
@@ -30,7 +30,7 @@ final class LoginsFile extends OutputStream {
         this.file = file;
     }
 
-    /** The terminal if no file is named. */
+    /** Returns a stream to the file, or standard output if {@code file} is null. */
     static PrintStream orTerminal(@Nullable Path file) {
         return file == null ? System.out : new PrintStream(new LoginsFile(file), false, StandardCharsets.UTF_8);
     }
@@ -41,10 +41,8 @@ final class LoginsFile extends OutputStream {
     }
 
     /**
-     * Writes, or ends the start.
-     *
-     * @throws UncheckedIOException if it cannot. A print stream would keep any other exception to itself, and nobody would
-     *     ever know the password
+     * @throws UncheckedIOException if the write fails, which aborts the startup. A print stream would swallow an {@link
+     *     IOException}, and the password would be lost
      */
     @Override
     public void write(byte[] text, int from, int length) {
@@ -61,7 +59,7 @@ final class LoginsFile extends OutputStream {
         }
     }
 
-    /** What an earlier start has told is outdated. Its file may be open to others by now, so there is a new one. */
+    /** Replaces the file of an earlier startup. Its content is outdated, and others may be able to read it. */
     private void begin() throws IOException {
         Files.deleteIfExists(file);
         Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));

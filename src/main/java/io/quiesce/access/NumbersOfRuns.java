@@ -20,8 +20,8 @@ import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.util.ContentCachingResponseWrapper;
 
 /**
- * Says 0 to whoever may not look at runs and asks how many there are. Camunda tells that to everybody who may read a diagram. The lists
- * stay, since Cockpit shows the diagrams by them.
+ * Sets the counts in Camunda's statistics to 0 for users who may not look at runs. Camunda shows the counts to every
+ * user who may read a diagram. The lists stay, because Cockpit needs them to show the diagrams.
  */
 final class NumbersOfRuns extends OncePerRequestFilter {
 
@@ -67,7 +67,7 @@ final class NumbersOfRuns extends OncePerRequestFilter {
                 Authorization.ANY);
     }
 
-    /** The engine knows who calls its REST interface. In Camunda's pages it learns that later, from the session. */
+    /** The engine already knows a REST caller. For Camunda's pages it does not yet, so the session is read. */
     private Optional<Authentication> person(HttpServletRequest request) {
         Authentication now = identities.getCurrentAuthentication();
         if (now != null || request.getSession(false) == null) {

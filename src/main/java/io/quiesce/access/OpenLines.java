@@ -15,8 +15,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Ends answers that go on for minutes, such as the page of a run, once the person has other rights or a new password. The
- * browser asks again by itself, and is checked again. Thread-safe.
+ * Closes long-lived responses, such as a run's event stream, when the user's groups or password change. The browser
+ * reconnects by itself and is checked again. Thread-safe.
  */
 @Component
 final class OpenLines {
@@ -30,7 +30,7 @@ final class OpenLines {
         this.identities = identities;
     }
 
-    /** What a person could do when the answer began. */
+    /** A snapshot of a user's password hash and groups. */
     private record Standing(String person, String passwordHash, Set<String> groups) {}
 
     void watch(AsyncContext line, String person) {

@@ -12,11 +12,11 @@ import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.util.ContentCachingResponseWrapper;
 
 /**
- * Makes the content security policy of a page of Camunda name the nonce that stands in that page.
+ * Corrects the content security policy of a Camunda page to name the nonce in that page.
  *
- * <p>The web applications of Camunda 7.24 keep the nonce of the request at hand in the servlet context, which all requests
- * share: one that comes between the header and the page changes it, and the browser refuses the scripts of a page that is
- * blank then.
+ * <p>The web applications of Camunda 7.24 keep the current nonce in the servlet context, which all requests share. A
+ * parallel request can change the nonce between header and body. The browser then refuses the scripts, and the page
+ * stays blank.
  */
 final class PageNonceFilter extends OncePerRequestFilter {
 
@@ -24,7 +24,7 @@ final class PageNonceFilter extends OncePerRequestFilter {
     private static final Pattern IN_PAGE = Pattern.compile("\\bnonce=\"([A-Za-z0-9_-]+)\"");
     private static final Pattern IN_POLICY = Pattern.compile("'nonce-[A-Za-z0-9_-]+'");
 
-    /** The pages are small and few; scripts, pictures and the API are handed on as they come. */
+    /** Buffers only the pages, which are small and few. Scripts, images and API responses pass through. */
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
         return !request.getRequestURI().startsWith(request.getContextPath() + "/camunda/app/")

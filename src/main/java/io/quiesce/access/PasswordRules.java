@@ -22,9 +22,9 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
- * Has the engine slow down {@link Guesses} instead of locking logins, and refuse short passwords.
+ * Makes the engine slow down {@link Guesses} instead of locking logins, and refuse short passwords.
  *
- * <p>All doors ask the engine: our login page, Tasklist and Cockpit, and Basic.
+ * <p>The engine checks the password for every kind of login: our login page, Tasklist, Cockpit and Basic.
  */
 final class PasswordRules extends AbstractProcessEnginePlugin {
 
@@ -49,7 +49,7 @@ final class PasswordRules extends AbstractProcessEnginePlugin {
             return user != null && guesses.accept(user, address(), () -> super.checkPassword(user, password));
         }
 
-        /** Whoever may not make logins is told that, and not how long a password is. So the rule is looked at later. */
+        /** Defers the password policy, so that a missing permission is reported before a short password. */
         @Override
         public void saveUser(User user) {
             saveUser(user, true);
@@ -94,7 +94,9 @@ final class PasswordRules extends AbstractProcessEnginePlugin {
                     // the next attempt waits instead
                 }
 
-                /** What the product itself saves, such as the logins of a lab, has no person behind it. */
+                /**
+                 * Skips the length check when Quiesce itself saves a login, such as a lab's, with no user logged in.
+                 */
                 @Override
                 public IdentityOperationResult saveUser(User user) {
                     boolean isNew = ((UserEntity) user).getRevision() == 0;

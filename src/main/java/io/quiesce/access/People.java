@@ -12,11 +12,10 @@ import org.camunda.bpm.engine.authorization.Groups;
 import org.camunda.bpm.engine.identity.User;
 
 /**
- * Makes the first people.
+ * Creates the initial logins.
  *
- * <p>The lab has a login for each group, with a password that everybody knows. Elsewhere there is none: if nobody is an
- * administrator, one is made with a random password that is printed once. A database that has been a lab's is cleaned
- * of the known passwords before anybody else uses it.
+ * <p>The lab has a login for each group, with a public password. Outside the lab, a missing administrator is created
+ * with a random password that is printed once. If a lab has used the database, its public passwords are replaced first.
  */
 final class People {
 
@@ -24,7 +23,7 @@ final class People {
 
     private static final String ADMIN = "admin";
 
-    /** Under this name the database remembers which logins the lab made. */
+    /** The engine property that lists the logins which the lab created. */
     private static final String LAB_LOGINS = "quiesce.lab.logins";
 
     /** Without letters and digits that look alike. */
@@ -53,7 +52,7 @@ final class People {
         for (WorkGroup group : WorkGroup.values()) {
             String id = group == WorkGroup.ADMINISTRATOR ? ADMIN : group.id();
             if (!exists(id) || resetAdmin && id.equals(ADMIN)) {
-                // remembered first: a login with a known password must never be there unremembered
+                // record first: a login with a public password must never exist unrecorded
                 if (!made.contains(id)) {
                     made.add(id);
                     management.setProperty(LAB_LOGINS, String.join(",", made));
@@ -66,9 +65,9 @@ final class People {
     }
 
     /**
-     * No login with a known password, and at least one administrator whose password somebody has seen.
+     * Replaces the lab's public passwords and ensures that an administrator can log in.
      *
-     * @param resetAdmin gives {@code admin} a new password, because nobody knows the old one
+     * @param resetAdmin gives {@code admin} a new password, because the old one is lost
      */
     void establishAdministrator(boolean resetAdmin) {
         List<String> fromLab = labLogins();
@@ -89,7 +88,7 @@ final class People {
         }
     }
 
-    /** If even {@code admin} was the lab's, nobody was there before it: then all others were made in the lab too. */
+    /** Prints the other logins. Locks them if the lab created {@code admin}, since they then stem from the lab too. */
     private void judgeOthers(List<String> fromLab) {
         List<String> others = identities.createUserQuery().orderByUserId().asc().list().stream()
                 .map(User::getId)
@@ -109,7 +108,7 @@ final class People {
         out.flush();
     }
 
-    /** The login stays, since history names it; its password becomes one that nobody knows. */
+    /** Sets a random password that is never shown. The login stays, because the history refers to it. */
     private void shutOut(String id) {
         if (exists(id)) {
             save(id, "", randomPassword());
@@ -159,7 +158,7 @@ final class People {
         return password.toString();
     }
 
-    /** To the terminal and not to the log, which is kept and sent to other places. */
+    /** Prints to the terminal or the logins file. The log is unsuitable, because it is stored and forwarded. */
     private void print(String heading, String password) {
         out.println();
         out.println("  " + heading);

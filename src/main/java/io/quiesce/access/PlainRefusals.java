@@ -11,15 +11,15 @@ import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.util.ContentCachingResponseWrapper;
 
 /**
- * Keeps the sentence of a refusal a sentence in Camunda's pages, which take it for HTML. It can name what a person typed, or a machine
- * that somebody called after a picture.
+ * Escapes markup in error messages, because Camunda's pages render them as HTML. A message can quote user input, or a
+ * machine whose name is an image tag.
  */
 final class PlainRefusals extends OncePerRequestFilter {
 
-    /** What the engine puts before the sentence; it helps nobody who fills in a form. */
+    /** The prefix that the engine adds to a message. It does not help a person who fills in a form. */
     private static final Pattern OF_THE_ENGINE = Pattern.compile("Cannot instantiate process definition \\S+: ");
 
-    /** Refused is what a person sends, and the answer is short. What a person only reads is handed on as it comes. */
+    /** Refusals concern requests that send data, and those responses are short. GET responses are not buffered. */
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
         return request.getMethod().equals("GET");

@@ -48,7 +48,7 @@ final class QueriesWithoutCode extends AbstractProcessEnginePlugin {
                     return super.insertOrUpdateFilter(filter);
                 }
 
-                /** The engine asks the validator before it runs the filter. So an older filter can still be read and deleted. */
+                /** The validator applies only when the filter is run. An older filter can still be read and deleted. */
                 @Override
                 public FilterEntity findFilterById(String id) {
                     FilterEntity filter = super.findFilterById(id);

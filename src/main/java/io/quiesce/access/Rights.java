@@ -16,10 +16,10 @@ import org.camunda.bpm.engine.authorization.Resources;
 import org.camunda.bpm.engine.identity.Group;
 
 /**
- * Gives our groups exactly the rights that {@link WorkGroup} says, neither less nor more.
+ * Gives our groups exactly the rights that {@link WorkGroup} lists.
  *
- * <p>Rights that somebody added to one of these groups are taken back at the next start; further rights belong to
- * groups of one's own. What the engine grants for single tasks is left alone.
+ * <p>Rights added to one of these groups are revoked at the next startup; use a separate group for further rights. The
+ * engine's grants for single tasks are left alone.
  */
 final class Rights {
 

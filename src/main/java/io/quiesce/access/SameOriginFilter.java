@@ -14,13 +14,13 @@ import org.springframework.web.filter.OncePerRequestFilter;
 /**
  * Refuses a change that another web site makes in the name of a person who is logged in here.
  *
- * <p>A change is any request but GET, HEAD, OPTIONS. It passes if one of these holds, looked at in this order:
+ * <p>A change is any request but GET, HEAD, OPTIONS. It passes if one of these holds, checked in this order:
  *
  * <ol>
- *   <li>it carries {@code X-Requested-With: quiesce}, which no other site can send without asking us first;
- *   <li>the browser says {@code Sec-Fetch-Site: same-origin};
- *   <li>the browser says nothing of that kind, and its {@code Origin} is the host that was asked;
- *   <li>neither is said, so that it is no browser, and it brings its own login: Basic, or the login page itself.
+ *   <li>it carries {@code X-Requested-With: quiesce}, which no other site can send without a CORS preflight;
+ *   <li>it carries {@code Sec-Fetch-Site: same-origin};
+ *   <li>it has no {@code Sec-Fetch-Site}, and its {@code Origin} matches the requested host;
+ *   <li>it has neither of these two headers, so it is not from a browser, and it uses Basic or the login page.
  * </ol>
  */
 final class SameOriginFilter extends OncePerRequestFilter {

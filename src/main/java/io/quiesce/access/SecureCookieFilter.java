@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/** Keeps the cookies of Camunda's pages on TLS, if the browser came by TLS. Camunda itself does so always or never. */
+/** Marks Camunda's cookies as Secure if the request came over TLS. Camunda can only do so always or never. */
 final class SecureCookieFilter extends OncePerRequestFilter {
 
     private static final Pattern SECURE = Pattern.compile(";\\s*secure\\b", Pattern.CASE_INSENSITIVE);

@@ -45,7 +45,7 @@ final class WebappSessionFilter extends OncePerRequestFilter {
         return false;
     }
 
-    /** Who has logged in within this session. */
+    /** Returns the user who is logged in to this session. */
     static Optional<String> personIn(@Nullable HttpSession session, String engineName) {
         if (session == null) {
             return Optional.empty();

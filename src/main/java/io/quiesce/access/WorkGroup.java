@@ -24,10 +24,9 @@ import org.camunda.bpm.engine.authorization.UserOperationLogCategoryPermissions;
 /**
  * A group of people and everything that its members may do.
  *
- * <p>Beside what stands here, the engine itself lets the candidates and the assignee of a task read and work on it (but
- * not hand it to others, nor write its variables from outside), and every person change the own profile and password. The
- * right to read the history of all runbooks includes the engine's operation log: who did what, also when it was an
- * administrator.
+ * <p>In addition, the engine lets a task's candidates and assignee read it and work on it. They may not reassign the
+ * task or write its variables directly. Every user may change their own profile and password. The right to read the
+ * history of all runbooks includes the engine's operation log, which also shows the actions of administrators.
  */
 enum WorkGroup {
 
@@ -70,10 +69,9 @@ enum WorkGroup {
             new Grant(Resources.AUTHORIZATION, ANY, READ)),
 
     /**
-     * Changes and deploys diagrams and forms, and sees on the front page what in folders is not deployed; runs nothing, and sees
-     * nothing of runs. Who may deploy a diagram can run code on this machine, so
-     * an editor is trusted as much as an administrator. Deleting a deployment is not an editor's right: it would delete
-     * runs and their history with it.
+     * Changes and deploys diagrams and forms, and sees on the front page which files are not deployed. Neither starts
+     * nor sees runs. A deployed diagram can run code on this machine, so an editor is trusted as much as an
+     * administrator. An editor may not delete a deployment, which would delete runs and their history with it.
      */
     EDITOR(
             "Editors",
@@ -115,9 +113,9 @@ enum WorkGroup {
     }
 
     /**
-     * Some permissions on one kind of thing.
+     * Permissions on one type of resource.
      *
-     * @param id of the thing, or {@code *} for all of its kind
+     * @param id the resource's id, or {@code *} for all of its type
      */
     record Grant(Resource resource, String id, List<Permission> permissions) {
 
