@@ -10,25 +10,24 @@ import org.camunda.bpm.engine.variable.value.TypedValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an answer may bring along: what the task asks for, in texts that the engine can keep. Steps write everything else that a run
- * knows, and the next person relies on it.
+ * Limits an answer to the fields that the task asks for, and to texts that the engine can store. Only steps write the
+ * other variables of a run, because the next person relies on them.
  */
 final class AnswerRule {
 
-    /** What every task may ask for, with or without a form. */
+    /** Fields that every task accepts, with or without a form. */
     private static final Set<String> ALWAYS = Set.of("decision", "comment");
 
-    /** The engine's columns hold no longer text. */
+    /** The length of the engine's text columns, in characters. */
     static final int LONGEST_TEXT = 4000;
 
     private AnswerRule() {}
 
     /**
-     * Tells why an answer is refused.
+     * Returns why an answer is refused, as a sentence; empty if the answer is acceptable.
      *
      * @param task the name of the task
-     * @param fields of its form
-     * @return a sentence; empty if nothing is wrong with what the answer brings along
+     * @param fields the fields of the task's form
      */
     static Optional<String> refusal(String task, Set<String> fields, Map<String, @Nullable Object> answer) {
         Set<String> asked = new TreeSet<>(ALWAYS);
@@ -46,7 +45,7 @@ final class AnswerRule {
         return Optional.empty();
     }
 
-    /** Objects stay as they were sent: to build one is to run code of its class. */
+    /** Returns null for a serialized object. Deserializing it would run code of its class. */
     private static @Nullable Object value(Map<String, @Nullable Object> answer, String name) {
         if (!(answer instanceof VariableMap typed)) {
             return answer.get(name);

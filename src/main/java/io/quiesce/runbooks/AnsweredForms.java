@@ -14,7 +14,7 @@ import org.camunda.bpm.engine.variable.VariableMap;
 import org.camunda.bpm.engine.variable.value.TypedValue;
 import org.jspecify.annotations.Nullable;
 
-/** The engine's forms as Tasklist uses them. Those of tasks are submitted by a {@link TaskAnswer}. */
+/** The engine's form service, which Tasklist uses. Submits task forms through a {@link TaskAnswer}. */
 final class AnsweredForms extends FormServiceImpl {
 
     private final Supplier<KeptForce> force;

@@ -13,8 +13,8 @@ import org.camunda.bpm.engine.variable.value.TypedValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine's tasks. People claim them for themselves, answer them by a {@link TaskAnswer}, give them back, take them over and
- * comment on them.
+ * The engine's task service, restricted for people. They may claim a task for themselves, answer it through a {@link
+ * TaskAnswer}, give it back, take it over and comment on it.
  */
 final class AnsweredTasks extends TaskServiceImpl {
 
@@ -37,7 +37,7 @@ final class AnsweredTasks extends TaskServiceImpl {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // as the engine's own
+    @SuppressWarnings("unchecked") // the engine's method makes the same cast
     protected <T extends TypedValue> T getVariableTyped(
             String taskId, String name, boolean local, boolean deserialize) {
         T value = super.getVariableTyped(taskId, name, local, deserialize);

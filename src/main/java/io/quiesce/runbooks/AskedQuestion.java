@@ -10,8 +10,9 @@ import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which of the questions that Quiesce knows a user task asks. An editor may give the task any id: the form tells, and without a known
- * form the choices do. Each question goes by the id that its task had in the first release, since records and programs ask for that.
+ * Recognizes which built-in question a user task asks. An editor may give the task any id, so the form identifies the
+ * question, or else the choices do. A question is named by the id that its task had in the first release, because
+ * records and programs use that id.
  */
 final class AskedQuestion {
 
@@ -50,10 +51,9 @@ final class AskedQuestion {
     private AskedQuestion() {}
 
     /**
-     * Tells the question by its task.
+     * Returns the id of the built-in question, or the task's own id for an editor's own question.
      *
-     * @param form the id of its form; null if it has none
-     * @return the id of the task in the first release; the task's own id if the question is an editor's own
+     * @param form the id of the task's form; null if it has none
      */
     static String of(String task, @Nullable String form, List<String> choices) {
         if (BY_FORM.containsValue(task)) {
@@ -63,13 +63,13 @@ final class AskedQuestion {
         return byForm == null ? BY_CHOICES.getOrDefault(new TreeSet<>(choices), task) : byForm;
     }
 
-    /** Keeps it with the element of the diagram. */
+    /** Stores the question and the choices as properties of the parsed activity. */
     static void keep(ActivityImpl activity, @Nullable String form, Choices choices) {
         activity.setProperty(PROPERTY, of(activity.getId(), form, choices.allowed()));
         activity.setProperty(CHOICES, choices);
     }
 
-    /** What may be answered at an open task; empty if its diagram does not say. */
+    /** Returns the choices of an open task; empty if its diagram names none. */
     static Optional<Choices> choices(TaskEntity task) {
         return element(task).map(activity -> activity.getProperty(CHOICES)).map(Choices.class::cast);
     }

@@ -7,11 +7,11 @@ import org.camunda.bpm.engine.authorization.MissingAuthorization;
 import org.camunda.bpm.engine.authorization.Resources;
 
 /**
- * What a person tried and was refused, told from the exception that refused it.
+ * A person's refused request, derived from the exception that refused it.
  *
- * @param thing what the attempt was about
- * @param id of that thing; empty if it was about none
- * @param why the sentence that the person was told, after what was asked for
+ * @param thing the kind of object that the request was about
+ * @param id the id of that object; empty if there is none
+ * @param why the sentence that the person was told, prefixed with the request if the refusal names it
  */
 record Attempt(Thing thing, String id, String why) {
 
@@ -22,7 +22,7 @@ record Attempt(Thing thing, String id, String why) {
         OTHER
     }
 
-    /** Empty if something broke, or if the person only wanted to read. */
+    /** Returns empty if the exception is not a refusal, or if the person only wanted to read. */
     static Optional<Attempt> of(RuntimeException problem) {
         if (problem instanceof AuthorizationException noRight) {
             return isToRead(noRight) ? Optional.empty() : Optional.of(without(noRight));

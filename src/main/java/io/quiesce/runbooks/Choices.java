@@ -8,14 +8,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a person may answer at a user task, as the diagram says.
+ * The answers that the diagram allows at a user task.
  *
  * @param task the task's id
  * @param allowed the choices, in the diagram's order
- * @param needComment those that need a comment
- * @param forceful those that need a second person
- * @param question what a second person is asked when the forceful choice was made; empty if there is none
- * @param cost what the forceful choice costs, in words; empty if there is none
+ * @param needComment the choices that need a comment
+ * @param forceful the choices that need a second person
+ * @param question the question for the second person after a forceful choice; empty if there is none
+ * @param cost the cost of the forceful choice, in words; empty if there is none
  */
 record Choices(
         String task,
@@ -52,11 +52,10 @@ record Choices(
     }
 
     /**
-     * Tells why an answer is refused.
+     * Returns why an answer is refused, as a sentence; empty if the answer is valid.
      *
-     * @param name of the task
-     * @param choice what the person chose; empty if nothing
-     * @return a sentence; empty if the choice counts
+     * @param name the name of the task
+     * @param choice the person's choice; empty if none was made
      */
     Optional<String> refusal(String name, String choice, String comment) {
         if (choice.isEmpty()) {

@@ -5,12 +5,11 @@ import org.camunda.bpm.engine.impl.cmd.ClaimTaskCmd;
 import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 
-/** A person takes a task that nobody has. The engine alone would let everybody do so for everybody else. */
+/** Claims a task under the rules of {@link Claims}. The engine alone would let people claim for others. */
 final class Claim extends ClaimTaskCmd {
 
     private static final long serialVersionUID = 1L;
 
-    /** @param claimant for whom */
     Claim(String taskId, String claimant) {
         super(taskId, claimant);
     }

@@ -4,20 +4,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose name a person may claim a task for: only the own one, and only where nobody else's stands. Two people who claim at the same
- * moment do not take it from each other by mistake. To take it over is another request.
+ * People may claim a task only for themselves, and only if no other person has it. This keeps two people who claim at
+ * the same moment from taking it from each other. Taking a task over is a separate request.
  */
 final class Claims {
 
     private Claims() {}
 
     /**
-     * Tells why a claim is refused.
+     * Returns why a claim is refused, as a sentence; empty if the claim is allowed.
      *
-     * @param person who claims
-     * @param claimant for whom
-     * @param assignee who has the task now; null if nobody has
-     * @return a sentence; empty if the claim counts
+     * @param person the user who sends the request
+     * @param claimant the user who would get the task
+     * @param assignee the user who has the task; null if it is unassigned
      */
     static Optional<String> refusal(String person, String claimant, @Nullable String assignee) {
         if (!claimant.equals(person)) {

@@ -33,8 +33,8 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
- * Checks what a person answered at a user task, and keeps it with what the task showed at that moment: the variables that its
- * form names.
+ * Checks a person's answer at a user task and records the decision. The record includes the variables that the task's
+ * form showed at that moment.
  */
 @Component
 final class DecisionCheck {
@@ -52,7 +52,7 @@ final class DecisionCheck {
             "differences",
             "taken");
 
-    /** What the steps beside a question set when there is nothing left to ask, such as that the drain has ended. */
+    /** Variables that parallel steps set when a question has become needless, as when the drain has ended. */
     private static final List<String> CAUSE_GONE = List.of("drained", "nodesUp", "rabbitRuns", "healthy", "repairable");
 
     private static final String RETRY_ONCE_MENDED = "retryOnceMended";
@@ -85,7 +85,6 @@ final class DecisionCheck {
         this.json = json;
     }
 
-    /** Who answers. */
     private record Person(String name, Set<String> groups) {}
 
     void answered(DelegateTask task, Choices choices) {
@@ -147,11 +146,11 @@ final class DecisionCheck {
     }
 
     /**
-     * Who asked for force sees the question for the second person, too, and can withdraw it there. Beside the question about a
-     * failure that may pass, Quiesce looks whether it has passed.
+     * Offers <i>Confirm force</i> also to the person who asked for force, who can withdraw the request there. For a
+     * failure that may be temporary, starts background work that checks whether it has passed.
      */
     void opened(DelegateTask task) {
-        // a run may remember one that is mended, and ask about something else
+        // the variable may still hold a failure that is fixed, while the task asks about something else
         boolean showsFailure = TaskForm.of((TaskEntity) task)
                 .map(form -> form.names("failure"))
                 .orElse(true);
@@ -173,7 +172,7 @@ final class DecisionCheck {
         }
     }
 
-    /** The run does not wait for an answer any more. The record says so where that is good news. */
+    /** Handles a task that closes unanswered. Writes a transcript note if the cause of the question has gone. */
     void withdrawn(DelegateTask task) {
         String rootId = TaskRun.of((TaskEntity) task);
         work.endBeside(((TaskEntity) task).getExecution(), RETRY_ONCE_MENDED);
@@ -187,7 +186,7 @@ final class DecisionCheck {
         }
     }
 
-    /** Where no survey has made a plan, an editor asks for something else to be approved. */
+    /** Returns the task's question. An approval counts as an editor's own question if no survey has made a plan. */
     static String question(DelegateTask task) {
         String question = AskedQuestion.of((TaskEntity) task);
         return question.equals(APPROVE_PLAN) && task.getVariable("planHash") == null
@@ -205,7 +204,7 @@ final class DecisionCheck {
                 .set("what", concerned(task));
     }
 
-    /** What would be forced, one row each: what is left of a drain, nodes that hang, or the broker to boot. */
+    /** Returns a row for each target of the force: the rest of a drain, hanging nodes, or the broker to boot. */
     private JsonNode concerned(DelegateTask task) {
         return Stream.of(
                         tree(task.getVariable("drain")).path("rows"),
@@ -217,7 +216,7 @@ final class DecisionCheck {
                 .orElseGet(json::createArrayNode);
     }
 
-    /** Whoever confirms knows a volume by its disk, as whoever asked for it does. */
+    /** Puts the disk's name before each volume. Both people who decide know a volume by its disk. */
     private static JsonNode withDisks(JsonNode rows) {
         for (JsonNode row : rows) {
             String disk = row.path("disk").asText();
@@ -240,7 +239,7 @@ final class DecisionCheck {
         if (question(task).equals(CONFIRM_FORCE)) {
             keptForce.text(rootId).ifPresent(text -> shown.set(FORCE, parsed(text)));
         }
-        // the variables hold more than the form shows of them
+        // the variables hold more than the form shows, so record the form's tables too
         form.map(TaskForm::tables).filter(tables -> !tables.isEmpty()).ifPresent(tables -> shown.set("tables", tables));
         return shown;
     }

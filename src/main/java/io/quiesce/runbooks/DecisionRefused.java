@@ -18,7 +18,7 @@ public final class DecisionRefused extends ProcessEngineException implements For
         this.run = run;
     }
 
-    /** Rules throw it without the run, which they do not need. */
+    /** Returns a copy that names the run. Rules throw the exception without one. */
     DecisionRefused in(String rootId) {
         return new DecisionRefused(String.valueOf(getMessage()), rootId);
     }

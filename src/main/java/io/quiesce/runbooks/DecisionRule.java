@@ -2,28 +2,27 @@ package io.quiesce.runbooks;
 
 import java.util.Optional;
 
-/** What one user task checks beside its choices, before an answer counts, and what the answer brings about. */
+/** Adds checks to one user task, beyond its choices, and applies the effects of an accepted answer. */
 public interface DecisionRule {
 
     /** The question, by the id that its task had in the first release. In a diagram the task may have any id. */
     String task();
 
-    /** The runbooks for whose task it is, by the beginning of their ids; empty for those of all. */
+    /** Returns the id prefix of the runbooks that this rule applies to; empty for all runbooks. */
     default String runbooks() {
         return "";
     }
 
-    /** Whether it is about this question in a run of this runbook. */
     default boolean isFor(String question, String runbook) {
         return task().equals(question) && runbook.startsWith(runbooks());
     }
 
-    /** Why this choice cannot be made just now, in a short sentence: it stands beside what the question shows. Empty if it can. */
+    /** Returns why the choice is unavailable, as a short sentence shown with the question; empty if available. */
     default Optional<String> whyNot(String rootId, String choice) {
         return Optional.empty();
     }
 
-    /** Why this choice takes an approver who did not start the run, in a sentence; empty if it does not. */
+    /** Returns why the choice needs an approver who did not start the run, as a sentence; otherwise empty. */
     default Optional<String> needsSecondPerson(String rootId, String choice) {
         return Optional.empty();
     }

@@ -4,8 +4,8 @@ import jakarta.ws.rs.core.Response.Status;
 import org.camunda.bpm.engine.rest.exception.RestException;
 
 /**
- * A person's answer does not count, since the run did not wait for it. The message says what came before it. It is an exception
- * of the engine's REST interface, by which people answer, because that gives every other one the status 500.
+ * Thrown when an answer arrives after the run has stopped waiting for it. The message says what happened first. Extends
+ * {@link RestException} because the engine's REST API would otherwise respond with status 500.
  */
 public final class DecisionTooLate extends RestException implements ForWhoeverAsked {
 

@@ -2,23 +2,23 @@ package io.quiesce.runbooks;
 
 import java.util.Optional;
 
-/** What becomes of a runbook that lies in a folder. A folder that has not changed overrides nothing that is newer. */
+/** Decides whether a runbook in a folder is deployed. An unchanged folder never overrides a newer version. */
 enum Deed {
     DEPLOY,
 
-    /** Deployed unless the last deployment by the same door holds the same: earlier releases remembered nothing. */
+    /** Deploy unless this door's last deployment has the same files. Earlier releases stored no digests. */
     DEPLOY_UNLESS_SAME,
 
     LEAVE;
 
-    /** By what the version came that people would start now. */
+    /** The origin of the version that people would start now. */
     enum Active {
         NONE,
         THIS_DOOR,
         ANOTHER
     }
 
-    /** @param before what was deployed by this door last, if anything was */
+    /** @param before the digests of the last deployment through this door; empty if none are stored */
     static Deed of(Door door, Digests now, Optional<Digests> before, Active active) {
         if (before.isEmpty()) {
             return door == Door.SHIPPED ? DEPLOY_UNLESS_SAME : DEPLOY;
@@ -26,7 +26,7 @@ enum Deed {
         if (active == Active.NONE || !before.get().files().equals(now.files())) {
             return DEPLOY;
         }
-        // the inventory, or what it takes from elsewhere, is another: that alone is no reason to override somebody
+        // a change only in the inventory or in files from elsewhere must not override another deployment
         return active == Active.ANOTHER || before.get().content().equals(now.content()) ? LEAVE : DEPLOY;
     }
 }

@@ -31,7 +31,7 @@ public final class DeployedDiagram {
     /**
      * A runbook as it was deployed.
      *
-     * @param name what people call it
+     * @param name its display name
      * @param acts its steps that act on hosts, in the order of the flows
      */
     public record Drawn(String name, List<DrawnAct> acts) {
@@ -41,7 +41,7 @@ public final class DeployedDiagram {
     }
 
     /**
-     * The runbook of a run that is on.
+     * Returns the runbook of an active run.
      *
      * @throws IllegalStateException if there is no such run
      */

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Remembers what was deployed from folders last. Thread-safe; works in the caller's transaction. */
+/** Stores the digests of the runbooks last deployed from folders. Thread-safe; uses the caller's transaction. */
 @Component
 final class DeployedRunbooks {
 
@@ -14,7 +14,7 @@ final class DeployedRunbooks {
         this.jdbc = jdbc;
     }
 
-    /** What was deployed last; whoever else asks for the same waits until this transaction is over. */
+    /** Returns the digests of the last deployment, and locks their row until the transaction ends. */
     Optional<Digests> locked(Door door, String runbook) {
         return jdbc.sql("select files, content from deployed_runbook where runbook = ? and door = ? for update")
                 .params(runbook, door.name())
@@ -23,9 +23,9 @@ final class DeployedRunbooks {
     }
 
     /**
-     * Remembers what is deployed now, where {@link #locked} has found nothing.
+     * Inserts the digests after {@link #locked} has found none.
      *
-     * @throws org.springframework.dao.DuplicateKeyException if another engine has done so since
+     * @throws org.springframework.dao.DuplicateKeyException if another engine has inserted them meanwhile
      */
     void keepFirst(Door door, String runbook, Digests digests) {
         jdbc.sql("insert into deployed_runbook (runbook, door, files, content) values (?, ?, ?, ?)")
@@ -33,7 +33,7 @@ final class DeployedRunbooks {
                 .update();
     }
 
-    /** Remembers what is deployed now. */
+    /** Updates or inserts the digests. */
     void keep(Door door, String runbook, Digests digests) {
         int known = jdbc.sql("update deployed_runbook set files = ?, content = ? where runbook = ? and door = ?")
                 .params(digests.files(), digests.content(), runbook, door.name())

@@ -12,8 +12,8 @@ import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.springframework.stereotype.Component;
 
 /**
- * What the files that were deployed with a runbook say about its start. A deployment never changes, so its files are read once.
- * Thread-safe; works within a command of the engine.
+ * Reads the start conditions of a runbook from its deployed files. Caches them, because a deployment never changes.
+ * Thread-safe; must be called within an engine command.
  */
 @Component
 public final class DeployedStart {
@@ -30,7 +30,7 @@ public final class DeployedStart {
                 runbook.getId(), any -> StartConditions.of(runbook.getKey(), files(runbook.getDeploymentId()), steps));
     }
 
-    /** Whoever may start a runbook need not be allowed to read its files. */
+    /** Reads without an authorization check. A person who may start a runbook needs no right to read its files. */
     private static Map<String, FileText> files(String deployment) {
         Map<String, FileText> files = new TreeMap<>();
         for (ResourceEntity resource :

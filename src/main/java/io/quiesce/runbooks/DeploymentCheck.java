@@ -19,10 +19,10 @@ import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
 import org.springframework.stereotype.Component;
 
 /**
- * The one check that every deployment goes through, whatever door it comes by: the engine asks it first, within the transaction of
- * the deployment, so that a refusal leaves nothing behind.
+ * Checks every deployment against the rules, wherever it comes from. The engine calls this deployer first, within the
+ * deployment's transaction, so a refusal leaves nothing behind.
  *
- * <p>After a restart the engine reads old deployments again, and the check lets them pass: a new rule must not stop a
+ * <p>After a restart the engine reads old deployments again, and the check lets them pass. A new rule must not stop a
  * run that is under way.
  */
 @Component
@@ -38,14 +38,10 @@ final class DeploymentCheck implements Deployer {
         this.shipped = shipped;
     }
 
-    /**
-     * Refuses what breaks a rule.
-     *
-     * @throws DeploymentRefused if it does
-     */
+    /** Throws {@link DeploymentRefused} if a new deployment breaks a rule. */
     @Override
     public void deploy(DeploymentEntity deployment) {
-        // the engine also comes here when it reads again what it has deployed long ago
+        // the engine also calls this method when it reloads an old deployment
         if (!deployment.isNew()) {
             return;
         }
@@ -60,7 +56,7 @@ final class DeploymentCheck implements Deployer {
         }
     }
 
-    /** The shipped files that the runbooks of a deployment need and that are not in it, through all that they call. */
+    /** Returns the shipped files that the deployment lacks and its runbooks need, directly or through calls. */
     private List<String> neededBeside(Map<String, FileText> files) {
         Map<String, Content> given = new TreeMap<>();
         files.forEach((name, file) -> {

@@ -11,8 +11,8 @@ import org.camunda.bpm.engine.Problem;
 import org.camunda.bpm.engine.impl.bpmn.parser.ResourceReportImpl;
 
 /**
- * A deployment breaks rules and does not take effect. The message lists all of them; over REST it is answered with 400, in the
- * form in which the engine reports what it cannot parse. Camunda Modeler shows nothing but the message.
+ * Thrown when a deployment breaks rules. The message lists all breaches, because Camunda Modeler shows only the
+ * message. The REST API responds with status 400, in the engine's format for parse errors.
  */
 public final class DeploymentRefused extends ParseException {
 
@@ -29,7 +29,6 @@ public final class DeploymentRefused extends ParseException {
                 .forEach((file, problems) -> resorceReports.add(new ResourceReportImpl(file, problems, List.of())));
     }
 
-    /** What is broken where. */
     public List<Breach> breaches() {
         return breaches;
     }
@@ -55,7 +54,7 @@ public final class DeploymentRefused extends ParseException {
         return problems;
     }
 
-    /** A breach as the engine speaks of problems; of lines it knows nothing. */
+    /** Adapts a breach to the engine's {@link Problem}. A breach has no line or column. */
     private record AtElement(Breach breach) implements Problem {
 
         @Override

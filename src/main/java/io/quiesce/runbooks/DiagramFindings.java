@@ -3,10 +3,10 @@ package io.quiesce.runbooks;
 import io.quiesce.plan.Finding;
 import java.util.List;
 
-/** What whoever approves a plan has to know of the diagrams that are to carry it out. */
+/** Supplies findings about the diagrams of a run, for the person who approves its plan. */
 @FunctionalInterface
 public interface DiagramFindings {
 
-    /** Those of a run that is on. */
+    /** Returns the findings for an active run. */
     List<Finding> of(String rootId);
 }

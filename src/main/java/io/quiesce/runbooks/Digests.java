@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * By what a runbook in a folder is seen to have changed.
+ * The digests that show whether a runbook in a folder has changed.
  *
- * @param files of what lies in the folder itself
- * @param content of all that is deployed: with what comes from elsewhere, and with the inventory's lists in its forms
+ * @param files covers the runbook's files in the folder itself
+ * @param content covers the whole deployment, with files from elsewhere and the inventory's lists in the forms
  */
 record Digests(String files, String content) {
 

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks;
 
-/** A way by which runbooks are deployed from a folder, without anybody who presses a button. */
+/** A route by which Quiesce deploys runbooks from a folder automatically. */
 enum Door {
     /** At the start, from the folders beside the application, or from the jar. */
     SHIPPED("quiesce"),
@@ -14,7 +14,7 @@ enum Door {
         this.source = source;
     }
 
-    /** By which the engine's list of deployments tells where one came from. */
+    /** Returns the source that the engine records for deployments through this door. */
     String source() {
         return source;
     }

@@ -11,7 +11,7 @@ import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** The rules that the diagrams of a run break on purpose, for whoever approves its plan. */
+/** Tells the approver of a plan which rules the run's diagrams break on purpose. */
 @Component
 final class DrawnExceptions implements DiagramFindings {
 
@@ -23,7 +23,7 @@ final class DrawnExceptions implements DiagramFindings {
         this.repository = repository;
     }
 
-    /** One finding for each, with the reason that the editor gave. */
+    /** Returns one finding for each exception to a rule, with the reason that the editor gave. */
     @Override
     public List<Finding> of(String rootId) {
         ProcessInstance run = runtime.getObject()

@@ -7,12 +7,11 @@ import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParse;
 import org.camunda.bpm.engine.impl.util.xml.Element;
 import org.jspecify.annotations.Nullable;
 
-/** What stands in an element of a diagram beside BPMN itself. */
+/** Reads the Camunda extension properties of a diagram element, by name. */
 final class ElementProperties {
 
     private ElementProperties() {}
 
-    /** Its extension properties, by name. */
     static Map<String, String> of(Element element) {
         Map<String, String> properties = new TreeMap<>();
         for (Element list : children(element, "properties")) {

@@ -20,14 +20,14 @@ import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the engine's own parser finds in the diagrams of a deployment. Without this, the engine would stop at the first file with a
- * fault, and only after all rules are kept.
+ * Collects the errors that the engine's own parser finds in the diagrams of a deployment. The engine alone would report
+ * only the first faulty file, and only once all rules pass.
  */
 final class EngineFaults {
 
     private EngineFaults() {}
 
-    /** All of them, but for those at places where a rule has found something already. */
+    /** Returns the parser's errors, except at places where a rule has already found a breach. */
     static List<Breach> in(DeploymentEntity deployment, Map<String, FileText> files, List<Breach> found) {
         @Nullable ProcessEngineConfigurationImpl engine = Context.getProcessEngineConfiguration();
         if (engine == null) {

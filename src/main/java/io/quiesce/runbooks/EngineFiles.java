@@ -14,16 +14,16 @@ import org.camunda.bpm.engine.impl.persistence.entity.ResourceEntity;
 import org.springframework.stereotype.Component;
 
 /**
- * Hands the engine each file as the engine needs it: in UTF-8, under an ending that it knows, and without places to load schemas
- * from. The engine would load them, and each deployment waits for the one before it.
+ * Prepares each file for the engine: UTF-8, a file extension that it knows, and no schema locations. The engine would
+ * load those schemas, while all later deployments wait.
  *
- * <p>After a restart the engine reads its old deployments again. Some are older than this class, so their files pass here too.
- * What the database holds of them stays as it is.
+ * <p>After a restart the engine reads its old deployments again. Some are older than this class, so their files are
+ * converted too. The copies in the database stay unchanged.
  */
 @Component
 final class EngineFiles implements Deployer {
 
-    /** The engine reads tables of decisions and cases too, whoever deploys them. */
+    /** Extensions of decision tables and cases, which the engine also parses in any deployment. */
     private static final List<String> OTHER_XML = List.of("dmn", "dmn11.xml", "cmmn", "cmmn10.xml", "cmmn11.xml");
 
     @Override

@@ -10,15 +10,15 @@ import java.util.Locale;
 /** The names of files in a folder, as people read them. Pure. */
 final class FileNames {
 
-    /** What editors, browsers and people leave beside a file, with a copy of it inside. */
+    /** Suffixes of the backup and temporary copies that editors, browsers and people leave beside a file. */
     private static final List<String> OF_COPIES = List.of(
             "~", "#", ".bak", ".backup", ".old", ".orig", ".rej", ".save", ".tmp", ".temp", ".part", ".crdownload");
 
     private FileNames() {}
 
     /**
-     * The name of a file. Where the system has no locale, as for many services, {@link Path#toString} loses each letter that is
-     * not ASCII. The address of the file keeps its bytes.
+     * Reads the name from the file's URI, which preserves its bytes. {@link Path#toString} loses non-ASCII letters when
+     * no locale is set, as is common for services.
      */
     static String of(Path file) {
         String address = file.toUri().getRawPath();
@@ -46,12 +46,12 @@ final class FileNames {
         }
     }
 
-    /** The last part of a path. A {@link Path} refuses names that the locale has no letters for. */
+    /** Returns the last part of a path. Avoids {@link Path}, which rejects names that the locale cannot encode. */
     static String last(String path) {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
-    /** Whether a file is a trace of work on another one. */
+    /** Whether the name is that of a hidden, backup or temporary file. */
     static boolean isTrace(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         return name.startsWith(".")

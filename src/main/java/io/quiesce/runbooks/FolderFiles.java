@@ -21,10 +21,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The diagrams and forms in a folder at one moment. Of the watched folder, these are also those in {@code processes} and
- * {@code forms} below it.
+ * A snapshot of the diagrams and forms in a folder.
  *
- * @param contents by their paths within the folder
+ * @param contents the files, by their paths within the folder
  */
 record FolderFiles(Path folder, Map<String, Content> contents) {
 
@@ -33,28 +32,27 @@ record FolderFiles(Path folder, Map<String, Content> contents) {
     /** Ten times the largest diagram that anybody could read. */
     private static final int MOST_BYTES = 5 * 1024 * 1024;
 
-    /** In so many bytes the first element of a diagram begins. */
+    /** The number of bytes within which the first element of a diagram must begin. */
     private static final int BEGINNING = 8192;
 
     FolderFiles {
         contents = new TreeMap<>(contents);
     }
 
-    /** What is in a file. */
     sealed interface Content {
 
         String digest();
 
         record Text(String text, String digest) implements Content {}
 
-        /** It cannot be used, with the reason and what to do, a sentence each. */
+        /** @param why one sentence with the reason, and one with the remedy */
         record Unusable(String why, String digest) implements Content {}
     }
 
     /**
-     * The folder to watch, by its name.
+     * Returns the absolute path of the folder to watch.
      *
-     * @throws FolderUnusable if there is none
+     * @throws FolderUnusable if the name is not that of a readable folder
      */
     static Path require(String name) {
         try {
@@ -73,9 +71,9 @@ record FolderFiles(Path folder, Map<String, Content> contents) {
     }
 
     /**
-     * Those of the watched folder.
+     * Reads the watched folder and its subfolders {@code processes} and {@code forms}.
      *
-     * @throws IOException if the folder itself cannot be read
+     * @throws IOException if one of these folders cannot be read
      */
     static FolderFiles in(Path folder) throws IOException {
         Map<String, Content> contents = new TreeMap<>();
@@ -90,7 +88,7 @@ record FolderFiles(Path folder, Map<String, Content> contents) {
     }
 
     /**
-     * Those of a folder alone.
+     * Reads a folder without its subfolders.
      *
      * @throws IOException if the folder itself cannot be read
      */
@@ -109,12 +107,12 @@ record FolderFiles(Path folder, Map<String, Content> contents) {
         return new FolderFiles(folder, contents);
     }
 
-    /** Empty if it is neither a diagram nor a form, or has gone meanwhile. */
+    /** Returns empty if the file is neither a diagram nor a form, or has been deleted meanwhile. */
     private static Optional<Content> read(Path file, String name) {
         boolean isNamedSo = FileKind.of(name, "") != FileKind.OTHER;
         try {
             if (Files.exists(file) && !Files.isRegularFile(file)) {
-                // whoever opens a pipe waits until somebody writes into it
+                // opening a named pipe would block until it has a writer
                 return isNamedSo ? unusable("It is no ordinary file. Put a copy of the file there.") : Optional.empty();
             }
             if (!isNamedSo && FileKind.of(name, beginning(file)) == FileKind.OTHER) {
@@ -150,7 +148,7 @@ record FolderFiles(Path folder, Map<String, Content> contents) {
                 .orElseGet(() -> new Content.Text(read.text(), digest));
     }
 
-    /** By path, to tell whether anything has changed. */
+    /** Returns the digest of each file by its path, to detect changes. */
     Map<String, String> digests() {
         return contents.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue()
                 .digest()));

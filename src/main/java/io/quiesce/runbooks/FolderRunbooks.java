@@ -14,8 +14,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The runbooks that lie in the watched folder. What one needs and is not there comes from what is shipped; a file there takes the
- * place of a shipped one of the same name, and of one with the same id of its process or form. Pure.
+ * The runbooks in the watched folder, completed with the shipped files that they need. A file in the folder replaces a
+ * shipped file with the same name, process id or form id. Pure.
  *
  * @param faults files that no runbook can be deployed with
  */
@@ -27,24 +27,24 @@ record FolderRunbooks(List<Found> runbooks, List<Refusal> faults) {
     }
 
     /**
-     * One of them.
+     * A runbook in the folder.
      *
-     * @param runbook with all that it needs
-     * @param files what of that lies in the folder
+     * @param runbook the runbook with all files that it needs
+     * @param files only those of its files that are in the folder
      */
     record Found(Runbook runbook, Map<String, String> files) {}
 
     /**
-     * Finds them.
+     * Finds the runbooks in a folder.
      *
-     * @param diagrams those that are shipped, by file name
-     * @param forms those that are shipped, by file name
+     * @param diagrams the shipped diagrams, by file name
+     * @param forms the shipped forms, by file name
      */
     static FolderRunbooks of(FolderFiles folder, Map<String, String> diagrams, Map<String, String> forms) {
         return new Gathering(folder).runbooks(diagrams, forms);
     }
 
-    /** The folder's files while they are put together with the others. */
+    /** Merges the folder's files with the shipped files. */
     private static final class Gathering {
 
         private final Path folder;
@@ -89,7 +89,7 @@ record FolderRunbooks(List<Found> runbooks, List<Refusal> faults) {
             faults.addAll(files.faults());
         }
 
-        /** What lies in the folder and is no form. */
+        /** {@link FolderFiles} holds only diagrams and forms, so any file that is not a form is a diagram. */
         private static boolean isDiagram(String name) {
             return FileKind.of(name, "") != FileKind.FORM;
         }
@@ -111,13 +111,13 @@ record FolderRunbooks(List<Found> runbooks, List<Refusal> faults) {
                             || formsHere.contains(Runbook.formIn(shipped.getKey(), shipped.getValue())));
             usable.forEach((name, text) -> (isDiagram(name) ? diagrams : forms).put(name, text));
             List<Found> found = Runbook.among(diagrams, forms).stream()
-                    // one whose diagram cannot be read is called by its file
+                    // a runbook with an unreadable diagram has its file name as its id
                     .filter(runbook -> ids.contains(runbook.id()) || names.contains(runbook.id()))
                     .map(runbook -> new Found(runbook, ofFolder(runbook)))
                     .toList();
             Map<String, String> unused = new TreeMap<>(usable);
             found.forEach(one -> one.files().keySet().forEach(resource -> unused.remove(FileNames.last(resource))));
-            // whoever copies whole folders need not be told of what is the same anyway
+            // people copy whole folders, so don't report unused files that equal the shipped ones
             unused.entrySet().removeAll(shippedDiagrams.entrySet());
             unused.entrySet().removeAll(shippedForms.entrySet());
             unused.keySet()

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks;
 
-/** The folder that is to be watched is none, so the application does not start. */
+/** Stops the application from starting when the folder to watch is missing or unreadable. */
 public final class FolderUnusable extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

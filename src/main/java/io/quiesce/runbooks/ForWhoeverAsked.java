@@ -3,7 +3,7 @@ package io.quiesce.runbooks;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** An exception whose message is a sentence for the person who asked: the request does not count, and nothing has changed. */
+/** An exception that refuses a request and leaves everything unchanged. Its message is meant for the requester. */
 public interface ForWhoeverAsked {
 
     int DEEPEST = 20;
@@ -11,17 +11,17 @@ public interface ForWhoeverAsked {
     @Nullable
     String getMessage();
 
-    /** The run that the request was about, by its id; empty if it was about none. */
+    /** Returns the id of the run that the request was about; empty if there is none. */
     default String run() {
         return "";
     }
 
-    /** What was asked for, where the message alone does not tell it to others; empty otherwise. */
+    /** Describes the request if other readers could not tell it from the message alone; otherwise empty. */
     default String wanted() {
         return "";
     }
 
-    /** The refusal among the causes of a problem: the engine wraps what steps and listeners throw. */
+    /** Finds the refusal in a chain of causes. The engine wraps the exceptions of steps and listeners. */
     static Optional<ForWhoeverAsked> among(Throwable problem) {
         @Nullable Throwable cause = problem;
         for (int depth = 0; cause != null && depth < DEEPEST; depth++) {

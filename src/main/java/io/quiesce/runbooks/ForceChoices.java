@@ -3,12 +3,12 @@ package io.quiesce.runbooks;
 import io.quiesce.runbooks.TaskQuestion.Choice;
 import java.util.List;
 
-/** How the choices of <i>Confirm force</i> read, which has the cost of the force in its text. */
+/** Rewords the choices of <i>Confirm force</i>, whose form states the cost of the force in its text. */
 final class ForceChoices {
 
     private ForceChoices() {}
 
-    /** @param cost of the force, in the words that its diagram has for it */
+    /** Marks the confirming choice as forceful, and appends the cost as the diagram words it. */
     static List<Choice> of(List<Choice> choices, String cost) {
         return choices.stream()
                 .map(choice -> choice.value().equals(SecondPerson.CONFIRM)
@@ -22,7 +22,7 @@ final class ForceChoices {
                 .toList();
     }
 
-    /** What is left for who asked: to take the request back. */
+    /** Returns the only choice for the person who asked for force: to withdraw the request. */
     static List<Choice> toWithdraw(List<Choice> choices) {
         return choices.stream()
                 .filter(choice -> choice.value().equals(SecondPerson.REFUSE))

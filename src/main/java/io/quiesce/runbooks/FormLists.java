@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Writes lists into forms when they are deployed: Tasklist loads no variables into a start form. A field whose custom
- * property {@code quiesce} is {@code clusters} gets the inventory's names as its fixed values; one where it is {@code
- * nodes} gets an expression that offers the nodes of the cluster that is chosen in the field {@code cluster}, but for those
- * that are nothing but backend nodes.
+ * Writes lists into forms at deployment, because Tasklist loads no variables into a start form. A field whose custom
+ * property {@code quiesce} is {@code clusters} gets the inventory's cluster names as fixed values. With {@code nodes},
+ * it gets an expression that offers the nodes of the cluster chosen in the field {@code cluster}. Backend-only nodes
+ * are left out.
  */
 final class FormLists {
 

@@ -11,7 +11,7 @@ import org.camunda.bpm.engine.variable.value.TypedValue;
 import org.camunda.spin.plugin.variable.SpinValues;
 import org.camunda.spin.plugin.variable.value.JsonValue;
 
-/** Prepares variables for the eyes of whoever reads a form: characters that nobody sees become {@link Signs}. */
+/** Prepares variables for display in a form: replaces invisible characters with {@link Signs}. */
 final class FormValues {
 
     private static final ObjectMapper JSON = new ObjectMapper();

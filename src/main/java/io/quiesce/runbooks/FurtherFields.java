@@ -8,7 +8,7 @@ import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** Tells whether the start form of a runbook asks for more than its steps know, so that a person has to fill it in. */
+/** Tells whether a runbook's start form has fields unknown to its steps. A person must then fill in the form. */
 @Component
 public final class FurtherFields {
 
@@ -22,7 +22,7 @@ public final class FurtherFields {
         this.runbooks = runbooks;
     }
 
-    /** @param runbook by its id; of one that is not deployed nothing is asked */
+    /** Takes the id of a runbook. Returns false if that runbook is not deployed. */
     public boolean areAskedBy(String runbook) {
         ProcessEngineConfigurationImpl configuration =
                 (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();

@@ -10,10 +10,10 @@ import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task is given back, or taken over. Whoever may answer it may do both: who claimed it may have gone home. To give it to somebody
- * else takes the engine's right to assign tasks, which only administrators have.
+ * Gives a task back or takes it over. Anyone who may answer the task may do both, because its assignee may have gone
+ * home. Giving it to another person needs the engine's right to assign tasks, which only administrators have.
  *
- * @param to who has the task from now on; null for nobody
+ * @param to the new assignee; null to leave the task unassigned
  */
 record Handover(String taskId, @Nullable String to, Supplier<Transcript> transcript)
         implements Command<@Nullable Void> {
@@ -35,12 +35,12 @@ record Handover(String taskId, @Nullable String to, Supplier<Transcript> transcr
         return null;
     }
 
-    @SuppressWarnings("NullAway") // the engine's own sign for nobody
+    @SuppressWarnings("NullAway") // the engine uses null for no assignee
     private @Nullable Void assign(CommandContext context) {
         return new AssignTaskCmd(taskId, to).execute(context);
     }
 
-    @SuppressWarnings("NullAway") // the engine's own sign for nobody
+    @SuppressWarnings("NullAway") // the engine uses null for no assignee
     private void take(TaskEntity task, CommandContext context) {
         context.getProcessEngineConfiguration().getCommandCheckers().forEach(rights -> rights.checkTaskWork(task));
         task.setAssignee(to);

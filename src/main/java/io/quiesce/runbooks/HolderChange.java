@@ -5,16 +5,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task changes hands.
+ * A change of a task's assignee.
  *
- * @param person who did it
+ * @param person the user who made the change
  * @param task the name of the task
- * @param before who had the task open; null if nobody had
- * @param after who has it now; null if nobody has
+ * @param before the previous assignee; null if there was none
+ * @param after the new assignee; null if there is none
  */
 record HolderChange(String person, String task, @Nullable String before, @Nullable String after) {
 
-    /** What the record of the run says of it. People who only take and give back their own tasks leave no line there. */
+    /** Returns the note for the transcript; empty if a person only takes a free task or gives back their own. */
     Optional<String> note() {
         if (Objects.equals(before, after)) {
             return Optional.empty();

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * What <i>Confirm force</i> shows: the decision of the first person as it was kept. An administrator can change the variables of the
- * same names, and nobody reads them there.
+ * Supplies <i>Confirm force</i> with the first person's decision as stored in the database. The task ignores the
+ * process variables of the same names, because an administrator can change those.
  */
 @Component
 final class KeptForce {
@@ -35,7 +35,7 @@ final class KeptForce {
         this.leases = leases;
     }
 
-    /** The values that take the place of variables, by name; none at any other task. */
+    /** Returns the values that override variables, by name; empty unless the task is <i>Confirm force</i>. */
     Map<String, TypedValue> shownAt(String taskId, CommandContext context) {
         TaskEntity task = context.getTaskManager().findTaskById(taskId);
         if (task == null || !AskedQuestion.CONFIRM_FORCE.equals(AskedQuestion.of(task))) {
@@ -65,7 +65,7 @@ final class KeptForce {
         return variables;
     }
 
-    /** What the second person reads, as JSON; empty if an earlier release asked, which kept nothing. */
+    /** Returns the JSON that the second person reads; empty for a request by an earlier release, which stored none. */
     Optional<String> text(String rootId) {
         return kept.of(rootId).map(ForcefulDecision::text).filter(text -> !text.isEmpty());
     }

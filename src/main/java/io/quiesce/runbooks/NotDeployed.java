@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/** What lies in folders and is not deployed, as long as that is so. Told in the log once. Thread-safe. */
+/** Tracks the runbooks and files in folders that are currently refused. Logs each refusal once. Thread-safe. */
 @Component
 public final class NotDeployed {
 
@@ -18,10 +18,10 @@ public final class NotDeployed {
     private final Map<Door, List<Refusal>> refusals = new EnumMap<>(Door.class);
 
     /**
-     * One thing that is not deployed.
+     * A runbook or file that is not deployed.
      *
-     * @param what a sentence that says which, without its full stop
-     * @param why what is wrong where, and what to do, a sentence or more each
+     * @param what a sentence that names it, without a full stop
+     * @param why an entry for each fault, with its place and its remedy
      */
     public record Refusal(String what, List<String> why) {
         public Refusal {
@@ -37,12 +37,12 @@ public final class NotDeployed {
         }
     }
 
-    /** What is refused now, at all doors. */
+    /** Returns the current refusals of all doors. */
     public synchronized List<Refusal> now() {
         return refusals.values().stream().flatMap(List::stream).toList();
     }
 
-    /** What is refused at one door from now on. */
+    /** Replaces the refusals of one door, and logs the new ones. */
     synchronized void are(Door door, List<Refusal> now) {
         List<Refusal> told = refusals.getOrDefault(door, List.of());
         refusals.put(door, new ArrayList<>(now));

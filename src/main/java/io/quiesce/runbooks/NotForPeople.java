@@ -7,10 +7,10 @@ import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses ways around the answer of a task. An error that a person throws would look like the failure of a step, and no decision
- * would be kept of it.
+ * Refuses task operations by which a person could avoid answering. A BPMN error thrown by a person would look like the
+ * failure of a step, and no decision would be recorded.
  *
- * @param deed what a person cannot do to a task, in words
+ * @param deed the refused operation, such as "delegate a task"
  */
 record NotForPeople(String taskId, String deed) implements Command<@Nullable Void> {
 

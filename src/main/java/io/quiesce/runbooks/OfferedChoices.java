@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * What can be answered at a task, as its diagram allows it and its form says it.
+ * Combines the choices that a task's diagram allows with their wording in the form.
  *
- * @param allowed by the diagram; empty if it names no choices, and then the form does
- * @param said by the form
+ * @param allowed the diagram's choices; if empty, all choices of the form apply
+ * @param said the form's choices
  */
 record OfferedChoices(Optional<Choices> allowed, List<AskedForm.Choice> said) {
 
-    /** In the order of the form. A choice that the form does not offer goes by its value. */
+    /** Returns the choices in the form's order. Choices missing from the form follow, labelled with their value. */
     List<Choice> all() {
         List<Choice> all = new ArrayList<>();
         said.stream()

@@ -8,26 +8,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Makes a form show values as they are. Tasklist takes the texts of a form for Markdown and HTML, and puts the values in before. A
- * comment could so bring a table of its own, or a picture. Here each value gets a backslash before each sign that means something.
+ * Escapes the values in a form's texts with backslashes. Tasklist inserts the values first, then renders the text as
+ * Markdown and HTML. An unescaped comment could inject a table or an image.
  */
 final class PlainInserts {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The type of a component, and the field that holds what it shows. */
+    /** Both the type of a text component and the name of the field with its content. */
     private static final String TEXT = "text";
 
-    /** An expression in a text; {@code {{#if …}}} and {@code {{/if}}} only frame a part of it. */
+    /** Matches an expression in a text, but not block markers such as {@code {{#if …}}} and {@code {{/if}}}. */
     private static final Pattern INSERT = Pattern.compile("\\{\\{(?!\\s*[#/])(.+?)}}", Pattern.DOTALL);
 
-    /** In FEEL: all punctuation of ASCII, then line breaks, behind which a list or a table could begin. */
+    /** FEEL that escapes all ASCII punctuation, then replaces line breaks, which could start a list or a table. */
     private static final String PLAIN =
             "replace(replace(string(%s), \"([!-/:-@[-`{-~])\", \"\\\\$1\"), \"\\n\", \"<br>\")";
 
     private PlainInserts() {}
 
-    /** The form with plain values; what is no form of Camunda's stays as it is. */
+    /** Returns the form with its values escaped. Text that is not a Camunda form is returned unchanged. */
     static String in(String form) {
         try {
             JsonNode tree = JSON.readTree(form);

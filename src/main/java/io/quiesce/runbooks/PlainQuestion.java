@@ -12,21 +12,21 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What an open task asks, for whoever does not see its form: in a message, or in a list. Pure.
+ * The question of an open task as plain text, for messages and lists that do not show the form. Pure.
  *
- * @param sentence what is asked, without the cluster and the node: whoever shows it names them
- * @param detail what the form says first; empty if nothing
+ * @param sentence the question without cluster and node, which the caller adds
+ * @param detail the beginning of the form's content; empty if there is none
  */
 public record PlainQuestion(String sentence, String detail) {
 
     private static final Pattern PLAN = Pattern.compile("Plan: (\\p{Ll}.*)");
 
-    /** Of a table, so that a telephone shows all of it. */
+    /** The most table rows to quote, so that the text fits on a phone screen. */
     private static final int ROWS = 3;
 
     private static final int CELLS = 3;
 
-    /** @param name of the task, for a form without a title */
+    /** @param name the name of the task, used if the form has no title */
     public static PlainQuestion of(String cluster, String name, TaskQuestion question) {
         String title = question.title().isEmpty() ? name : question.title();
         String about = title.replaceFirst("^" + Pattern.quote(cluster) + "(/[^:]+)?: ", "");
@@ -56,7 +56,7 @@ public record PlainQuestion(String sentence, String detail) {
         return text.isEmpty() ? "" : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 
-    /** The texts above the first table, and the beginning of that: it has what the question is about. */
+    /** Returns the texts above the first table, and its first rows. That table holds the question's subject. */
     private static String detail(List<Part> parts) {
         List<String> said = new ArrayList<>();
         for (Part part : parts) {

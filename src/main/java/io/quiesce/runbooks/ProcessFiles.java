@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The diagrams of a folder, one file for each process. Somebody who copies a diagram may forget to change the id of its process.
- * Then the file that is named after the process counts, as it did before there was a copy. Pure.
+ * The diagrams of a folder, one file for each process. An editor may copy a diagram and forget to change its process
+ * id. The file named after the process then stays in effect. Pure.
  *
- * @param diagrams those that can be deployed, by file name
- * @param processes the ids of all processes, also of those that cannot be deployed
- * @param faults one for each process that lies there more than once
+ * @param diagrams the diagrams that can be deployed, by file name
+ * @param processes the ids of all processes, including those that cannot be deployed
+ * @param faults a refusal for each process that is in more than one file
  */
 record ProcessFiles(Map<String, String> diagrams, Set<String> processes, List<Refusal> faults) {
 
@@ -25,7 +25,7 @@ record ProcessFiles(Map<String, String> diagrams, Set<String> processes, List<Re
         faults = List.copyOf(faults);
     }
 
-    /** @param diagrams by file name */
+    /** @param diagrams the XML of each diagram, by file name */
     static ProcessFiles among(Map<String, String> diagrams, Path folder) {
         Map<String, Set<String>> filesOf = new TreeMap<>();
         diagrams.forEach(

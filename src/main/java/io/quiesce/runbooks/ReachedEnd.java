@@ -8,7 +8,7 @@ import org.camunda.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.camunda.bpm.engine.impl.util.xml.Element;
 import org.jspecify.annotations.Nullable;
 
-/** What a run knows when it reaches an end of a diagram, before the end stops or escalates anything. */
+/** Sets a variable when a run reaches an end event, before the event terminates or escalates anything. */
 final class ReachedEnd {
 
     private ReachedEnd() {}

@@ -16,8 +16,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Finds leases whose run is gone without having told anybody, and has what it left cleaned up. Phases that the engine was told
- * to leave alone when their run was deleted are deleted too: nobody would watch them.
+ * Finds leases whose run has disappeared without notice, and starts the clean-up. Also deletes phases that have
+ * outlived their run, because they would go on unwatched.
  */
 @Component
 final class Reconciler {
@@ -42,14 +42,14 @@ final class Reconciler {
             endPhasesWithoutRun();
             lookAtLeases();
         } catch (RuntimeException e) {
-            // whoever looks after the work says once that the database is away
+            // the work package already logs a database outage once
             if (DatabaseTrouble.of(e).isEmpty()) {
                 throw e;
             }
         }
     }
 
-    /** Phases that the engine was told to leave alone when their run was deleted: they keep the id of their run. */
+    /** The engine can be told to skip the phases when it deletes a run. Such phases keep the id of that run. */
     private void endPhasesWithoutRun() {
         List<ProcessInstance> all = runtime.createProcessInstanceQuery().list();
         Set<String> there = all.stream().map(ProcessInstance::getId).collect(Collectors.toSet());

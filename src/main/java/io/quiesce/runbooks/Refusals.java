@@ -14,8 +14,8 @@ import org.camunda.bpm.engine.rest.exception.RestException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands around whatever people ask of the engine. It keeps each refused attempt, and answers the person with the sentence of the
- * step or rule that refused, which the engine hides among its own.
+ * Intercepts the engine commands of people, and records each refused attempt. Passes on the message of the step or rule
+ * that refused, which the engine would bury in its own exceptions.
  */
 final class Refusals extends CommandInterceptor {
 
@@ -48,7 +48,7 @@ final class Refusals extends CommandInterceptor {
         return refusal == problem && problem instanceof RestException ? problem : new RequestRefused(refusal, problem);
     }
 
-    /** The person is told why, also if the database takes no further row. */
+    /** Never throws: the person must learn the reason even if the database cannot store the attempt. */
     private void keep(Attempt attempt, String person, RuntimeException problem) {
         try {
             attempts.get().keep(run(attempt), person, attempt.why());

@@ -7,7 +7,7 @@ import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.jspecify.annotations.Nullable;
 
-/** Asks whether a person may comment on a task, or attach something to it: whoever may answer the task. The engine asks nothing. */
+/** Allows comments and attachments only from people who may answer the task. The engine has no such check. */
 record Remark(String taskId) implements Command<@Nullable Void> {
 
     @Override

@@ -4,8 +4,8 @@ import jakarta.ws.rs.core.Response.Status;
 import org.camunda.bpm.engine.rest.exception.RestException;
 
 /**
- * What a person asked of the engine is refused. It is an exception of the engine's REST interface, which answers any other
- * exception with the status 500.
+ * Thrown when a person's request to the engine is refused. Extends {@link RestException} because the engine's REST API
+ * would otherwise respond with status 500.
  */
 public final class RequestRefused extends RestException implements ForWhoeverAsked {
 
@@ -19,7 +19,7 @@ public final class RequestRefused extends RestException implements ForWhoeverAsk
         this.run = run;
     }
 
-    /** What a step or a rule has refused, deep in the engine. */
+    /** Wraps a refusal that a step or a rule threw deep inside the engine. */
     RequestRefused(ForWhoeverAsked refusal, Exception problem) {
         super(Status.BAD_REQUEST, problem, String.valueOf(refusal.getMessage()));
         this.run = refusal.run();

@@ -14,8 +14,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * What happens when a run is over. One that reached an end gives its lease back in the same transaction, unless what it
- * did is not known. One that was deleted is cleaned up first, by a step that knows how far it was, and that step frees the lease or keeps it.
+ * Handles the end of a run. A run that reaches an end event releases its lease in the same transaction, unless its
+ * effect is unknown. For a deleted run, a clean-up step looks at how far the run got, and then releases or keeps the
+ * lease.
  */
 @Component
 final class RunEnd {
@@ -66,21 +67,21 @@ final class RunEnd {
         return outcome == null ? "" : outcome;
     }
 
-    /** Who is at it; empty if nobody is known. */
+    /** Returns the authenticated user; empty if there is none. */
     private static String person(ExecutionEntity process) {
         Authentication person =
                 process.getProcessEngineServices().getIdentityService().getCurrentAuthentication();
         return person == null || person.getUserId() == null ? "" : person.getUserId();
     }
 
-    /** Nobody has told who deleted the run. */
+    /** Starts the clean-up of a run when it is unknown who deleted it. */
     void deleted(Lease lease) {
         deleted(lease, "", null);
     }
 
     private void deleted(Lease lease, String person, @Nullable String reason) {
         leases.keepForCleaning(lease.rootId());
-        // whoever aborted the run has noted that
+        // an abort has already written its own note
         if (aborted.of(lease.rootId()).isEmpty()) {
             log.info("run {} of {} on {} was deleted", lease.rootId(), lease.runbook(), lease.cluster());
             transcript.note(

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks;
 
-/** What is done beside when a run reaches an end, in the transaction of that end. */
+/** A callback for a run that reaches an end event. It runs in the transaction that ends the run. */
 @FunctionalInterface
 public interface RunOver {
 

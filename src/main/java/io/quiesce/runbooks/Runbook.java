@@ -22,25 +22,25 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One runbook with all that must be deployed together: its diagram, the processes it calls, and the forms of all.
+ * One runbook with all files that must be deployed together: its diagram, the called processes, and their forms.
  *
  * @param id the process id
  * @param processes the ids of its own process and of those that it calls, directly or through others
  * @param resources file contents by resource name, such as {@code processes/x.bpmn}
- * @param stack the word of the only storage that it is for; empty if its diagram names none
+ * @param stack the only stack that the runbook is for; empty if its diagram names none
  */
 record Runbook(String id, Set<String> processes, Map<String, String> resources, Optional<String> stack) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
-     * Finds the runbooks among diagrams: the processes that people may start. One that others call comes after them: each
-     * deployment makes a new version of all that it holds, and what people start must be the version of its own one. What a
-     * runbook names and is not there is left out, and a diagram that cannot be read is taken for a runbook of its own: the
-     * check of its deployment says so.
+     * Finds the runbooks, which are the processes that people may start. A called runbook is sorted after its callers.
+     * Each deployment creates a new version of every process in it, and people must start the version from the
+     * runbook's own deployment. Missing files are left out, and an unreadable diagram counts as a runbook. The
+     * deployment check reports both faults.
      *
-     * @param diagrams by file name
-     * @param forms by file name
+     * @param diagrams the XML of each diagram, by file name
+     * @param forms the JSON of each form, by file name
      */
     static List<Runbook> among(Map<String, String> diagrams, Map<String, String> forms) {
         Map<String, BpmnModelInstance> models = new TreeMap<>();
@@ -69,12 +69,12 @@ record Runbook(String id, Set<String> processes, Map<String, String> resources, 
         return runbooks;
     }
 
-    /** The process that a diagram holds; empty if it cannot be read. */
+    /** Returns the id of the diagram's process; empty if the diagram cannot be read. */
     static Optional<String> idIn(String xml) {
         return read(xml).flatMap(Runbook::process).map(Process::getId);
     }
 
-    /** The id of a form, by which diagrams name it; one that cannot be read is taken for the one that its file is named after. */
+    /** Returns the id by which diagrams refer to a form. Falls back to the file's base name if it is unreadable. */
     static String formIn(String file, String text) {
         String byName = file.replaceFirst("(?i)\\.form$", "");
         try {
@@ -84,7 +84,7 @@ record Runbook(String id, Set<String> processes, Map<String, String> resources, 
         }
     }
 
-    /** The process of a diagram; pools beside it that are only drawn to be read say that they are not executable. */
+    /** Returns the diagram's process. Skips pools that are only illustrations, which are marked as not executable. */
     private static Optional<Process> process(BpmnModelInstance model) {
         return model.getModelElementsByType(Process.class).stream()
                 .filter(process -> !"false".equals(process.getAttributeValue("isExecutable")))

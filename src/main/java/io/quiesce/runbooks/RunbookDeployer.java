@@ -10,9 +10,9 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
 /**
- * Deploys runbooks when the application starts: those that are shipped, and those of the watched folder in place of them. A
- * runbook that breaks a rule is told in the log, and its last version stays: runs that are under way, and the other runbooks,
- * must not have to wait for it. Nobody can ask for a runbook before: the web server opens later.
+ * Deploys the runbooks at startup, before the web server accepts requests. Runbooks in the watched folder replace
+ * shipped ones. A runbook that breaks a rule is logged and keeps its last version. It must not hold up active runs or
+ * the other runbooks.
  */
 @Component
 final class RunbookDeployer implements SmartLifecycle {
@@ -53,7 +53,7 @@ final class RunbookDeployer implements SmartLifecycle {
         return started;
     }
 
-    /** Before the web server, which is among the last. */
+    /** Starts before the web server, which is in one of the last phases. */
     @Override
     public int getPhase() {
         return 0;
@@ -73,7 +73,7 @@ final class RunbookDeployer implements SmartLifecycle {
                     "there is no runbook in " + shipped.folder().toAbsolutePath());
         }
         List<Runbook> runbooks = all.stream().filter(this::isOfUse).toList();
-        // before the folder's, which may call them
+        // shipped runbooks go first, because those in the watched folder may call them
         runbooks.stream()
                 .filter(runbook -> !there.contains(runbook.id()))
                 .forEach(runbook ->
@@ -85,7 +85,7 @@ final class RunbookDeployer implements SmartLifecycle {
         notDeployed.are(Door.SHIPPED, refused);
     }
 
-    /** A runbook that names its storage is only for those who have such a cluster. */
+    /** A runbook that names a stack is deployed only if the inventory has a cluster with that stack. */
     private boolean isOfUse(Runbook runbook) {
         return runbook.stack()
                 .map(word -> inventory.clusters().stream()

@@ -25,9 +25,9 @@ import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Deploys runbooks from folders: one deployment per runbook, with the processes it calls and all their forms, so that a running
- * instance keeps exactly what it was started with. What was deployed last is remembered in the same transaction, so that of
- * several engines only one deploys, and a folder that has not changed overrides nothing that is newer. Thread-safe.
+ * Deploys runbooks from folders. Each runbook gets one deployment with its called processes and all forms, so a run
+ * keeps the files that it started with. The same transaction stores the digests. They ensure that only one of several
+ * engines deploys, and that an unchanged folder never overrides a newer version. Thread-safe.
  */
 @Component
 final class RunbookDeployments {
@@ -50,31 +50,30 @@ final class RunbookDeployments {
         this.transaction = new TransactionTemplate(transactions);
     }
 
-    /** What has become of a runbook. */
     sealed interface Outcome {
 
-        /** It is as it should be. */
+        /** The runbook has just been deployed, or needed no deployment. */
         record Settled(boolean deployed) implements Outcome {}
 
-        /** It is refused, with a sentence or more for each place; what is deployed stays. */
+        /** The deployed version stays in effect. The list has an entry for each fault. */
         record Refused(List<String> why) implements Outcome {}
 
-        /** Not now: the database is away, or another engine is at it. */
+        /** Try again later: the database is unavailable, or another engine is deploying the runbook. */
         record Later(RuntimeException why) implements Outcome {}
     }
 
     /**
-     * Deploys a runbook if that is due.
+     * Deploys a runbook if {@link Deed} says that a deployment is due.
      *
-     * @param files what of it lies in the folder of this door
+     * @param files those of the runbook's files that are in this door's folder
      */
     Outcome deploy(Door door, Runbook runbook, Map<String, String> files) {
         return attempt(() -> deployIfDue(door, runbook, files));
     }
 
     /**
-     * Deploys a shipped runbook that lies in the watched folder too: only as long as nothing has come from there, or by another
-     * door. It counts as deployed, so that it takes effect when it has changed after it vanished from there.
+     * Deploys a shipped runbook that is also in the watched folder, unless the active version has another source. Then
+     * only its digests are stored: it takes effect once it has left that folder and its shipped files change.
      */
     Outcome standBack(Runbook runbook) {
         return attempt(() -> {
@@ -123,7 +122,7 @@ final class RunbookDeployments {
                 || DatabaseTrouble.of(failed).isPresent();
     }
 
-    /** What the database says of a value that no column takes. It would say so again at each look. */
+    /** Returns the database's message if a value does not fit its column. A retry would fail the same way. */
     private static Optional<String> unstorable(Throwable failed) {
         for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLException sql
@@ -149,7 +148,7 @@ final class RunbookDeployments {
             memory.keep(door, runbook.id(), now);
         }
         if (door == Door.SHIPPED) {
-            // should the same come back to the watched folder, it is meant to take effect again
+            // if the same files return to the watched folder, they must take effect again
             memory.forget(Door.WATCHED, runbook.id());
         }
         Map<String, Deployment> ofOthers = ofOthers(door, runbook);
@@ -169,7 +168,7 @@ final class RunbookDeployments {
         return new Digests(Digests.of(files), Digests.of(content));
     }
 
-    /** Its files with the inventory's lists in its forms; filled here too, so that what has not changed is seen not to have. */
+    /** Fills the inventory's lists into the forms early, so that change detection sees the files as deployed. */
     private Map<String, String> filled(Runbook runbook) {
         Map<String, String> filled = new TreeMap<>();
         runbook.resources()
@@ -192,7 +191,7 @@ final class RunbookDeployments {
         ProcessDefinition latest = repository
                 .createProcessDefinitionQuery()
                 .processDefinitionKey(runbook)
-                // earlier releases let versions in that nobody can start
+                // earlier releases accepted versions with a tenant, which cannot be started
                 .withoutTenantId()
                 .latestVersion()
                 .singleResult();
@@ -203,8 +202,8 @@ final class RunbookDeployments {
     }
 
     /**
-     * The runbooks that this one calls whose version to be started came by another door: the version that is deployed with this
-     * one would hide it. One that came together with an earlier version of this one is not among them.
+     * Returns the called runbooks whose active version has another source. Deploying this runbook would hide those
+     * versions. Leaves out versions that were deployed together with an earlier version of this runbook.
      */
     private Map<String, Deployment> ofOthers(Door door, Runbook runbook) {
         Map<String, Deployment> others = new TreeMap<>();
@@ -219,7 +218,7 @@ final class RunbookDeployments {
         return others;
     }
 
-    /** Whether people start it, and not only other runbooks. */
+    /** Whether people can start the process in Tasklist. */
     private boolean isStarted(String process) {
         return repository
                         .createProcessDefinitionQuery()

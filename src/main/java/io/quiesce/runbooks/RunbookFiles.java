@@ -16,11 +16,11 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /**
- * The diagrams or the forms that come with Quiesce. A folder beside the application wins over what the jar carries, so that an
- * editor's change counts.
+ * The diagrams or the forms that come with Quiesce. A folder beside the application overrides the files in the jar, so
+ * that an editor's change takes effect.
  *
- * @param texts by file name
- * @param faults files that cannot be read; they keep no other from being deployed
+ * @param texts the contents, by file name
+ * @param faults the unreadable files; they do not block the deployment of the others
  */
 record RunbookFiles(Map<String, String> texts, List<Refusal> faults) {
 
@@ -29,11 +29,7 @@ record RunbookFiles(Map<String, String> texts, List<Refusal> faults) {
         faults = List.copyOf(faults);
     }
 
-    /**
-     * All files of one kind.
-     *
-     * @param name of the folder in the jar
-     */
+    /** Reads all files of one kind from the folder, or from the jar's folder {@code name} if it is missing. */
     static RunbookFiles in(Path folder, String name, FileKind kind) {
         try {
             return Files.isDirectory(folder) ? inFolder(folder, kind) : inJar(name, kind);

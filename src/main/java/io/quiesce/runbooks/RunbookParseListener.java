@@ -25,7 +25,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
- * What is added to every diagram when the engine reads it. All listeners are built-in ones: deleting an instance in
+ * Adds behaviour to every diagram that the engine parses. All listeners are built-in ones: deleting an instance in
  * Cockpit skips custom listeners.
  *
  * <ul>
@@ -85,7 +85,7 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
     @Override
     public void parseServiceTask(Element element, ScopeImpl scope, ActivityImpl activity) {
         StepReference.bean(element.attributeNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, "delegateExpression"))
-                // what was deployed before a step was taken away is still read: it stops where it names it
+                // an old deployment that names a removed step must still parse; its run stops at that step
                 .filter(bean -> beans.containsBean(bean) && beans.isTypeMatch(bean, Step.class))
                 .ifPresent(bean -> {
                     activity.setActivityBehavior(work.getObject().behavior(bean));
@@ -121,7 +121,7 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
         transition.addBuiltInListener(ExecutionListener.EVENTNAME_TAKE, took(transition.getId()));
     }
 
-    /** The engine waits at a gateway of events and goes on at the event that came: of the flows between it knows nothing. */
+    /** Records the flows out of event-based gateways. The engine skips them and resumes directly at the event. */
     private void listenBehindGatewaysOfEvents(Element scope, ProcessDefinitionEntity process) {
         for (Element flow : scope.elements("sequenceFlow")) {
             ActivityImpl source = process.findActivity(flow.attribute("sourceRef"));

@@ -9,7 +9,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Registers what is asked of every deployment, what is added to every diagram, and how tasks are answered. */
+/** Registers this package's deployers, parse listener, services and command interceptors with the engine. */
 @Component
 final class RunbookPlugin extends AbstractProcessEnginePlugin {
 
@@ -59,11 +59,11 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
         if (configuration.getCustomPreCommandInterceptorsTxRequired() == null) {
             configuration.setCustomPreCommandInterceptorsTxRequired(new ArrayList<>());
         }
-        // the first one sees what all others refuse
+        // the first interceptor sees the refusals of all others
         configuration
                 .getCustomPreCommandInterceptorsTxRequired()
                 .add(0, new Refusals(configuration, attempts::getObject));
-        // within the engine's transaction, which the first ones are not
+        // unlike pre-command interceptors, these run within the engine's transaction
         if (configuration.getCustomPostCommandInterceptorsTxRequired() == null) {
             configuration.setCustomPostCommandInterceptorsTxRequired(new ArrayList<>());
         }

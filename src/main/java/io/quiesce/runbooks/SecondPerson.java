@@ -4,11 +4,11 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * Who may answer <i>Confirm force</i>: an approver who did not ask for the force. Who asked may only withdraw it, which forces
- * nothing. A plan that costs data asks for the same.
+ * Requires that <i>Confirm force</i> is answered by an approver who did not ask for the force. The requester may only
+ * withdraw the request, which forces nothing. The same rule applies to approving a plan that loses data.
  *
  * @param task the name of the task
- * @param asked who asked for the force, or for the run; empty if nobody did
+ * @param asked the person who asked for the force or started the run; empty if there is none
  */
 record SecondPerson(String task, Optional<String> asked) {
 
@@ -23,12 +23,7 @@ record SecondPerson(String task, Optional<String> asked) {
         return asked.filter(person::equals).isPresent();
     }
 
-    /**
-     * Tells why an answer does not count.
-     *
-     * @param person who answers, with the groups that this person is in
-     * @return a sentence; empty if the answer counts
-     */
+    /** Returns why this person's answer is refused, as a sentence; empty if the answer counts. */
     Optional<String> refusal(String choice, String person, Collection<String> groups) {
         if (asked.isEmpty()) {
             return Optional.of(

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
-/** The diagrams and forms that come with Quiesce, or lie in the folders that take their place. Read anew each time. */
+/** Reads the diagrams and forms that come with Quiesce, or the folders that replace them. Caches nothing. */
 @Component
 final class ShippedFiles {
 
@@ -22,12 +22,12 @@ final class ShippedFiles {
         return processes;
     }
 
-    /** By file name. */
+    /** Returns the XML of each diagram, by file name. */
     Map<String, String> diagrams() {
         return readDiagrams().texts();
     }
 
-    /** By file name. */
+    /** Returns the JSON of each form, by file name. */
     Map<String, String> forms() {
         return readForms().texts();
     }

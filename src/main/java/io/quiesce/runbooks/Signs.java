@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Shows characters that nobody sees. Some of them turn the order of others around, so that a text reads as another one. The pages'
- * {@code elements.js} does the same for what it shows.
+ * Makes invisible characters visible. Some of them reverse the order of other characters, which can disguise a text.
+ * The pages do the same in {@code elements.js}.
  */
 public final class Signs {
 
@@ -20,14 +20,14 @@ public final class Signs {
 
     private Signs() {}
 
-    /** The text with a sign in the place of each such character. */
+    /** Replaces each invisible character with a visible sign. */
     public static String in(String text) {
         return UNSEEN.matcher(text)
                 .replaceAll(
                         unseen -> Matcher.quoteReplacement(sign(unseen.group().codePointAt(0))));
     }
 
-    /** The same for all texts in a value, in place. */
+    /** Replaces the invisible characters in all strings of a JSON value. Changes objects and arrays in place. */
     static JsonNode in(JsonNode value) {
         if (value instanceof ObjectNode object) {
             object.properties().forEach(field -> field.setValue(in(field.getValue())));

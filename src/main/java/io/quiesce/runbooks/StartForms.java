@@ -13,10 +13,7 @@ import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.ResourceEntity;
 import org.springframework.stereotype.Component;
 
-/**
- * Writes the inventory's lists into the forms of each deployment, whatever door it comes by, after it was checked and before it
- * is kept.
- */
+/** Writes the inventory's lists into the forms of every new deployment, after the check and before it is stored. */
 @Component
 final class StartForms implements Deployer {
 
@@ -49,7 +46,7 @@ final class StartForms implements Deployer {
         return new String(resource.getBytes(), StandardCharsets.UTF_8);
     }
 
-    /** A form with the lists of these runbooks, or as it is if it cannot be read, which the check says better. */
+    /** Fills in the lists for these runbooks. Leaves an unreadable form for the deployment check to report. */
     String filled(String form, Collection<String> runbooks) {
         try {
             return new FormLists(json).with(form, clustersFor(runbooks));

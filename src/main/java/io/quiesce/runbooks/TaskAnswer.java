@@ -14,11 +14,11 @@ import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A person's answer at one task. Nobody has to claim the task before: whoever answers it takes it, too, in the same transaction.
+ * A person's answer at one task. No claim is needed: the same transaction assigns the task to the person.
  *
- * <p>The run goes on beside its questions, so a step may move its token, or end the question, in the
- * same moment. The engine then rolls one of both back, with an error that depends on the database. If it was the answer, it
- * is given again: it counts if the task is still there.
+ * <p>A run goes on while its questions are open, so a step may move its token or close the question concurrently. The
+ * engine then rolls back one of the two transactions, with an error that depends on the database. An answer that was
+ * rolled back is retried, and counts if the task is still open.
  */
 final class TaskAnswer {
 
@@ -29,7 +29,7 @@ final class TaskAnswer {
     private final String taskId;
     private final Map<String, @Nullable Object> answer;
 
-    /** @param answer what the person sends; null if that is nothing */
+    /** @param answer the variables that the person sends; null if there are none */
     TaskAnswer(
             CommandExecutor engine,
             Supplier<Transcript> transcript,
@@ -42,11 +42,11 @@ final class TaskAnswer {
     }
 
     /**
-     * Gives it.
+     * Submits the answer, and retries after a race.
      *
-     * @param giving one transaction of the engine's
-     * @throws RequestRefused if it brings along what the task does not ask for
-     * @throws DecisionTooLate if the task is over, or if the run still moved on at the last try
+     * @param giving the engine call that completes the task, in one transaction
+     * @throws RequestRefused if the answer breaks the {@link AnswerRule}
+     * @throws DecisionTooLate if the task has ended, or if the last try also lost a race
      */
     <T> T give(Supplier<T> giving) {
         engine.execute(new AskedFor(taskId, answer));
@@ -71,7 +71,7 @@ final class TaskAnswer {
         }
     }
 
-    /** A claim of somebody else does not stop the run; the record says from whom the task was taken. */
+    /** Another person's claim must not block the run. The transcript notes from whom the task was taken. */
     private void take(CommandContext context) {
         String person = context.getAuthenticatedUserId();
         TaskEntity task = context.getTaskManager().findTaskById(taskId);
@@ -80,7 +80,7 @@ final class TaskAnswer {
         }
     }
 
-    /** Says why the task takes no answer any more, if there was such a task and it is over. */
+    /** Throws {@link DecisionTooLate} with the reason if the task existed and has ended. */
     private void refuseIfOver(NullValueException nothing) {
         engine.execute(context -> {
             HistoricTaskInstanceEntity task =

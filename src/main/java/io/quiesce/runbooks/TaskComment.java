@@ -8,21 +8,20 @@ import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 
 /**
- * A comment that a person adds to a task. The engine shows it at the task only, which is gone with the answer. So it is kept
- * among the notes of the run, where everybody reads it and the search finds it.
+ * A person's comment on a task. The engine shows comments only at the task, which disappears once it is answered.
+ * Quiesce therefore copies the comment to the run's notes, where it can be read and searched.
  *
- * @param rootId the run
+ * @param rootId the id of the run
  * @param task the name of the task
  */
 record TaskComment(String rootId, String task, String person, String text) {
 
-    /** A note has room for it beside the names of a person and of a task. */
+    /** The most characters of a comment. Leaves room in a note for the names of the person and the task. */
     static final int LONGEST = 3_400;
 
     /**
-     * Takes a comment.
+     * Returns empty if the task belongs to no run, or does not exist. The engine reports a missing task itself.
      *
-     * @return empty if there is no such task, which the engine says itself, or if it belongs to no run
      * @throws RequestRefused if the comment is too long
      */
     static Optional<TaskComment> of(String taskId, String text, CommandContext context) {

@@ -15,11 +15,7 @@ import org.camunda.bpm.engine.impl.context.Context;
 import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 
-/**
- * The form of a task, as it was deployed with the task's diagram.
- *
- * @param text of the file
- */
+/** The JSON of a task's form, as it was deployed with the task's diagram. */
 record TaskForm(String text) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -56,8 +52,8 @@ record TaskForm(String text) {
     }
 
     /**
-     * The tables of the form, each with the place of its {@code rows}, such as {@code planView.steps}, and its {@code columns}.
-     * A table whose rows are calculated is left out.
+     * Returns the form's tables, each with the path of its {@code rows}, such as {@code planView.steps}, and its {@code
+     * columns}. A table whose rows are calculated is left out.
      */
     ArrayNode tables() {
         ArrayNode tables = JSON.createArrayNode();

@@ -5,16 +5,16 @@ import io.quiesce.runbooks.forms.AskedForm.Part;
 import java.util.List;
 
 /**
- * What an open task asks, for whoever looks at it.
+ * The question of an open task, as one person sees it.
  *
- * @param question which one of those that Quiesce knows, by the id of its task in the first release
- * @param mayAnswer whether this person may answer it, if not by each choice
- * @param whyNot why the person may not answer; empty if that is possible
- * @param title empty if the form has none
- * @param parts what the form shows
- * @param choices what this person may decide; all of them for who may not answer
- * @param comment how the field for a comment is called
- * @param fields what the form asks for beside the decision and the comment
+ * @param question the id that a built-in question's task had in the first release; otherwise the task's own id
+ * @param mayAnswer whether this person may answer, though perhaps not with every choice
+ * @param whyNot why the person may not answer; empty if they may
+ * @param title the form's heading; empty if it has none
+ * @param parts the texts, tables and output that the form shows
+ * @param choices the choices open to this person; all choices if the person may not answer
+ * @param comment the label of the comment field
+ * @param fields the form's input fields other than the decision and the comment
  */
 public record TaskQuestion(
         String question,
@@ -33,14 +33,14 @@ public record TaskQuestion(
     }
 
     /**
-     * An answer that counts.
+     * One of the answers that the task accepts.
      *
-     * @param value of {@code decision}
-     * @param label in a word or two
-     * @param cost what follows from it
-     * @param force whether something can be lost by it; two people decide that
-     * @param needsComment whether it is refused without a reason
-     * @param whyNot why it cannot be made just now; empty if it can
+     * @param value the value of the variable {@code decision}
+     * @param label the name of the choice, in a word or two
+     * @param cost the consequences of the choice
+     * @param force whether the choice can cause a loss, and therefore needs two people
+     * @param needsComment whether the choice is refused without a reason
+     * @param whyNot why the choice is currently unavailable; empty if it is available
      */
     public record Choice(String value, String label, String cost, boolean force, boolean needsComment, String whyNot) {
 

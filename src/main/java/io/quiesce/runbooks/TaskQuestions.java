@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** Reads what open tasks ask: from the form and the diagram with which each run was started, and with the values of now. Thread-safe. */
+/** Reads the questions of open tasks from the run's own form and diagram, with current values. Thread-safe. */
 @Component
 public final class TaskQuestions {
 
@@ -55,11 +55,8 @@ public final class TaskQuestions {
     }
 
     /**
-     * What a task asks. Whoever may look at runs may read it; the rights of the person decide only who may answer.
-     *
-     * @param person who looks
-     * @param groups what this person is a member of
-     * @return empty if the task is over
+     * Returns the question as this person sees it; empty if the task has ended. Anyone who may look at runs may read a
+     * question. The person's rights decide only whether they may answer.
      */
     public Optional<TaskQuestion> of(String taskId, String person, Collection<String> groups) {
         ProcessEngineConfigurationImpl configuration =
@@ -117,7 +114,7 @@ public final class TaskQuestions {
                 form.fields());
     }
 
-    /** The same, with the reason if it cannot be made just now. */
+    /** Adds the reason to a choice that a rule currently forbids. */
     private Choice told(Choice choice, TaskEntity task) {
         String rootId = TaskRun.of(task);
         String question = DecisionCheck.question(task);
@@ -135,7 +132,7 @@ public final class TaskQuestions {
         return force instanceof Map<?, ?> kept && kept.get("cost") instanceof String cost ? cost : "";
     }
 
-    /** As Tasklist gives them to the form. */
+    /** Returns the task's variables as Tasklist passes them to the form. */
     private Map<String, @Nullable Object> values(TaskEntity task, CommandContext context) {
         VariableMap variables = FormValues.shown(
                 KeptForce.over(task.getVariablesTyped(false), null, force.shownAt(task.getId(), context)));
@@ -147,7 +144,7 @@ public final class TaskQuestions {
         return values;
     }
 
-    /** Objects stay as they were sent: to build one is to run code of its class. */
+    /** Returns null for a serialized object. Deserializing it would run code of its class. */
     private static @Nullable Object plain(TypedValue value) {
         return value instanceof SerializableValue ? null : value.getValue();
     }

@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
- * Refuses a text that is longer than its column, whatever a person has sent it for. The database would refuse it too, but its
- * words for that are hidden from the person, and not every database names the column.
+ * Refuses any text from a person that is longer than its column. The database would refuse it too, but the person never
+ * sees that error, and not every database names the column.
  *
- * <p>It looks just before the engine writes, at what the engine is about to write. So nothing has changed, and no kind of request
- * needs a rule of its own.
+ * <p>The check inspects the entities just before the engine writes them. Nothing has changed at that point, and no kind
+ * of request needs a rule of its own.
  */
 final class TextLimits extends CommandInterceptor implements CommandContextListener {
 
@@ -51,7 +51,7 @@ final class TextLimits extends CommandInterceptor implements CommandContextListe
     public <T> T execute(Command<T> command) {
         CommandContext context = Context.getCommandContext();
         if (context.getAuthenticatedUserId() != null) {
-            // at most once: the engine knows that it has this one already
+            // the engine ignores a listener that is already registered
             context.registerCommandContextListener(this);
         }
         return next.execute(command);
@@ -61,7 +61,7 @@ final class TextLimits extends CommandInterceptor implements CommandContextListe
     public void onCommandContextClose(CommandContext context) {
         DbSqlSession session = context.getDbSqlSession();
         context.getDbEntityManager().getDbEntityCache().getCachedEntities().stream()
-                // the log repeats what is sent, by names of its own
+                // check the operation log last: it repeats the person's texts under other field names
                 .sorted(Comparator.comparing(entity -> entity.getEntity() instanceof UserOperationLogEntryEventEntity))
                 .flatMap(entity -> statement(session, entity)
                         .flatMap(id -> tooLong(session.getSqlSession().getConfiguration(), id, entity.getEntity()))
@@ -74,10 +74,10 @@ final class TextLimits extends CommandInterceptor implements CommandContextListe
 
     @Override
     public void onCommandFailed(CommandContext context, Throwable problem) {
-        // nothing is written then
+        // a failed command writes nothing
     }
 
-    /** What the engine is going to write an entity with; empty if it has not changed. */
+    /** Returns the id of the statement that will insert or update the entity; empty if it needs neither. */
     private static Optional<String> statement(DbSqlSession session, CachedDbEntity entity) {
         DbEntity written = entity.getEntity();
         if (entity.getEntityState() == DbEntityState.TRANSIENT) {
@@ -110,7 +110,7 @@ final class TextLimits extends CommandInterceptor implements CommandContextListe
                         .formatted(name(fields, field), text.length(), longest));
     }
 
-    /** A variable is known by its name to whoever has sent it. */
+    /** Names the text for the refusal. The sender knows a variable by its name, not by the entity's field. */
     private static String name(MetaObject fields, String field) {
         return field.startsWith("textValue")
                 ? Stream.of("variableName", "name")
@@ -123,7 +123,7 @@ final class TextLimits extends CommandInterceptor implements CommandContextListe
                 : field;
     }
 
-    /** By table and column, such as {@code act_ru_task.name_}. The engine's tables do not change while it runs. */
+    /** Returns column lengths by keys like {@code act_ru_task.name_}. Cached, as the schema is fixed at run time. */
     private Map<String, Long> lengths() {
         Map<String, Long> known = lengths;
         if (known == null) {

@@ -7,14 +7,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The engine's deployments. An administrator can delete one together with its runs. The log then says who did it, since the runs
- * are on no page any more.
+ * The engine's repository service. Logs which administrator deletes a deployment together with its runs, because no
+ * page shows those runs afterwards.
  */
 final class ToldDeletions extends RepositoryServiceImpl {
 
     private static final Logger log = LoggerFactory.getLogger(ToldDeletions.class);
 
-    /** Cockpit and REST come here. */
+    /** Cockpit and the REST API call this overload. */
     @Override
     public void deleteDeployment(
             String deployment, boolean cascade, boolean skipCustomListeners, boolean skipIoMappings) {

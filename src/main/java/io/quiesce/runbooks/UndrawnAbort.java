@@ -10,13 +10,13 @@ import org.camunda.bpm.model.bpmn.instance.MessageEventDefinition;
 import org.springframework.stereotype.Component;
 
 /**
- * Aborts a run whose diagram draws no abort. The engine deletes the instance, which ends its steps. {@link RunEnd} then has the run
- * cleaned up as after any deletion, the state of its nodes noted, and its cluster given back.
+ * Aborts a run whose diagram has no abort path. The engine deletes the instance, which ends its steps. {@link RunEnd}
+ * then starts the clean-up as after any deletion, which notes the state of the nodes and releases the cluster.
  */
 @Component
 public final class UndrawnAbort {
 
-    /** The variable {@code outcome} of a run that was aborted so. Any other run has the id of its end there. */
+    /** The {@code outcome} of a run that this class aborted. Other runs have the id of their end event there. */
     public static final String OUTCOME = "Aborted";
 
     private final RuntimeService runtime;
@@ -29,7 +29,7 @@ public final class UndrawnAbort {
         this.aborted = aborted;
     }
 
-    /** Whether the diagram of a run that is on waits for this message anywhere, be it now or not. */
+    /** Whether an active run's diagram has an event for this message, even if the run is not waiting there. */
     public boolean isDrawn(String rootId, String message) {
         return Optional.ofNullable(runtime.createProcessInstanceQuery()
                         .processInstanceId(rootId)

@@ -19,9 +19,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Deploys the runbooks that are put into a folder while the application runs. It looks every few seconds, by the contents of
- * the files, and acts when nothing has changed from one look to the next: whoever copies is not done before. A runbook that is refused
- * is tried again when something in the folder has changed. Thread-safe.
+ * Deploys the runbooks that are put into a folder while the application runs. Polls the file contents every few
+ * seconds, and acts only when two polls agree, because a copy may still be in progress. A refused runbook is tried
+ * again when something in the folder changes. Thread-safe.
  */
 @Component
 final class WatchedFolder {
@@ -33,13 +33,13 @@ final class WatchedFolder {
     private final RunbookDeployments deployments;
     private final NotDeployed notDeployed;
 
-    /** The contents at the last look; empty before the first one. */
+    /** The file digests of the last poll; empty before the first poll. */
     private Optional<Map<String, String>> seen = Optional.empty();
 
-    /** The contents that were dealt with last. */
+    /** The file digests when the folder was last processed completely. */
     private Map<String, String> dealtWith = Map.of();
 
-    /** The runbooks that are as they should be, each with the digest of its files. */
+    /** The runbooks that need no further deployment, each with the digest of its files. */
     private Map<String, String> settled = Map.of();
 
     private List<Refusal> refused = List.of();
@@ -60,7 +60,7 @@ final class WatchedFolder {
         this.notDeployed = notDeployed;
     }
 
-    /** The runbooks that lie there now, whether they can be deployed or not. */
+    /** Returns the ids of the runbooks in the folder, whether they can be deployed or not. */
     synchronized Set<String> runbooks() {
         return read().stream()
                 .map(files -> FolderRunbooks.of(files, shipped.diagrams(), shipped.forms()))
@@ -69,7 +69,7 @@ final class WatchedFolder {
                 .collect(Collectors.toSet());
     }
 
-    /** Looks for the first time, and deploys what is due without waiting. */
+    /** Reads the folder for the first time, and deploys without waiting for a second poll. */
     synchronized void deployAtStart() {
         read().ifPresent(files -> {
             seen = Optional.of(files.digests());

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.apache.ibatis.mapping.BoundSql;
 import org.apache.ibatis.mapping.ParameterMapping;
 
-/** Reads from a statement of the engine's which field of an entity goes into which column. */
+/** Parses an SQL statement of the engine to find which entity field is written to which column. */
 final class WrittenColumns {
 
     private static final Pattern INSERT =
@@ -33,7 +33,7 @@ final class WrittenColumns {
                         .toList());
     }
 
-    /** @param fields what stands for the question marks, in their order */
+    /** @param fields the entity fields bound to the question marks, in order */
     static Map<String, String> of(String sql, List<String> fields) {
         Matcher insert = INSERT.matcher(sql);
         if (insert.matches()) {

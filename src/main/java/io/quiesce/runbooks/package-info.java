@@ -1,19 +1,19 @@
 /**
- * The runbooks in the engine: how they are deployed, and what the engine does for each diagram beside the drawing.
+ * Deploys runbooks to the engine, and adds the behaviour that every diagram has without drawing it.
  *
  * <p>The package knows the engine, JDBC, {@code work}, {@code lease}, {@code transcript}, {@code plan} and
  * {@code inventory}. It does the same for every diagram, so it knows no step. {@link RunbookParseListener} lists
  * what it adds to a diagram.
  *
- * <p>What people do to tasks, by whatever door:
+ * <p>How people work with tasks, through any interface:
  *
  * <ul>
  *   <li>A person answers a task, claims it, gives it back, takes it over, or comments on it. {@link AnsweredTasks}
  *       refuses the rest.
- *   <li>A claim tells the others who is at it. It stops nobody who may answer.
- *   <li>An answer brings along what the task asks for, and nothing that a step has written.
- *   <li>The second person of a forced act reads the first one's decision as it was kept, not as a variable says.
- *   <li>{@link Refusals} keeps every refused attempt and gives its sentence to whoever asked.
+ *   <li>A claim tells the others who is working on the task. It does not keep them from answering.
+ *   <li>An answer may set only the fields that the task asks for, not the variables that steps write.
+ *   <li>The second person of a forced act reads the first one's decision from the database, not from a variable.
+ *   <li>{@link Refusals} records every refused attempt and tells the requester the reason.
  * </ul>
  *
  * <p>How {@link WatchedFolder} treats its folder:
