@@ -22,7 +22,7 @@ public final class DiagramText {
     private static final Pattern ENCODING =
             Pattern.compile("\\A(<\\?xml\\s[^>]*?\\bencoding\\s*=\\s*)(\"[^\"]*\"|'[^']*')");
 
-    /** A comment, a literal text, an instruction or the tag of an element: in only one of them an attribute is one. */
+    /** Matches a comment, CDATA, a processing instruction or a start tag. Only a tag has real attributes. */
     private static final Pattern MARKUP = Pattern.compile(
             "<!--.*?-->|<!\\[CDATA\\[.*?]]>|<\\?.*?\\?>|<[^!?/\\s](?:[^<>\"']++|\"[^\"]*+\"|'[^']*+')*+>",
             Pattern.DOTALL);
@@ -49,8 +49,8 @@ public final class DiagramText {
     }
 
     /**
-     * An XML file as a parser may read it: it says that it is written in UTF-8, and names no place to load a schema from. A
-     * parser would load it, and wait for a server that does not answer.
+     * Makes the XML declare UTF-8, and removes its schema locations. A parser would load those schemas, and could hang
+     * on a server that does not answer.
      */
     public static String forParser(String text) {
         String stripped = text.stripLeading();
@@ -75,11 +75,7 @@ public final class DiagramText {
                         HINT.matcher(attribute.group(1)).matches() ? "" : Matcher.quoteReplacement(attribute.group()));
     }
 
-    /**
-     * Reads a diagram.
-     *
-     * @throws org.camunda.bpm.model.xml.ModelException if it is none
-     */
+    /** Parses a diagram. Throws {@link org.camunda.bpm.model.xml.ModelException} if the text is not BPMN. */
     public static BpmnModelInstance read(String text) {
         return Bpmn.readModelFromStream(new ByteArrayInputStream(forParser(text).getBytes(StandardCharsets.UTF_8)));
     }

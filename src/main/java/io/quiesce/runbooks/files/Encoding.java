@@ -12,11 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The encoding of a file. A byte-order mark decides, then zero bytes between the characters, then the first line of an XML
- * file. Any other file is in UTF-8.
+ * The encoding of a file. A byte-order mark decides, then zero bytes between the characters, then the XML declaration.
+ * The default is UTF-8.
  *
- * @param name as the file itself gives it, or that of the charset
- * @param charset empty if there is none of this name
+ * @param name the name that the file declares, or else the name of the charset
+ * @param charset empty if the name is unknown
  * @param markLength the number of bytes before the text
  */
 record Encoding(String name, Optional<Charset> charset, int markLength) {
@@ -24,7 +24,7 @@ record Encoding(String name, Optional<Charset> charset, int markLength) {
     private static final Charset UTF_32BE = Charset.forName("UTF-32BE");
     private static final Charset UTF_32LE = Charset.forName("UTF-32LE");
 
-    /** What most editors on Windows write if they do not write Unicode. */
+    /** The charset that most Windows editors use when they do not write Unicode. */
     private static final Charset WINDOWS = Charset.forName("windows-1252");
 
     private static final Pattern DECLARED =
@@ -61,7 +61,7 @@ record Encoding(String name, Optional<Charset> charset, int markLength) {
         }
         Matcher declared =
                 DECLARED.matcher(new String(bytes, 0, Math.min(bytes.length, FIRST_LINE), StandardCharsets.ISO_8859_1));
-        // a program that builds XML as a text calls it UTF-16, and then saves it as UTF-8
+        // a program that builds XML in a string may declare UTF-16, and then save it as UTF-8
         return declared.find()
                         && !declared.group(1).toUpperCase(java.util.Locale.ROOT).startsWith("UTF-")
                 ? named(declared.group(1))
@@ -99,7 +99,7 @@ record Encoding(String name, Optional<Charset> charset, int markLength) {
                     "Its first line names the encoding '%s', which does not exist.".formatted(name),
                     "Save it as UTF-8.");
         }
-        // unlike the constructor of String, a decoder tells what it cannot read
+        // unlike the String constructor, a decoder reports malformed input
         CharsetDecoder decoder = charset.get().newDecoder();
         ByteBuffer in = ByteBuffer.wrap(bytes, markLength, bytes.length - markLength);
         CharBuffer out = CharBuffer.allocate((int) Math.ceil(in.remaining() * (double) decoder.maxCharsPerByte()) + 1);

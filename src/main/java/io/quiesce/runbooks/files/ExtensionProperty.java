@@ -11,12 +11,12 @@ public final class ExtensionProperty {
 
     private ExtensionProperty() {}
 
-    /** The value of that name; empty if there is none, or if the editor has cleared it and left the name. */
+    /** Returns the property's value; empty if the property is missing or the editor has left its value blank. */
     public static Optional<String> filled(BaseElement element, String name) {
         return of(element, name).filter(value -> !value.isBlank());
     }
 
-    /** The value of that name, which may be an empty text; empty if there is none. */
+    /** Returns the property's value, which may be an empty string; empty if the property is missing. */
     public static Optional<String> of(BaseElement element, String name) {
         return Stream.ofNullable(element.getExtensionElements())
                 .flatMap(extensions -> extensions.getChildElementsByType(CamundaProperties.class).stream())

@@ -4,18 +4,18 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What a file of a deployment is. */
+/** The kind of a file in a deployment. */
 public enum FileKind {
     DIAGRAM,
     FORM,
 
-    /** Quiesce does not look at it. */
+    /** A file that Quiesce ignores. */
     OTHER;
 
     private static final Pattern DIAGRAM_ENDING = Pattern.compile("(?i)\\.(bpmn|bpmn20\\.xml|xml)$");
     private static final Pattern FORM_ENDING = Pattern.compile("(?i)\\.form$");
 
-    /** By its ending, or by what stands in it: people save diagrams under many endings. */
+    /** Decides by the extension, or else by the content. People save diagrams under many extensions. */
     public static FileKind of(String name, String text) {
         String lower = name.toLowerCase(Locale.ROOT);
         if (lower.endsWith("bpmn") || lower.endsWith("bpmn20.xml")) {
@@ -28,8 +28,8 @@ public enum FileKind {
     }
 
     /**
-     * The name under which the engine finds what a file of this kind holds. The engine knows diagrams and forms by their
-     * endings alone, in lower case.
+     * Returns a file name that the engine recognizes. The engine knows diagrams and forms only by their lower-case
+     * extensions.
      *
      * @param taken names that other files have
      */

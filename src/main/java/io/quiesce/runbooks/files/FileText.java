@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * What stands in a file, whatever encoding it is saved in.
+ * The decoded text of a file in any encoding.
  *
  * @param text the text; if there is a fault, only its ASCII characters are sure to be right
- * @param fault why this is not the text that its author wrote; empty if it is
+ * @param fault why the file could not be decoded; empty if decoding succeeded
  */
 public record FileText(String text, Optional<Fault> fault) {
 

@@ -1,9 +1,9 @@
 /**
- * How people write the files of a deployment, and how the engine has to read them.
+ * Converts the files of a deployment into a form that the engine can read.
  *
- * <p>Editors save diagrams and forms in several encodings, and under several endings. This package finds the text of a
- * file, and tells whether a diagram stands in it. It also takes out of a diagram what makes a parser load other files.
- * It knows the JDK and the parser of diagrams.
+ * <p>Editors save diagrams and forms in several encodings, and under several extensions. This package decodes a file
+ * and tells whether it holds a diagram. It also removes the attributes that make a parser load other files. It knows
+ * the JDK and the BPMN parser.
  */
 @NullMarked
 package io.quiesce.runbooks.files;
