@@ -4,13 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a form shows and asks, with the values of one moment.
+ * The content and the input fields of a form, filled with the values of one moment.
  *
  * @param title its heading; empty if it has none
- * @param parts what it shows, in its order
- * @param choices what a person can decide, in its order
- * @param comment how the field for a comment is called; empty if there is none
- * @param fields what else it asks for
+ * @param parts its texts, tables and output, in the form's order
+ * @param choices the options for the decision, in the form's order
+ * @param comment the label of the comment field; empty if there is none
+ * @param fields the other input fields
  */
 public record AskedForm(String title, List<Part> parts, List<Choice> choices, String comment, List<Field> fields) {
 
@@ -28,12 +28,12 @@ public record AskedForm(String title, List<Part> parts, List<Choice> choices, St
     }
 
     /**
-     * One thing that the form shows.
+     * One block of the form's content.
      *
-     * @param label of a table or an output; empty for a text
+     * @param label the caption of a table or an output; empty for a text
      * @param lines the paragraphs of a text, or the lines of an output
-     * @param columns the heads of a table
-     * @param rows of a table, with one cell for each column
+     * @param columns the column headings of a table
+     * @param rows the rows of a table, with one cell for each column
      */
     public record Part(Kind kind, String label, List<String> lines, List<String> columns, List<List<String>> rows) {
 
@@ -47,17 +47,17 @@ public record AskedForm(String title, List<Part> parts, List<Choice> choices, St
     /**
      * A value that the decision can have.
      *
-     * @param name in a word or two
-     * @param cost what follows from it
+     * @param name its label, in a word or two
+     * @param cost the consequences of choosing it
      */
     public record Choice(String value, String name, String cost) {}
 
     /**
-     * A value that the form asks for beside the decision.
+     * An input field other than the decision and the comment.
      *
-     * @param type as forms call it, such as {@code number} or {@code textfield}
-     * @param options what can be chosen; empty if it can be anything
-     * @param initial what stands there before anybody has typed; null for nothing
+     * @param type the component type, such as {@code number} or {@code textfield}
+     * @param options the values to choose from; empty for free input
+     * @param initial the prefilled value; null if there is none
      */
     public record Field(
             String key,

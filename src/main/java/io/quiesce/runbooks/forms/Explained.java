@@ -10,19 +10,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A text of a form, taken apart: what it explains of single choices, and the rest. A form explains a choice in a sentence that begins
- * with its name in bold letters. Such a text may go on behind it, up to the next name or the end of the paragraph.
+ * A form's text, split into the explanations of choices and the rest. An explanation starts with a sentence that begins
+ * with the choice's name in bold. It extends to the next such sentence or the end of the paragraph.
  *
- * @param choices what is said of each, by its name in small letters; still with its expressions
- * @param rest what is said of none
+ * @param choices the explanation of each choice by its lower-case name, with expressions not yet evaluated
+ * @param rest the text that explains no choice
  */
 record Explained(Map<String, String> choices, String rest) {
 
     private static final String JOINT = "(?:, | and | or |, and |, or )";
 
-    /** @param names of the choices, as the form writes them */
+    /** @param names the names of the choices, as the form writes them */
     static Explained of(String template, List<String> names) {
-        // what stands in a block of its own may be shown or not: it is left as it is
+        // a template with a block is not split, because the block may be hidden
         if (names.isEmpty() || template.contains("{{#")) {
             return new Explained(Map.of(), template);
         }
@@ -57,7 +57,7 @@ record Explained(Map<String, String> choices, String rest) {
             }
             return;
         }
-        // a colon joins it to the name, which stands elsewhere now
+        // drop the colon that joined the explanation to the name
         String said = text.strip().replaceFirst("^: *", "");
         about.forEach(choice -> choices.merge(choice, said, (one, other) -> one + " " + other));
     }

@@ -8,14 +8,14 @@ import org.camunda.bpm.engine.variable.Variables;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The expressions of a form with the values of one moment.
+ * Evaluates the FEEL expressions of a form against a snapshot of variables.
  *
- * @param engine which every form may share
- * @param values by name; texts, numbers, lists and maps
+ * @param engine the FEEL engine, which all forms may share
+ * @param values the variables by name: strings, numbers, lists and maps
  */
 record Feel(FeelEngine engine, Map<String, @Nullable Object> values) {
 
-    /** Null also where the expression cannot be evaluated: Tasklist shows nothing there, and goes on. */
+    /** Returns null if the expression cannot be evaluated. Tasklist likewise shows nothing and goes on. */
     @Nullable
     Object value(String expression) {
         try {
@@ -34,7 +34,7 @@ record Feel(FeelEngine engine, Map<String, @Nullable Object> values) {
         return written(value(expression));
     }
 
-    /** The same with one value more. */
+    /** Returns a copy with one more variable. */
     Feel with(String name, @Nullable Object value) {
         Map<String, @Nullable Object> more = new TreeMap<>(values);
         more.put(name, value);

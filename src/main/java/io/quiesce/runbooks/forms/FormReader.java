@@ -24,7 +24,7 @@ public final class FormReader {
     private static final String DECISION = "decision";
     private static final String COMMENT = "comment";
 
-    /** The type of a component, and the field that holds what it shows. */
+    /** Both the type of a text component and the name of the field with its content. */
     private static final String TEXT = "text";
 
     /** Components that only arrange or decorate. */
@@ -33,12 +33,7 @@ public final class FormReader {
     private final ObjectMapper json = new ObjectMapper();
     private final FeelEngine engine = new ScalaFeelEngineFactory().createInstance();
 
-    /**
-     * Reads a form.
-     *
-     * @param form the text of its file
-     * @param values by name, as JSON keeps them: texts, numbers, lists and maps
-     */
+    /** Reads a form's JSON and fills in the variables, which are strings, numbers, lists and maps as in JSON. */
     public AskedForm read(String form, Map<String, @Nullable Object> values) {
         try {
             return new Reading(new Feel(engine, values)).of(json.readTree(form));
@@ -80,7 +75,7 @@ public final class FormReader {
                     title, parts, options.stream().map(this::choice).toList(), comment, fields);
         }
 
-        /** Groups hold more. What is hidden is not there, nor what is true of Tasklist alone. */
+        /** Flattens groups. Skips hidden components, and those marked as applying only to Tasklist. */
         private void collect(JsonNode component, List<JsonNode> components) {
             String hide = component.path("conditional").path("hide").asText();
             if ((hide.startsWith("=") && feel.isTrue(hide.substring(1)))
@@ -124,7 +119,7 @@ public final class FormReader {
             }
         }
 
-        /** The first line says what the rest is, as in the forms that Quiesce comes with. */
+        /** Takes the first line as the label of the output, which is how the shipped forms are written. */
         private void output(String template) {
             List<String> lines = FormText.filled(template, feel).lines().toList();
             if (!lines.isEmpty()) {
@@ -175,7 +170,7 @@ public final class FormReader {
             return value.isBoolean() ? (Object) value.asBoolean() : value.isTextual() ? value.asText() : null;
         }
 
-        /** They stand in the form, in a variable, or in an expression. */
+        /** Reads a field's options from the form itself, from a variable, or from an expression. */
         private List<Option> options(JsonNode field) {
             List<Option> options = new ArrayList<>();
             field.path("values")

@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A text of a form: Markdown or HTML with expressions between two braces. The marks of the text go, and the values stay as they are: a
- * star in the comment of a person is a star.
+ * Renders a form's Markdown or HTML, with expressions in double braces, as plain text. Markup is removed only from the
+ * template, so an asterisk in a person's comment stays.
  */
 final class FormText {
 
@@ -62,7 +62,7 @@ final class FormText {
         return all.toString();
     }
 
-    /** Where the tag begins that closes the block; the end of the text if none does. */
+    /** Returns the index of the block's closing tag, or the length of the template if there is none. */
     private static int end(String template, int from) {
         Matcher tag = TAG.matcher(template);
         int open = 1;
