@@ -15,8 +15,8 @@ import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 
 /**
- * Whether a runbook stops where a person abandoned a phase. Its diagram catches the escalation of the phase, or a gateway behind
- * the call asks for the outcome. A diagram that does neither goes on as if the phase had done its work.
+ * Checks that a runbook stops when a person abandons a phase. The diagram must catch the phase's escalation, or test
+ * the outcome at a gateway after the call. Otherwise the run goes on as if the phase had done its work.
  */
 final class Abandonment {
 
@@ -45,13 +45,13 @@ final class Abandonment {
                                                 + " at a gateway behind the call."))));
     }
 
-    /** Whether anything is done after a call, be it only the next turn of its loop. */
+    /** Whether any activity follows the call. The next iteration of the call's own loop counts too. */
     private static boolean goesOn(Call call) {
         return call.activity().getLoopCharacteristics() != null
                 || after(call).stream().anyMatch(Activity.class::isInstance);
     }
 
-    /** What a run can come to after a call, in its scope and in those around. */
+    /** Returns the elements reachable after a call, in its own scope and in the enclosing scopes. */
     private static Set<FlowNode> after(Call call) {
         Diagram diagram = call.diagram();
         return Stream.concat(Stream.of(call.activity()), diagram.scopesAround(call.activity()).stream())

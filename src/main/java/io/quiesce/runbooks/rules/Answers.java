@@ -17,24 +17,24 @@ import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /**
- * Where each answer of a person leads. Two answers are told apart if the run does something else next, or if a condition ahead
- * tells them apart later.
+ * Checks where each answer at a user task leads. Two answers are told apart if the run does something different next,
+ * or if a later condition distinguishes them.
  */
 final class Answers {
 
     private static final String CLEAN_UP = "cleanUpRun";
 
-    /** Both may lead back to the phase: the steps know what was skipped, and leave it out. */
+    /** These answers may both lead back to the phase, because the steps leave out skipped work themselves. */
     private static final Set<String> LEFT_OUT = Set.of("retry", "skip");
 
     private static final Set<String> STOPS = Set.of("abandon", "reject", "leave-as-is");
 
     private final Contents contents;
 
-    /** By process and task, and then by the answer. */
+    /** The places that each answer leads to, by task and then by choice. */
     private final Map<Asked, Map<String, Set<Place>>> ways = new LinkedHashMap<>();
 
-    /** Questions behind which something else is wrong. */
+    /** Questions that are not reported, because their path has another fault. */
     private final Set<Asked> untold = new HashSet<>();
 
     Answers(Contents contents) {
@@ -49,13 +49,13 @@ final class Answers {
     }
 
     /**
-     * Where the run does something next.
+     * The element where the run next does something after an answer.
      *
-     * @param known what conditions ahead will read
+     * @param known the variable values that later conditions will read
      */
     private record Place(Diagram diagram, FlowNode node, Map<String, String> known, String flows) {
 
-        /** Without the way there. */
+        /** Identifies the place regardless of the flows that led there. */
         List<Object> itself() {
             return List.of(diagram.id(), node, known);
         }
@@ -84,7 +84,7 @@ final class Answers {
                 .toList();
     }
 
-    /** An answer that ends the work leads neither to an act nor back to what it ends. */
+    /** Reports answers that should stop the work, but lead to an act or back to the same question. */
     private List<Breach> goingOn() {
         List<Breach> breaches = new ArrayList<>();
         ways.forEach((asked, byChoice) -> byChoice.forEach((choice, places) -> {
@@ -105,7 +105,7 @@ final class Answers {
         return breaches;
     }
 
-    /** Whether all that acts in an element ends what another step has begun. */
+    /** Whether every act in the element only finishes work that another step has begun. */
     private boolean settles(Diagram diagram, FlowNode node) {
         return acts(diagram, node).allMatch(step -> contents.steps().all().stream()
                 .anyMatch(other -> other.order().owes().contains(step.bean())));
@@ -129,8 +129,8 @@ final class Answers {
     }
 
     /**
-     * Answers may share a way to an end behind which nothing acts. If the diagram asks which it was, it means two ways. To tell
-     * them apart once the next act is done is too late.
+     * Answers may share one path to an end if no act follows. If the diagram sends them along different flows, they
+     * must reach different places. Telling them apart after the next act is too late.
      */
     private boolean isSame(Asked asked, Set<Place> one, Set<Place> other) {
         if (nodes(one).equals(nodes(other)) && one.stream().anyMatch(place -> isAct(place.diagram(), place.node()))) {
@@ -152,7 +152,7 @@ final class Answers {
                         && leadsBack(asked, place.diagram(), place.node()));
     }
 
-    /** Whether what a run does next leads to the same question again. */
+    /** Whether the run can get from this element back to the same question. */
     private static boolean leadsBack(Asked asked, Diagram diagram, FlowNode node) {
         return Stream.concat(Stream.of(node), diagram.boundariesOf(node).stream())
                 .flatMap(from -> diagram.reachableFrom(from).stream())
@@ -217,7 +217,7 @@ final class Answers {
         return false;
     }
 
-    /** Whether an element acts on hosts, or anything within it. */
+    /** Whether the element, or any element within it, acts on hosts. */
     private boolean isAct(Diagram diagram, FlowNode node) {
         return acts(diagram, node).findAny().isPresent();
     }

@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What is true of a scope that is over once each of its branches has come to an end of its own. */
+/** Computes the state after a scope whose parallel branches each reach their own end. */
 final class Branches {
 
-    /** A branch that an event began which interrupts nothing. */
+    /** The prefix of a branch that a non-interrupting event started. */
     static final String BESIDE = "beside ";
 
     private Branches() {}
 
     /**
-     * The ways in which all branches come to an end. Where one of them waits for ever, there is none.
+     * Returns the paths on which all branches have ended. A fork with a branch that waits forever yields none.
      *
-     * @param ends the paths at the ends of branches, none of which ended the others
-     * @param forks the branches that there are, by their gateways
+     * @param ends the paths at the non-terminating ends of branches
+     * @param forks the branches of each fork, by its id
      */
     static List<Path> over(List<Path> ends, Map<String, Set<String>> forks) {
         Map<String, List<Path>> byBranch = new HashMap<>();
@@ -36,7 +36,7 @@ final class Branches {
         return over;
     }
 
-    /** Whether runs can come by each two of several flows at the same time, since their branches began side by side. */
+    /** Whether each pair of flows can be reached at the same time, on parallel branches of one run. */
     static boolean meet(Collection<List<Path>> flows) {
         return flows.stream().allMatch(flow -> flows.stream()
                 .allMatch(other -> flow == other

@@ -3,7 +3,7 @@ package io.quiesce.runbooks.rules;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 
-/** Whether what belongs together is deployed together. */
+/** Checks that runbooks and the phases that they call are deployed together. */
 final class CallRules {
 
     private CallRules() {}
@@ -45,7 +45,7 @@ final class CallRules {
                                 "Deploy it together with each runbook that calls it and everything else that the runbook uses."));
     }
 
-    /** Whether a diagram that cannot be read calls it, directly or through others. */
+    /** Whether an unreadable file may call this diagram, directly or indirectly. */
     private static boolean mayBeCalled(Contents contents, Diagram diagram) {
         return contents.all()
                 .filter(caller -> contents.read().mayHold(caller.id()))

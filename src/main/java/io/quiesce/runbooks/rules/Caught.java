@@ -9,15 +9,15 @@ import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
-/** Whether what an element raises is caught: at its border, around it, or by whoever calls its process. */
+/** Finds out whether an error or escalation is caught at its element, in an enclosing scope, or by a caller. */
 final class Caught {
 
     private Caught() {}
 
     /**
-     * Whether it is caught on its way up to the root of each run in which it may happen.
+     * Whether the error or escalation is caught in every runbook in which it can be raised.
      *
-     * @param catches whether an event at a border, or at the start of a handler, catches it
+     * @param catches tests whether a boundary event, or the start of an event sub-process, catches it
      */
     static boolean onTheWayUp(Contents contents, Diagram diagram, FlowElement origin, Predicate<FlowNode> catches) {
         return onTheWayUp(contents, diagram, origin, catches, new HashSet<>());
@@ -32,7 +32,7 @@ final class Caught {
             return false;
         }
         if (!left.add(diagram.id())) {
-            // whoever calls it was, or is being, asked already
+            // the callers of this process have been checked, or are being checked
             return true;
         }
         return contents.callsOf(diagram).stream()
@@ -50,7 +50,7 @@ final class Caught {
             ModelElementInstance from = inner;
             if (diagram.boundariesOf(from).stream().anyMatch(catches)
                     || diagram.handlersOf(scope)
-                            // what a handler itself raises goes on to the scope around
+                            // an event sub-process does not catch its own errors or escalations
                             .filter(handler -> !handler.equals(from))
                             .flatMap(handler -> diagram.in(handler, StartEvent.class))
                             .anyMatch(catches)) {

@@ -13,7 +13,7 @@ import org.camunda.bpm.impl.juel.AstUnary;
 import org.camunda.bpm.impl.juel.Builder;
 import org.camunda.bpm.impl.juel.TreeBuilderException;
 
-/** The condition of a flow, as far as it can be told from the variables that are known. */
+/** Evaluates the condition of a flow as far as the known variables allow. */
 final class Condition {
 
     private final Optional<AstNode> tree;
@@ -22,7 +22,7 @@ final class Condition {
         this.tree = tree;
     }
 
-    /** One that cannot be read may be true or false. */
+    /** Parses a condition. An unparsable condition has an unknown value. */
     static Condition of(String text) {
         try {
             return new Condition(Optional.of((AstNode)
@@ -32,7 +32,7 @@ final class Condition {
         }
     }
 
-    /** The value of the expression as a text; empty if only a run knows it. */
+    /** Returns the value of the expression as a string; empty if it is known only at run time. */
     Optional<String> value(Map<String, String> known) {
         return tree.flatMap(node -> value(node, known));
     }
@@ -74,7 +74,7 @@ final class Condition {
         return node.getOperator() == AstBinary.NE ? Optional.of(String.valueOf(!equal)) : Optional.empty();
     }
 
-    /** The variables that are known once the condition turned out to be true, or false. */
+    /** Returns the variable values that follow from the condition having this outcome. */
     Map<String, String> learned(boolean outcome) {
         Map<String, String> learned = new HashMap<>();
         tree.ifPresent(node -> learn(node, outcome, learned));

@@ -18,10 +18,9 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 
 /**
- * What a deployment holds, read, beside what its rules are held against.
+ * A parsed deployment, with the steps, the inventory and the original runbooks that the rules check it against.
  *
- * @param submission as it was handed in
- * @param read its diagrams and forms
+ * @param read the parsed diagrams and forms
  * @param reached the processes that people may start, and those that they call, directly or through others
  */
 record Contents(
@@ -56,7 +55,7 @@ record Contents(
         return read.forms();
     }
 
-    /** The processes that some of these call, directly or through others, and they themselves. */
+    /** Returns the ids of the given processes and of all that they call, directly or indirectly. */
     private static Set<String> reached(Map<String, Diagram> diagrams, Stream<Diagram> from) {
         Set<String> reached = new HashSet<>();
         List<Diagram> open = new ArrayList<>(from.toList());
@@ -72,7 +71,7 @@ record Contents(
         return reached;
     }
 
-    /** The processes that one of them calls, directly or through others, and it itself. */
+    /** Returns the ids of the caller and of all processes that it calls, directly or indirectly. */
     Set<String> reachedFrom(Diagram caller) {
         return reached(diagrams(), Stream.of(caller));
     }
@@ -95,7 +94,7 @@ record Contents(
         return diagrams().values().stream();
     }
 
-    /** The clusters that a run may be about when it comes to a process: those of the stacks of the runbooks that do. */
+    /** Returns the clusters that a process may run on, going by the stacks of the runbooks that reach it. */
     List<Cluster> clustersOf(Diagram diagram) {
         List<String> runbooks = runbooksOf(diagram);
         return inventory.clusters().stream()
@@ -103,7 +102,7 @@ record Contents(
                 .toList();
     }
 
-    /** Whether no run that comes to a process is about one node; which runbooks there are not is another rule's. */
+    /** Whether only whole-cluster runbooks reach the process. Ignores unknown runbooks, which another rule reports. */
     boolean isAboutNoNode(Diagram diagram) {
         List<Originals.Start> starts = runbooksOf(diagram).stream()
                 .flatMap(id -> originals.startOf(id).stream())
@@ -118,7 +117,7 @@ record Contents(
                 .toList();
     }
 
-    /** The calls of a process from other processes of the deployment, each with the diagram that it stands in. */
+    /** Returns the call activities in the deployment that call this process. */
     List<Call> callsOf(Diagram called) {
         return all().flatMap(diagram -> diagram.all(CallActivity.class)
                         .filter(call -> called.id().equals(call.getCalledElement()))
@@ -145,12 +144,12 @@ record Contents(
                         .allMatch(call -> called(call).isPresent());
     }
 
-    /** The step that a service task names, if it names one that there is. */
+    /** Returns the step that a service task names; empty if there is no such step. */
     Optional<StepDescription> step(ServiceTask task) {
         return Diagram.bean(task).flatMap(steps::find);
     }
 
-    /** The variables that a step sets when it ends, those that its editor has named included. */
+    /** Returns the variables that a step sets when it ends, including those whose names the editor chose. */
     Set<String> setBy(ServiceTask task) {
         Set<String> names = new HashSet<>();
         step(task).ifPresent(step -> {
@@ -165,13 +164,12 @@ record Contents(
         return names;
     }
 
-    /** The service tasks of a diagram that name a step that there is. */
+    /** Returns the step of each service task in a diagram. Leaves out tasks with an unknown step. */
     Map<ServiceTask, StepDescription> stepsOf(Diagram diagram) {
         Map<ServiceTask, StepDescription> found = new LinkedHashMap<>();
         diagram.all(ServiceTask.class).forEach(task -> step(task).ifPresent(step -> found.put(task, step)));
         return found;
     }
 
-    /** A call activity, with the diagram that it stands in. */
     record Call(Diagram diagram, CallActivity activity) {}
 }

@@ -3,8 +3,8 @@ package io.quiesce.runbooks.rules;
 import java.util.regex.Pattern;
 
 /**
- * An expression that counts from now, such as <code>${dateTime().plusHours(4).toDate()}</code>. The engine computes dates only by
- * methods, so these may be called. Any other method is code.
+ * Recognizes a date relative to now, such as <code>${dateTime().plusHours(4).toDate()}</code>. The engine can compute
+ * dates only with methods, so these are allowed. Any other method call counts as foreign code.
  */
 final class DateExpression {
 

@@ -19,33 +19,33 @@ import org.camunda.bpm.model.bpmn.instance.Gateway;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
-/** What steps and people do to the state of a run. */
+/** Models how steps and people's answers change the facts of a {@link Path}. */
 final class Deeds {
 
-    /** Given where a step or a phase is not known: it may do anything. */
+    /** Holds after an unknown or broken element. That element may do anything, so every fact counts as true. */
     private static final String ANYTHING = "anything";
 
-    /** Given as long as no step was interrupted on its hosts. */
+    /** Holds unless a step was interrupted on its hosts and has not been cleaned up. */
     static final String NOTHING_IN_FLIGHT = "nothing in flight";
 
-    /** Given to a run that makes no plan, so that nobody can approve one. */
+    /** Holds in a run that makes no plan, and therefore has none to approve. */
     static final String NO_PLAN = "no plan";
 
-    /** Given once there is a plan to approve. */
+    /** Holds once there is a plan to approve. */
     static final String SURVEYED = "surveyed";
 
     private static final String CLEAN_UP = "cleanUpRun";
     private static final String FIXED_UNDER = "planHash";
 
-    /** Whoever answers so does not go on without what has failed. */
+    /** The answers that do not skip the failed work. */
     private static final Set<String> GOES_ON_WITHOUT_NOTHING = Set.of("retry", "wait", "abandon", "reject", "refuse");
 
     private final Contents contents;
 
-    /** The steps on which another one relies; nobody asks after the rest. */
+    /** The steps that some other step needs before it. The order rules ask only about these. */
     private final Set<String> needed = new HashSet<>();
 
-    /** What is settled by each step that settles anything. */
+    /** The {@link #settled} facts that each follow-up step establishes, by its bean name. */
     private final Map<String, Set<String>> settledBy = new HashMap<>();
 
     private final Map<UserTask, Question> questions = new HashMap<>();
@@ -78,7 +78,7 @@ final class Deeds {
         return settledBy.getOrDefault(bean, Set.of());
     }
 
-    /** Given unless something has still to follow a step. */
+    /** Returns the fact that holds while this step owes no follow-up step. */
     static String settled(String bean) {
         return "settled " + bean;
     }
@@ -99,7 +99,7 @@ final class Deeds {
         return path.with(Set.of(ANYTHING));
     }
 
-    /** A run that comes to a step is at it with one of its choices, whatever comes of it. */
+    /** Marks the step's {@link Choice} as begun, even if the step fails. Marks all choices if it is unknown. */
     Path begun(ServiceTask task, Path path, Values values) {
         List<String> choices = contents.step(task)
                 .flatMap(step -> step.input(step.order().inOrder()))
@@ -115,9 +115,9 @@ final class Deeds {
     }
 
     /**
-     * One of several that are taken in their order.
+     * One value of a step input whose values must be used in a fixed order.
      *
-     * @param all in that order
+     * @param all all values, in that order
      */
     record Choice(List<String> all, String one) {
 
@@ -125,7 +125,7 @@ final class Deeds {
             return one + " of " + all;
         }
 
-        /** What has to be begun before this one, if it is begun at all. */
+        /** Returns the choices that must begin before this one, if the run uses them at all. */
         List<Choice> earlier() {
             return all.subList(0, all.indexOf(one)).stream()
                     .map(choice -> new Choice(all, choice))
@@ -133,7 +133,7 @@ final class Deeds {
         }
     }
 
-    /** Which choice a step is for; empty if it has none or only a run knows. */
+    /** Returns the choice that a task runs for; empty if it has none, or if it is known only at run time. */
     Optional<Choice> choice(ServiceTask task, Path path, Values values) {
         return contents.step(task)
                 .flatMap(step -> step.input(step.order().inOrder()))
@@ -149,7 +149,7 @@ final class Deeds {
                 .orElse(false);
     }
 
-    /** A person hears of it, and so of what it should have settled. */
+    /** A failed follow-up step still counts as settling, because a person learns of the failure. */
     Path failed(ServiceTask task, Path path) {
         return Diagram.bean(task).map(bean -> path.with(settledBy(bean))).orElse(path);
     }
@@ -173,7 +173,7 @@ final class Deeds {
         if (flag.isEmpty()) {
             return List.of(needed.contains(step.bean()) ? open.with(Set.of(step.bean())) : open);
         }
-        // what a look has found to be well leaves nothing open
+        // a probe that reports its work as done owes no follow-up step
         return List.of(
                 after.with(seen(step)).knowing(step.order().done(true)),
                 open.without(Set.of(step.bean(), Path.NOT_SEEN + step.bean()))
@@ -188,7 +188,7 @@ final class Deeds {
         return facts;
     }
 
-    /** A fork begins what stands first on each of its branches, so no branch owes that any more. */
+    /** A fork starts the first step of every branch, so no other branch still owes those steps. */
     Path forked(Diagram diagram, FlowNode fork, Path path) {
         Set<String> begun = new HashSet<>();
         for (FlowNode first : diagram.after(fork)) {
@@ -203,7 +203,7 @@ final class Deeds {
         return begun.isEmpty() ? path : path.with(begun);
     }
 
-    /** What is true once a person has answered, for each choice. */
+    /** Returns the path after a user task, one for each choice. */
     List<Path> answers(Diagram diagram, UserTask task, Path path, Values values) {
         Question question = questions.computeIfAbsent(task, Question::of);
         if (question.choices().isEmpty()) {
@@ -230,7 +230,7 @@ final class Deeds {
 
     private Path decided(Question question, String choice, Path before, Path after) {
         if (question.isApproval()) {
-            // who rejects a plan that was approved before does not undo what was done for it
+            // a rejection does not undo an earlier approval, or the work done under it
             return choice.equals(Question.APPROVE) && has(before, SURVEYED) ? after.with(Set.of(Path.APPROVED)) : after;
         }
         if (question.isConfirmation()) {
@@ -255,7 +255,7 @@ final class Deeds {
         return after.with(leftOut);
     }
 
-    /** The steps of an activity, those of the phases that it calls included. */
+    /** Returns the steps in an activity and its called phases that other steps need or owe. */
     Set<String> within(Diagram diagram, FlowNode activity) {
         return within.computeIfAbsent(activity, any -> stepsOf(diagram, activity));
     }
@@ -267,7 +267,7 @@ final class Deeds {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /** Whether an activity holds a step that is for one group of nodes after the other. */
+    /** Whether an activity contains a step that must handle groups of nodes one after the other. */
     boolean isInOrder(Diagram diagram, FlowNode activity) {
         return tasksOf(diagram, activity)
                 .flatMap(task -> contents.step(task).stream())

@@ -36,7 +36,7 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 
-/** One process of a deployment: its elements and how they hang together. A scope is the process or one of its sub-processes. */
+/** One process of a deployment, as a graph of its elements. A scope is the process or one of its sub-processes. */
 final class Diagram {
 
     private final String file;
@@ -106,7 +106,7 @@ final class Diagram {
         return process;
     }
 
-    /** An element as it stands in the file. */
+    /** Returns the XML element behind a flow element. */
     Element written(FlowElement element) {
         return Objects.requireNonNull(written.get(element.getId()));
     }
@@ -116,17 +116,17 @@ final class Diagram {
         return process.isCamundaStartableInTasklist();
     }
 
-    /** Its elements of a kind, those in sub-processes included; one without an id makes the file unreadable. */
+    /** Includes the elements of sub-processes. {@link ReadFiles} refuses a file in which an element has no id. */
     <T extends ModelElementInstance> Stream<T> all(Class<T> type) {
         return elements.stream().filter(type::isInstance).map(type::cast);
     }
 
-    /** The elements of a kind that stand in a scope, but not in a sub-process of it. */
+    /** Returns the elements of a type directly in a scope, without those in its sub-processes. */
     <T extends FlowElement> Stream<T> in(ModelElementInstance scope, Class<T> type) {
         return all(type).filter(element -> element.getParentElement().equals(scope));
     }
 
-    /** Where the flows out of a node lead, or a link that it throws. */
+    /** Returns the targets of a node's outgoing flows, or of the link that it throws. */
     List<FlowNode> after(FlowNode node) {
         return next.getOrDefault(node.getId(), List.of());
     }
@@ -141,7 +141,7 @@ final class Diagram {
         return entries.getOrDefault(node.getId(), 0);
     }
 
-    /** What can be reached from a node by at least one flow, within its scope. */
+    /** Returns the nodes in the same scope that are reachable from this node over at least one flow. */
     Set<FlowNode> reachableFrom(FlowNode node) {
         Set<FlowNode> reached = new LinkedHashSet<>();
         Deque<FlowNode> open = new ArrayDeque<>(after(node));
@@ -164,7 +164,7 @@ final class Diagram {
         return in(scope, SubProcess.class).filter(SubProcess::triggeredByEvent);
     }
 
-    /** The ends at which the process itself is over: its own, and those of the handlers that interrupt it. */
+    /** Returns the end events that end the process: its own, and those of its interrupting event sub-processes. */
     Stream<EndEvent> ends() {
         return Stream.concat(Stream.of(process), handlersOf(process).filter(this::interrupts))
                 .flatMap(scope -> in(scope, EndEvent.class));
@@ -174,7 +174,7 @@ final class Diagram {
         return in(handler, StartEvent.class).allMatch(StartEvent::isInterrupting);
     }
 
-    /** An element's scope, the scope's own scope, and so on, the process last. */
+    /** Returns the scopes that enclose an element, from the innermost to the process. */
     List<ModelElementInstance> scopesAround(ModelElementInstance element) {
         List<ModelElementInstance> scopes = new ArrayList<>();
         ModelElementInstance scope = element;
@@ -185,12 +185,12 @@ final class Diagram {
         return scopes;
     }
 
-    /** The name that a service task calls its step by, if it does so as it should. */
+    /** Returns the bean name of the task's step; empty unless the delegate expression is a plain name. */
     static Optional<String> bean(ServiceTask task) {
         return StepReference.bean(task.getCamundaDelegateExpression());
     }
 
-    /** Its input parameters by name, in order. */
+    /** Returns the element's input parameters by name, in the file's order. */
     static Map<String, CamundaInputParameter> inputs(BaseElement element) {
         Map<String, CamundaInputParameter> inputs = new LinkedHashMap<>();
         extensions(element, CamundaInputOutput.class).forEach(mapping -> mapping.getCamundaInputParameters()
@@ -215,7 +215,6 @@ final class Diagram {
                 : element.getExtensionElements().getChildElementsByType(type).stream();
     }
 
-    /** What an event waits for, throws or ends with. */
     static <T extends EventDefinition> Collection<T> definitions(FlowNode event, Class<T> type) {
         return event.getChildElementsByType(type);
     }

@@ -31,16 +31,16 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step that acts on hosts, or sends them a command of the diagram, as the diagram gives it.
+ * A step in a diagram that acts on hosts, or sends them a command written in the diagram.
  *
- * @param process the process that it stands in, which may be a phase of the runbook
+ * @param process the id of its process, which may be a phase of the runbook
  * @param element the id of its task
- * @param name the name of its task, or that of the call which tells it what to do
- * @param bean which step it is
- * @param inputs what the task gives, or else the call of its phase, as it stands there
- * @param when what has to be so that a run comes to it, such as {@code Any client left? yes}; empty if every run does
- * @param forceful whether a run comes to it only by a choice that a second person has to confirm
- * @param after the names of what a run does just before it; several where ways meet
+ * @param name the name of its task, or of the call activity if that supplies its inputs
+ * @param bean the bean name of the step
+ * @param inputs the unevaluated inputs, from the task or else from the call of its phase
+ * @param when the conditions for reaching the step, such as {@code Any client left? yes}; empty if every run does
+ * @param forceful whether a run reaches the step only through a choice that a second person must confirm
+ * @param after the names of the activities directly before the step; several where paths merge
  */
 public record DrawnAct(
         String process,
@@ -58,7 +58,7 @@ public record DrawnAct(
         after = List.copyOf(after);
     }
 
-    /** The same step with what a run gives it. */
+    /** Returns a copy with the input values of an actual run. */
     public DrawnAct with(Map<String, String> given) {
         Map<String, String> stripped = new LinkedHashMap<>();
         given.forEach((input, value) -> stripped.put(input, value.strip()));
@@ -66,9 +66,9 @@ public record DrawnAct(
     }
 
     /**
-     * Those of a runbook and of the phases that it calls, in the order of its flows.
+     * Returns the acts of a runbook and of the phases that it calls, in the order of its flows.
      *
-     * @param files all that was deployed with the runbook
+     * @param files all files of the runbook's deployment
      */
     public static List<DrawnAct> of(String runbook, Map<String, FileText> files, StepCatalogue steps) {
         Contents contents =
@@ -83,7 +83,7 @@ public record DrawnAct(
         return Optional.ofNullable(node.getName()).orElse(node.getId());
     }
 
-    /** What has to be so that a run comes somewhere. */
+    /** The conditions under which a run reaches an element. */
     private record Way(List<String> when, boolean forceful) {
 
         private static final Way ALWAYS = new Way(List.of(), false);
@@ -94,12 +94,12 @@ public record DrawnAct(
     }
 
     /**
-     * Where a process is called.
+     * The call through which a process is reached.
      *
      * @param name the name of the call, or else its id
-     * @param processes those that this is within; one that calls itself adds nothing
-     * @param given what the call hands over as a text
-     * @param after what a run does just before the call
+     * @param processes the processes on the call stack; a recursive call adds no acts
+     * @param given the source expressions of the call's in mappings, by target variable
+     * @param after the names of the activities directly before the call
      */
     private record Caller(String name, Set<String> processes, Map<String, String> given, List<String> after) {
 
@@ -128,7 +128,7 @@ public record DrawnAct(
                     .filter(ExclusiveGateway.class::isInstance)
                     .flatMap(gateway -> diagram.flowsFrom(gateway).stream())
                     .filter(flow -> diagram.flowsFrom(flow.getSource()).size() > 1)
-                    // approving is what leads to all of them
+                    // approval precedes all acts, so it is not listed as a condition
                     .filter(flow -> !leadsOn(flow, Set.of(Question.APPROVE)))
                     .forEach(flow -> without.put(flow, reached(diagram, scope, flow)));
             Set<String> force = diagram.all(UserTask.class)
@@ -179,7 +179,7 @@ public record DrawnAct(
                     .anyMatch(input -> input.ofCall() && caller.given().containsKey(input.name()));
         }
 
-        /** The nearest that has a name, on each way to a node; at the beginning of a phase that is before its call. */
+        /** Returns the nearest named activity on each path to a node. At a phase's start, looks before its call. */
         private static List<String> before(Diagram diagram, FlowNode node, Caller caller) {
             Set<String> names = new LinkedHashSet<>();
             Set<FlowNode> seen = new LinkedHashSet<>();
@@ -211,7 +211,7 @@ public record DrawnAct(
             return List.copyOf(names);
         }
 
-        /** The node itself, and the sub-processes that it stands in. */
+        /** Returns the node itself and its enclosing sub-processes. */
         private static List<ModelElementInstance> scopes(FlowNode node) {
             return Stream.iterate(
                             (ModelElementInstance) node,
@@ -248,7 +248,7 @@ public record DrawnAct(
                     .strip();
         }
 
-        /** The nodes of a scope that a run can come to if it never takes a flow, in the order in which it does. */
+        /** Returns the nodes of a scope that are reachable without the flow {@code closed}, breadth first. */
         private static Set<FlowNode> reached(
                 Diagram diagram, ModelElementInstance scope, @Nullable SequenceFlow closed) {
             Set<FlowNode> reached = new LinkedHashSet<>();

@@ -34,7 +34,7 @@ final class ErrorRules {
                                         + " event that leads to Resolve failure."))));
     }
 
-    /** What is missing, or cannot be read, may raise any error. */
+    /** Skips an incomplete deployment, because a missing or unreadable process may raise any error. */
     static Stream<Breach> unknownError(Contents contents) {
         if (!contents.isWhole()) {
             return Stream.empty();

@@ -10,7 +10,7 @@ import org.camunda.feel.api.FeelEngineApi;
 import org.camunda.feel.api.FeelEngineBuilder;
 import org.camunda.feel.api.ParseResult;
 
-/** Whether expressions can be read: those of diagrams by the engine's parser, those of forms by its FEEL parser. */
+/** Checks that expressions parse: in diagrams with the engine's parser, in forms with its FEEL parser. */
 final class ExpressionRules {
 
     private static final FeelEngineApi FEEL = FeelEngineBuilder.forJava().build();
@@ -43,7 +43,7 @@ final class ExpressionRules {
                 }));
     }
 
-    /** Where there is text beside an expression, or none, the engine gets a text and stops: it needs a yes or no. */
+    /** A condition must be exactly one expression. Anything else yields a string, and the engine needs a boolean. */
     private static Stream<Breach> ofConditions(Diagram diagram) {
         return diagram.all(FlowElement.class).flatMap(element -> Expressions.conditionsOf(element)
                 .filter(condition -> !Expressions.isScript(condition))
@@ -70,7 +70,7 @@ final class ExpressionRules {
                 }));
     }
 
-    /** Every text of a field that begins with the equals sign, by which form-js knows an expression. */
+    /** Returns the field's strings that begin with an equals sign, which form-js treats as expressions. */
     private static List<String> expressions(JsonNode field) {
         List<String> found = new ArrayList<>();
         gather(field, found);

@@ -23,20 +23,20 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
-/** The expressions of an element, wherever it has one, read by the parser that the engine uses. */
+/** Finds the expressions of an element, and parses them with the engine's parser. */
 final class Expressions {
 
-    /** Children that are elements of their own, or hold what the engine does not compute; mappings are looked at one by one. */
+    /** Child elements to skip: flows, properties (never evaluated), and mappings (checked separately). */
     private static final Set<String> NOT_OWN = Set.of("properties", "inputOutput", "out", "incoming", "outgoing");
 
     private Expressions() {}
 
     /**
-     * An expression as it was read.
+     * A parsed expression.
      *
      * @param variables the names that it looks up
-     * @param fault why it cannot be read, if so
-     * @param callsMethod whether it can only be read as one that calls methods
+     * @param fault the parse error, if any
+     * @param callsMethod whether it calls a method and is not a {@link DateExpression}
      */
     record Read(Set<String> variables, Optional<String> fault, boolean callsMethod) {}
 
@@ -70,7 +70,7 @@ final class Expressions {
         return variables;
     }
 
-    /** The expressions of an element, but for those of its mappings, its step and the elements within it. */
+    /** Returns an element's expressions, except its mappings, its delegate expression and those of nested elements. */
     static List<String> of(Diagram diagram, FlowElement element) {
         List<String> found = new ArrayList<>();
         gather(diagram.written(element), true, element instanceof UserTask, found);
@@ -101,14 +101,13 @@ final class Expressions {
                 && !(top && child.hasAttribute("id") && isFlowElement(name));
     }
 
-    /** Within a sub-process: what has an id and is neither its loop nor one of its events' definitions. */
+    /** In a sub-process, a child with an id is a flow element unless it is a loop, event definition or expression. */
     private static boolean isFlowElement(String name) {
         return !name.endsWith("LoopCharacteristics")
                 && !name.endsWith("EventDefinition")
                 && !name.endsWith("Expression");
     }
 
-    /** The elements within an element, in order. */
     static List<Element> childrenOf(Element element) {
         List<Element> children = new ArrayList<>();
         for (Node node = element.getFirstChild(); node != null; node = node.getNextSibling()) {
@@ -125,12 +124,12 @@ final class Expressions {
         }
     }
 
-    /** Whether a text is one expression from its first to its last character, whose value keeps its type. */
+    /** Whether the whole text is a single expression. Only then does the value keep its type. */
     static boolean isOne(String text) {
         return new Builder(Builder.Feature.METHOD_INVOCATIONS).build(text).getRoot() instanceof AstEval;
     }
 
-    /** What a flow or an event goes on by. */
+    /** Returns the conditions of a sequence flow or of a conditional event. */
     static Stream<Expression> conditionsOf(FlowElement element) {
         return element instanceof SequenceFlow flow
                 ? Stream.ofNullable(flow.getConditionExpression())
@@ -138,12 +137,12 @@ final class Expressions {
                         .flatMap(event -> Stream.ofNullable(event.getCondition()));
     }
 
-    /** Whether a condition is not an expression but a script, in it or in a resource. */
+    /** Whether a condition is a script, inline or in a resource, rather than an expression. */
     static boolean isScript(Expression condition) {
         return condition.getAttributeValue("language") != null;
     }
 
-    /** What is an expression among the parameters of an element and what it takes back from a call. */
+    /** Returns the expressions in an element's input and output parameters, and in a call's out mappings. */
     static Stream<String> ofMappings(BaseElement element) {
         return Stream.concat(
                         Stream.concat(Diagram.inputs(element).values().stream(), Diagram.outputs(element).stream())

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * One thing that is wrong with a deployment. It can show in several places: a form that is missing is missed at each task that
- * shows it.
+ * One fault of a deployment, which may cause several breaches. For example, a missing form is reported at each task
+ * that uses it.
  *
- * @param places at least one, all with the same problem
+ * @param places at least one breach, all with the same problem
  */
 public record Fault(List<Breach> places) {
 
@@ -17,7 +17,7 @@ public record Fault(List<Breach> places) {
         places = List.copyOf(places);
     }
 
-    /** The faults behind some breaches, in their order. */
+    /** Groups the breaches that have the same rule, problem and remedy. Keeps their order. */
     public static List<Fault> behind(List<Breach> breaches) {
         Map<List<Object>, List<Breach>> byCause = breaches.stream()
                 .collect(Collectors.groupingBy(
@@ -27,7 +27,7 @@ public record Fault(List<Breach> places) {
         return byCause.values().stream().map(Fault::new).toList();
     }
 
-    /** One line for a person. */
+    /** Describes the fault to the editor, in one line. */
     public String sentence() {
         Breach first = places.get(0);
         return "%s [%s]: %s %s"

@@ -18,8 +18,8 @@ import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
 
 /**
- * The values that diagrams give to a variable and that no run computes. A call may hand such a value through several processes, to
- * the one that reads it.
+ * Finds the constants that diagrams assign to a variable. Calls may pass a constant through several processes before it
+ * is read.
  */
 final class FixedValues {
 
@@ -28,7 +28,7 @@ final class FixedValues {
 
     private final Contents contents;
 
-    /** What each process itself gives to its variables, by its id and their names. */
+    /** The constants that each process assigns itself, by process id and variable name. */
     private final Map<String, Map<String, List<Given>>> ofProcesses = new HashMap<>();
 
     FixedValues(Contents contents) {
@@ -38,12 +38,12 @@ final class FixedValues {
     /** A value, and the element of a diagram that gives it. */
     record Given(Diagram diagram, BaseElement where, String value) {}
 
-    /** Those that a variable of a process may have. */
+    /** Returns the constants that a variable of a process may hold. */
     Stream<Given> of(Diagram diagram, String variable) {
         return in(diagram, variable, new HashSet<>()).distinct();
     }
 
-    /** The variable that an expression stands for; empty if it is anything else. */
+    /** Returns the variable's name if the expression is just one variable; otherwise empty. */
     static Optional<String> variable(String expression) {
         Matcher matcher = NAME.matcher(expression.strip());
         return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
@@ -64,7 +64,7 @@ final class FixedValues {
     private static Map<String, List<Given>> ofProcess(Diagram diagram) {
         Map<String, List<Given>> given = new HashMap<>();
         diagram.all(FlowElement.class).forEach(element -> {
-            // what a step is given is its own, and is looked at there
+            // the inputs of a step are local to its task, and are checked there
             if (element instanceof Activity && !(element instanceof ServiceTask)) {
                 Diagram.inputs(element).forEach((name, input) -> ParameterRules.text(input)
                         .ifPresent(text -> add(given, name, text, diagram, element)));

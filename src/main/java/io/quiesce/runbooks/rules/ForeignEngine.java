@@ -12,14 +12,14 @@ final class ForeignEngine {
             "http://flowable.org/bpmn", "Flowable",
             "http://www.jboss.org/drools", "jBPM");
 
-    /** What this engine reads: its own namespace, and that of the engine that it comes from. */
+    /** Camunda 7 reads its own namespace, and that of Activiti, from which it was forked. */
     private static final String OURS = "http://camunda.org/schema/1.0/bpmn";
 
     private static final String OLD = "http://activiti.org/bpmn";
 
     private ForeignEngine() {}
 
-    /** The engine that a diagram is made for, with its namespace; empty if something in it is meant for this one. */
+    /** Names the other engine that a diagram is made for; empty if none, or if it also has one of our namespaces. */
     static Optional<String> of(String diagram) {
         return diagram.contains(OURS) || diagram.contains(OLD)
                 ? Optional.empty()

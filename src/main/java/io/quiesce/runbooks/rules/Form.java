@@ -21,9 +21,9 @@ record Form(String file, String id, JsonNode schema) {
     }
 
     /**
-     * A field whose value is handed over when the form is sent.
+     * A field whose value is submitted with the form.
      *
-     * @param variable that gets the value
+     * @param variable the variable that receives the value
      * @param isPart whether the value is only a part of the variable, as within a group that has a path
      */
     record Answer(String variable, boolean isPart, JsonNode field) {}
@@ -57,12 +57,12 @@ record Form(String file, String id, JsonNode schema) {
         return path.isEmpty() || name.isEmpty() ? path + name : path + "." + name;
     }
 
-    /** The variables that it hands over when it is sent. */
+    /** Returns the names of the variables that the form submits. */
     Set<String> keys() {
         return answers().stream().map(Answer::variable).collect(Collectors.toSet());
     }
 
-    /** Whether it has a field of this key, which need not hand anything over. */
+    /** Whether the form has a field with this key, even one that submits nothing. */
     boolean shows(String key) {
         return fields().stream().anyMatch(field -> key.equals(field.path("key").asText()));
     }

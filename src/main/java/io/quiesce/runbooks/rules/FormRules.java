@@ -14,10 +14,10 @@ import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.jspecify.annotations.Nullable;
 
-/** Whether people are shown a form where they need one, and can answer it in the Tasklist that this engine comes with. */
+/** Checks that people get a form wherever they need one, and that it works in this engine's Tasklist. */
 final class FormRules {
 
-    /** What form-js 1.8.7 shows, but for the dynamic list, which keeps a task from being completed once it was used. */
+    /** The field types of form-js 1.8.7, except the dynamic list. Once used, that list blocks completing the task. */
     private static final Set<String> SHOWN = Set.of(
             "button",
             "checkbox",
@@ -94,13 +94,13 @@ final class FormRules {
                                                 .formatted(shown.ref())));
     }
 
-    /** Tasklist completes a task without a form by a button. That is enough where nobody is asked for an answer. */
+    /** A task without choices needs no form, because Tasklist offers a button to complete it. */
     private static boolean needsForm(FlowNode node) {
         return !(node instanceof UserTask task)
                 || Diagram.property(task, "choices").isPresent();
     }
 
-    /** What a start does not take refuses it, and what it needs and is not given too. */
+    /** Reports start forms that submit a misspelled or reserved variable, or lack a required one. */
     static Stream<Breach> startFormMisfit(Contents contents) {
         return shown(contents)
                 .filter(shown -> shown.node() instanceof StartEvent)
@@ -116,7 +116,7 @@ final class FormRules {
                                         "Correct the keys of its fields, or choose the start form of the original.")));
     }
 
-    /** A field of the editor's own is welcome, as long as no step takes it for something else. */
+    /** An editor may add fields, as long as no step uses the same name for something else. */
     private static Stream<String> misfits(Contents contents, Form form, Originals.Start start) {
         Set<String> known = new TreeSet<>(start.required());
         known.addAll(start.optional());
@@ -194,7 +194,7 @@ final class FormRules {
                                 "Correct the word, or add it to 'choices'.")));
     }
 
-    /** Options that the form gets from elsewhere cannot be told beforehand. */
+    /** Skips a form whose options come from a variable or an expression. They are known only at run time. */
     private static Optional<Misfit> inForm(Form form, Set<String> choices) {
         List<JsonNode> decisions = form.answers().stream()
                 .filter(answer -> answer.variable().equals("decision") && !answer.isPart())

@@ -13,7 +13,7 @@ import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 
-/** Whether a runbook takes its lease before it does anything else, within the start itself, and only once. */
+/** Checks that a runbook takes its lease first, in the transaction that starts the run, and only once. */
 final class LeaseFirst {
 
     private LeaseFirst() {}
@@ -33,7 +33,7 @@ final class LeaseFirst {
                 });
     }
 
-    /** What a run passes at its start, up to and with the first that does something. */
+    /** Returns the elements from the start up to and including the first one that does something. */
     private static Set<FlowNode> startOf(Diagram diagram) {
         Set<FlowNode> start = new LinkedHashSet<>();
         Deque<FlowNode> open =
@@ -83,7 +83,7 @@ final class LeaseFirst {
                 : Stream.empty();
     }
 
-    /** Each place where a run that has taken its lease would take one. */
+    /** Reports each task where a run would take the lease a second time. */
     private static Stream<Breach> again(Diagram diagram, FlowNode lease) {
         Set<FlowNode> later = new LinkedHashSet<>(diagram.reachableFrom(lease));
         diagram.scopesAround(lease).forEach(scope -> {

@@ -23,12 +23,12 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.jspecify.annotations.Nullable;
 
-/** Whether the database can keep each text. If not, a run stops in the middle, when it comes to the element. */
+/** Checks that each text fits its database column. Otherwise a run would stop when it reaches the element. */
 final class Lengths {
 
     private static final Pattern EXPRESSION = Pattern.compile("[$#]\\{[^}]*}");
 
-    /** The engine adds this to the id of an element that is repeated. */
+    /** The engine appends this suffix to the id of a multi-instance activity. */
     private static final String REPEATED = "#multiInstanceBody";
 
     private Lengths() {}
@@ -37,7 +37,7 @@ final class Lengths {
     private record Text(Stored as, @Nullable String text) {
 
         private int length() {
-            // how long the value of an expression is, only a run knows
+            // the length of an expression's value is known only at run time
             return text == null ? 0 : EXPRESSION.matcher(text).replaceAll("").length();
         }
 
@@ -88,7 +88,7 @@ final class Lengths {
                 .flatMap(texts -> texts);
     }
 
-    /** The engine keeps it as the category of the process. */
+    /** The engine stores the target namespace as the category of the process. */
     private static Stream<Text> namespace(ModelElementInstance file) {
         return file instanceof Definitions definitions
                 ? Stream.of(new Text(Stored.NAMESPACE, definitions.getTargetNamespace()))
@@ -146,14 +146,14 @@ final class Lengths {
                                 .flatMap(timer ->
                                         Stream.of(timer.getTimeDate(), timer.getTimeDuration(), timer.getTimeCycle()))
                                 .filter(time -> time != null)
-                                // the engine keeps the expression itself
+                                // the engine stores a timer's expression itself, so its length counts
                                 .map(time -> new Text(
                                         Stored.TIMER,
                                         time.getTextContent().strip().replaceAll("[{}]", " "))))
                 .flatMap(texts -> texts);
     }
 
-    /** Those of its step, and those that a call hands over. */
+    /** Returns the names and values of an element's parameters, and of a call's in and out mappings. */
     private static Stream<Text> variables(Contents contents, FlowElement element) {
         return Stream.of(
                         Diagram.inputs(element).entrySet().stream()
@@ -170,7 +170,7 @@ final class Lengths {
                 .flatMap(texts -> texts);
     }
 
-    /** Then another rule says so, and knows better what the step takes. */
+    /** {@link ParameterRules} reports a value that the step refuses, with a more precise message. */
     private static boolean isRefusedByStep(Contents contents, FlowElement element, CamundaInputParameter input) {
         return element instanceof ServiceTask task
                 && contents.step(task)

@@ -25,14 +25,14 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /**
- * Which variables a condition ahead may read, before the run sets them anew. Two paths that differ in no such variable go on
- * alike.
+ * Liveness analysis: a variable is live if a later condition may read it before the run sets it again. Two paths that
+ * agree on all live variables take the same flows.
  */
 final class LiveVariables {
 
     private final Contents contents;
 
-    /** Those that are read from an element on, by process and element. */
+    /** The variables that are live before each element, by process and element. */
     private final Map<String, Map<FlowNode, Set<String>>> before = new HashMap<>();
 
     private final Map<SequenceFlow, Set<String>> read = new HashMap<>();
@@ -49,12 +49,12 @@ final class LiveVariables {
         } while (changed);
     }
 
-    /** Those that matter to a run that comes to an element. */
+    /** Returns the variables that are live when a run reaches an element. */
     Set<String> at(Diagram diagram, FlowNode node) {
         return before.getOrDefault(diagram.id(), Map.of()).getOrDefault(node, Set.of());
     }
 
-    /** Those that matter to a run that begins a process or a sub-process, or any of its handlers. */
+    /** Returns the variables that are live at the start of a scope, or of any of its event sub-processes. */
     Set<String> atStart(Diagram diagram, ModelElementInstance scope) {
         Set<String> live = new HashSet<>();
         diagram.in(scope, StartEvent.class).forEach(start -> live.addAll(at(diagram, start)));
@@ -64,7 +64,7 @@ final class LiveVariables {
 
     private void round(Diagram diagram) {
         List<FlowNode> nodes = new ArrayList<>(diagram.all(FlowNode.class).toList());
-        // a fact travels against the flows, and elements mostly stand in the order in which they were drawn
+        // liveness propagates backwards, and the file mostly lists elements in the order they were drawn
         Collections.reverse(nodes);
         for (FlowNode node : nodes) {
             Set<String> live = after(diagram, node);
@@ -77,7 +77,7 @@ final class LiveVariables {
         }
     }
 
-    /** Those that matter once an element is done. */
+    /** Returns the variables that are live after an element. */
     Set<String> after(Diagram diagram, FlowNode node) {
         Set<String> live = new HashSet<>();
         diagram.after(node).forEach(next -> live.addAll(at(diagram, next)));
@@ -88,7 +88,6 @@ final class LiveVariables {
         return live;
     }
 
-    /** Those that matter once a scope is over. */
     private Set<String> afterScope(Diagram diagram, ModelElementInstance scope) {
         if (scope instanceof SubProcess inner) {
             return inner.triggeredByEvent()
@@ -125,7 +124,7 @@ final class LiveVariables {
                         .orElse(Set.of());
     }
 
-    /** Those that matter within an activity from its beginning. */
+    /** Returns the variables that are live inside an activity when it begins. */
     private Set<String> within(Diagram diagram, FlowNode node) {
         if (!(node instanceof Activity)) {
             return Set.of();
@@ -155,7 +154,7 @@ final class LiveVariables {
         return live;
     }
 
-    /** Those that an element sets whenever it is done. */
+    /** Returns the variables that an element always sets when it completes. */
     Set<String> set(Diagram diagram, FlowNode node) {
         return set.computeIfAbsent(node, any -> setBy(diagram, node));
     }

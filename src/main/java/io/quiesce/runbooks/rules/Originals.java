@@ -7,19 +7,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The runbooks whose work the steps know to do, by their ids. Any other is a copy of one of them, and its id says so: it is that
- * of the original, a hyphen and more, such as {@code open-vstorage-shutdown-rack-9}.
+ * The original runbooks, which the steps know how to carry out. The id of a copy is the id of its original, a hyphen
+ * and a suffix, such as {@code open-vstorage-shutdown-rack-9}.
  */
 public interface Originals {
 
-    /** What each of them is started with, by its id. */
+    /** Returns the start variables of each original, by its id. */
     Map<String, Start> starts();
 
     /**
-     * The variables of a start; any other is refused.
+     * The start variables of a runbook. A start refuses others, unless an editor added them to the start form.
      *
-     * @param required those that have to be given
-     * @param optional those that have a default
+     * @param required the variables that must be given
+     * @param optional the variables that have a default
      */
     record Start(Set<String> required, Set<String> optional) {
         public Start {
@@ -33,7 +33,7 @@ public interface Originals {
         }
     }
 
-    /** Whether a runbook is this one, or a copy of it. */
+    /** Whether the runbook is the given original, or a copy of it. */
     static boolean isOf(String runbook, String original) {
         return runbook.equals(original) || runbook.startsWith(original + "-");
     }
@@ -42,12 +42,12 @@ public interface Originals {
         return starts().keySet();
     }
 
-    /** The original of a runbook, which may be the runbook itself; empty if it is a copy of none. */
+    /** Returns the id of a runbook's original, which may be the runbook itself; empty if it has no original. */
     default Optional<String> of(String runbook) {
         return ids().stream().filter(id -> isOf(runbook, id)).max(Comparator.comparing(String::length));
     }
 
-    /** What a runbook is started with; empty if it is a copy of none. */
+    /** Returns the start variables of a runbook; empty if it has no original. */
     default Optional<Start> startOf(String runbook) {
         return of(runbook).map(starts()::get);
     }

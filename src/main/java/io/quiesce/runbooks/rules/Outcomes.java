@@ -11,21 +11,21 @@ import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
 
 /**
- * Whether the callers of a phase understand how it ended. One that asks only whether it was abandoned goes on at any other word.
- * So does one that asks for nothing. If some ends of a phase give one of the usual words, each end has to.
+ * Checks that callers understand each outcome of a phase. A caller that tests only for abandonment, or for nothing,
+ * treats an unknown outcome as success. If one end sets a usual outcome, even callers that test nothing are checked.
  */
 final class Outcomes {
 
     static final String OUTCOME = "outcome";
 
-    /** What every caller is expected to know. */
+    /** The outcomes that every caller is expected to know. */
     private static final Set<String> USUAL = Set.of("done", "skipped", "abandoned");
 
     private Outcomes() {}
 
     static Stream<Breach> unknownOutcome(Contents contents) {
         return contents.all()
-                // how a runbook ended is told by the id of its end
+                // the outcome of a runbook is simply the id of its end event
                 .filter(diagram -> !diagram.isStartable())
                 .flatMap(diagram -> {
                     boolean tells = diagram.ends().anyMatch(end -> isUnderstood(value(end), List.of()));
@@ -52,7 +52,7 @@ final class Outcomes {
                 .orElse("It gives no outcome, and a caller asks for it.");
     }
 
-    /** The expressions of a caller that read the outcome that it takes back. */
+    /** Returns the caller's expressions that read the outcome of the call. */
     private static List<String> readers(Call call) {
         List<String> targets = takenBack(call);
         return call.diagram()
@@ -62,7 +62,7 @@ final class Outcomes {
                 .toList();
     }
 
-    /** The variables into which a caller takes the outcome back. */
+    /** Returns the caller's variables that receive the outcome through out mappings. */
     static List<String> takenBack(Call call) {
         return Diagram.extensions(call.activity(), CamundaOut.class)
                 .filter(out -> OUTCOME.equals(out.getCamundaSource()))
@@ -77,7 +77,7 @@ final class Outcomes {
                 .isPresent();
     }
 
-    /** The variable that an end of a process sets: the one that it says, else the outcome, to its own id. */
+    /** Returns the variable that an end event names in {@code sets}, or else {@code outcome}. */
     static String variable(EndEvent end) {
         return Diagram.property(end, "sets")
                 .map(sets -> sets.split("=", 2)[0].strip())

@@ -17,7 +17,7 @@ import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaInputParameter;
 
-/** What steps are given as text: by parameters of their tasks, or by variables that have a fixed value. */
+/** Checks the literal inputs of steps, whether from task parameters or from variables with a fixed value. */
 final class ParameterRules {
 
     private static final String DRAIN_LIMIT = "drainLimit";
@@ -54,7 +54,7 @@ final class ParameterRules {
                         Rule.REFUSED_VALUE, given.why() + ".", "Give it a value of the form that it needs."));
     }
 
-    /** What a step keeps under such a name would be taken for something else. */
+    /** Refuses a reserved name for a step's result. The result would be mistaken for Quiesce's own variable. */
     private static Optional<String> takenName(Contents contents, StepInput input, String name) {
         return input.kind() == InputKind.NAME
                         && (Facts.TAKEN.contains(name)
@@ -65,7 +65,7 @@ final class ParameterRules {
                 : Optional.empty();
     }
 
-    /** A read may stand before the approval, and is sent again when its answer is lost. */
+    /** Finds acts declared as reads. A read may run before the approval, and is resent when its answer is lost. */
     private static Stream<Given> actsAsReads(Contents contents) {
         return contents.all().flatMap(diagram -> contents.stepsOf(diagram).entrySet().stream()
                 .filter(step -> step.getValue().input("acts").isPresent())
@@ -79,7 +79,7 @@ final class ParameterRules {
                                         .formatted(program)))));
     }
 
-    /** A start refuses such a limit too. */
+    /** Finds drain limits outside the range that the start of a run also enforces. */
     private static Stream<Given> drainLimits(Contents contents) {
         FixedValues values = new FixedValues(contents);
         return contents.all()
@@ -98,12 +98,12 @@ final class ParameterRules {
             Duration limit = Duration.parse(value);
             return limit.isNegative() || limit.isZero() || limit.compareTo(LONGEST_DRAIN) > 0;
         } catch (DateTimeParseException other) {
-            // whether it is a time at all is told where it is read
+            // the check of the step or timer that reads the value reports a malformed duration
             return false;
         }
     }
 
-    /** Values that are fine one by one, and that the step does not take together. */
+    /** Finds values that are valid individually, but that the step refuses in combination. */
     private static Stream<Given> together(Contents contents) {
         return contents.all().flatMap(diagram -> contents.stepsOf(diagram).entrySet().stream()
                 .flatMap(step -> step.getValue().check().refusal(fixed(step.getKey(), step.getValue())).stream()
@@ -121,7 +121,7 @@ final class ParameterRules {
         return fixed;
     }
 
-    /** Which cluster a run will be about is not known yet: it is enough if one that it may be about has such nodes. */
+    /** The run's cluster is not known yet, so it is enough that one possible cluster has the selected nodes. */
     static Stream<Breach> unknownNodes(Contents contents) {
         return given(
                         contents,
@@ -133,7 +133,7 @@ final class ParameterRules {
                 .map(given -> given.breach(Rule.UNKNOWN_NODES, given.why(), "Select nodes that the inventory has."));
     }
 
-    /** Without a cluster of its stack a runbook cannot be started, and there is nothing to hold the nodes against. */
+    /** Skips the inventory check if no cluster has the runbook's stack. That runbook cannot be started anyway. */
     private static Optional<String> selectsNothing(Contents contents, Diagram diagram, String nodes) {
         if (nodes.strip().equals(NodeSelector.NODE)) {
             return contents.isAboutNoNode(diagram)
@@ -145,13 +145,13 @@ final class ParameterRules {
         return clusters.isEmpty() ? Optional.empty() : NodeSelector.refusal(nodes, clusters);
     }
 
-    /** Why the step of a diagram does not take a value, if so. */
+    /** Returns why a step refuses a value; empty if the step accepts it. */
     @FunctionalInterface
     private interface Refusal {
         Optional<String> of(Diagram diagram, StepInput input, String value);
     }
 
-    /** A value that is refused where it is given. */
+    /** A refused value: the element that supplies it, and the reason. */
     private record Given(Diagram diagram, BaseElement where, String why) {
         Breach breach(Rule rule, String problem, String remedy) {
             return diagram.breach(rule, where, problem, remedy);
@@ -186,7 +186,7 @@ final class ParameterRules {
                 : Optional.empty();
     }
 
-    /** Fixed values of variables that a step reads. */
+    /** Checks the fixed values that reach a step's input through a variable. */
     private static Stream<Given> byVariable(
             FixedValues values, Diagram diagram, ServiceTask task, StepInput input, Refusal refusal) {
         return hasOwn(task, input.name())
@@ -195,7 +195,7 @@ final class ParameterRules {
                         .map(why -> new Given(given.diagram(), given.where(), why)));
     }
 
-    /** Whether a task makes a value of its own of an input; handing the variable on is none. */
+    /** Whether the task sets the input itself, rather than passing on the variable of the same name. */
     private static boolean hasOwn(ServiceTask task, String name) {
         return Diagram.inputs(task).containsKey(name) && !Variables.handsOn(task, name);
     }

@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What is true of a run when it has come one way to an element. Immutable.
+ * The state of a run that has reached an element along one path. Immutable.
  *
- * @param done the steps whose work is done, by their beans, beside what people decided
- * @param undone what was done and is worth nothing any more, or what is still owed
- * @param known the values of variables that a condition ahead may read
- * @param branches the branches of parallel gateways on which the run is, as {@code gateway>flow}
- * @param failed the steps of a phase of which one has just failed
- * @param asked the forceful choice that a person has made and nobody has confirmed; empty if none
- * @param answer what a person has just answered; empty once the run has done anything since
+ * @param done the facts that hold, such as the bean names of completed steps and people's decisions
+ * @param undone the facts that were revoked: work that no longer counts, or that is still owed
+ * @param known the values of variables that a later condition may read
+ * @param branches the parallel branches that the run is on, as {@code gateway>flow}
+ * @param failed the steps of the activity in which a step has just failed
+ * @param asked the forceful choice that awaits confirmation; empty if none
+ * @param answer the answer that a person has just given; empty once the run has done anything since
  */
 record Path(
         Set<String> done,
@@ -27,10 +27,10 @@ record Path(
         String asked,
         String answer) {
 
-    /** Done when a person has approved the plan that was made last. */
+    /** Holds when a person has approved the latest plan. */
     static final String APPROVED = "a plan that a person has approved";
 
-    /** Stands before a step that has looked, and has not found what it looked for. */
+    /** Prefix for the bean name of a probe. In {@code undone}, it marks that the probe found the work unfinished. */
     static final String NOT_SEEN = "not seen by ";
 
     static final Path START = new Path(Set.of(), Set.of(), Map.of(), Set.of(), Set.of(), "", "");
@@ -63,7 +63,7 @@ record Path(
         return new Path(less, gone, known, branches, failed, asked, answer);
     }
 
-    /** Behind a scope: what was undone before it is so still, unless it was done within. */
+    /** Returns the path after a scope. Facts undone before the scope stay undone, unless the scope restored them. */
     Path behind(Path before) {
         Set<String> still = new HashSet<>(before.undone);
         still.removeAll(done);
@@ -75,7 +75,7 @@ record Path(
         return new Path(done, still, known, branches, failed, asked, answer);
     }
 
-    /** Two people know of what looks have found, and go on. */
+    /** Clears the negative results of probes, because two people have seen them and agreed to go on. */
     Path agreed() {
         Set<String> less = new HashSet<>(undone);
         less.removeIf(fact -> fact.startsWith(NOT_SEEN));
@@ -97,7 +97,7 @@ record Path(
         return new Path(done, undone, less, branches, failed, asked, answer);
     }
 
-    /** Knows only these variables. */
+    /** Forgets all variables except these. */
     Path keeping(Set<String> variables) {
         if (variables.containsAll(known.keySet())) {
             return this;
@@ -123,7 +123,10 @@ record Path(
         return answer.equals(this.answer) ? this : new Path(done, undone, known, branches, failed, asked, answer);
     }
 
-    /** What was undone before a fork was undone for all of its branches. What a look has not found may be asked on any of them. */
+    /**
+     * Enters a branch and drops the undone facts, which all branches share. Keeps the negative results of probes,
+     * because any branch may ask about them.
+     */
     Path forked(String branch) {
         Set<String> more = new HashSet<>(branches);
         more.add(branch);
@@ -132,12 +135,12 @@ record Path(
         return new Path(done, notSeen, known, more, failed, asked, answer);
     }
 
-    /** Whether another branch of the same run may be on the other path while this one is on this. */
+    /** Whether the two paths can be parallel branches of the same run. */
     boolean isBeside(Path other) {
         return !branches.equals(other.branches);
     }
 
-    /** Whether whatever is wrong on the other path is wrong on this one too, and both go on alike. */
+    /** Whether this path makes the other redundant: it has all the other's faults, and both continue alike. */
     boolean covers(Path other) {
         return known.equals(other.known)
                 && answer.equals(other.answer)
@@ -148,7 +151,7 @@ record Path(
                 && other.failed.containsAll(failed);
     }
 
-    /** What is true on each of several paths. */
+    /** Returns the state that holds on all of the paths. */
     static Path common(Collection<Path> paths) {
         Iterator<Path> each = paths.iterator();
         Path common = each.next();
@@ -170,7 +173,7 @@ record Path(
         return new Path(both, either, same, branch, Set.of(), asked.equals(other.asked) ? asked : "", "");
     }
 
-    /** This path after it has waited for another branch: what was done on either is done, unless the other undid it. */
+    /** Merges two branches at a join. A fact from either branch holds, unless the other branch undid it. */
     Path joined(Path other) {
         Set<String> either = new HashSet<>(done);
         either.addAll(other.done);

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
-/** What a process says of itself, and its user tasks of their answers. */
+/** Checks the id and settings of a process, and that its user tasks keep their answers in local variables. */
 final class ProcessRules {
 
     private ProcessRules() {}

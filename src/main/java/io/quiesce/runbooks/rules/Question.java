@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
-/** What a user task asks. */
+/** The choices of a user task, and which of them are forceful. */
 record Question(List<String> choices, Set<String> forceful) {
 
     static final String APPROVE = "approve";

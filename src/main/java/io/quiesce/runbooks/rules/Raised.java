@@ -8,11 +8,7 @@ import org.camunda.bpm.model.bpmn.instance.Escalation;
 import org.camunda.bpm.model.bpmn.instance.EscalationEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 
-/**
- * An error or an escalation.
- *
- * @param code empty at an event that catches every one
- */
+/** An error or an escalation. The code is empty for an event that catches any code. */
 record Raised(boolean isError, String code) {
 
     static final Raised STEP_FAILED = new Raised(true, Failure.CODE);
@@ -21,7 +17,7 @@ record Raised(boolean isError, String code) {
         return event.isError == isError && (event.code.isEmpty() || event.code.equals(code));
     }
 
-    /** What an event waits for or ends with, if it is one of the two. */
+    /** Returns the error or escalation that an event catches or throws; empty for other events. */
     static Optional<Raised> of(FlowNode event) {
         Optional<Raised> error = Diagram.definitions(event, ErrorEventDefinition.class).stream()
                 .map(definition -> new Raised(

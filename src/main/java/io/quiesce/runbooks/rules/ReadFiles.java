@@ -17,10 +17,10 @@ import org.camunda.bpm.model.bpmn.instance.Process;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The diagrams and forms of a deployment. Each that cannot be read is a breach, and keeps no other from being read.
+ * Parses the diagrams and forms of a deployment. An unreadable file is a breach; the others are still read.
  *
- * <p>What a file that cannot be read holds is not known. {@link #mayHold} tells whether it may be what another file asks for,
- * so that one fault is not told twice.
+ * <p>An unreadable file may contain a process or form that another file refers to. Rules ask {@link #mayHold} so that
+ * they do not report the same fault twice.
  */
 final class ReadFiles {
 
@@ -47,7 +47,7 @@ final class ReadFiles {
         return forms;
     }
 
-    /** The processes that are only drawn to be read, each with its file. */
+    /** Returns the file of each non-executable process, by process id. */
     Map<String, String> notExecutable() {
         return notExecutable;
     }
@@ -56,7 +56,7 @@ final class ReadFiles {
         return breaches;
     }
 
-    /** Whether an id stands in a file that cannot be read, or is its name. */
+    /** Whether an unreadable file mentions this id, or is named after it. */
     boolean mayHold(String id) {
         return unread.entrySet().stream()
                 .anyMatch(file -> stem(file.getKey()).equals(id)

@@ -18,15 +18,15 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place where an editor means to break a rule, and says why. It stands in the diagram, as a text annotation that is connected with
- * the element: <i>Exception to step-too-early: this cluster has no virtual machines</i>.
+ * A place where an editor breaks a rule on purpose. The editor connects a text annotation with the reason to the
+ * element: <i>Exception to step-too-early: this cluster has no virtual machines</i>.
  *
  * @param element the id of the element
- * @param name what people read of the element
+ * @param name the name of the element, or else its id
  */
 public record ReviewedException(String file, String element, String name, Rule rule, String reason) {
 
-    /** Where one of these is broken, the acts still hold the line. */
+    /** The rules that allow exceptions. If one is broken, the acts' own checks at run time still apply. */
     private static final Set<Rule> POSSIBLE = EnumSet.of(
             Rule.ABANDONMENT_IGNORED,
             Rule.ENDLESS_WAIT,
@@ -39,7 +39,7 @@ public record ReviewedException(String file, String element, String name, Rule r
     private static final Pattern TEXT =
             Pattern.compile(BEGINNING + "\\s+([a-z-]+)\\s*:\\s*(.*)", Pattern.DOTALL | Pattern.CASE_INSENSITIVE);
 
-    /** Those of a deployment, in the order of its diagrams. */
+    /** Returns the exceptions of a deployment, in the order of its diagrams. */
     public static List<ReviewedException> in(Submission submission) {
         return submission.files().values().stream().anyMatch(file -> isOne(file.text()))
                 ? in(new ReadFiles(submission).diagrams().values().stream())
@@ -100,7 +100,7 @@ public record ReviewedException(String file, String element, String name, Rule r
                 && breach.element().equals(element);
     }
 
-    /** Annotations that are meant as an exception and are none. */
+    /** Reports annotations that look like an exception but are not a valid one. */
     static Stream<Breach> broken(Contents contents) {
         return contents.all().flatMap(diagram -> annotations(diagram)
                 // a file may hold several processes

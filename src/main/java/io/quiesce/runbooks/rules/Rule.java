@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What a deployment keeps to. Each has a paragraph in {@code docs/rules.md} under its id. */
+/** The rules for deployments. Each has a paragraph in {@code docs/rules.md} under its id. */
 @SuppressWarnings("ImmutableEnumChecker")
 public enum Rule {
     UNREADABLE_FILE(Contents::unreadable),
@@ -48,7 +48,7 @@ public enum Rule {
     FIELD_NOT_SHOWN(FormRules::fieldNotShown),
     TEXT_WITHOUT_LIMIT(FormRules::textWithoutLimit),
 
-    /** Only a running engine can tell. */
+    /** Checked by {@code EngineFaults}, because it needs a running engine. */
     REFUSED_BY_ENGINE(contents -> Stream.empty());
 
     /** {@link Safety} follows every path once, for all of these rules. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** All rules, for runbooks made of the steps that there are. Stateless. */
+/** Checks a deployment against every {@link Rule}, using the catalogue of available steps. Stateless. */
 @Component
 public final class RunbookRules implements DeploymentRules {
 

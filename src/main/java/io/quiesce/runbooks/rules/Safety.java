@@ -22,12 +22,12 @@ import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
 /**
- * Whether a run that comes to a step has done before what the step relies on, and does after it what the step leaves open. Every
- * path counts, whichever way it takes through the phases.
+ * Checks that each step comes after its prerequisites, and is followed by the steps that it owes. This must hold on
+ * every path through the runbook and its phases.
  */
 final class Safety {
 
-    /** Where one of these is broken, a run does not go where the diagram means it to. */
+    /** A breach of these rules sends a run along other paths than the editor intended. */
     private static final Set<Rule> MISLEADING = EnumSet.of(
             Rule.BROKEN_EXPRESSION,
             Rule.UNDEFINED_VARIABLE,
@@ -48,7 +48,7 @@ final class Safety {
     /** The tasks at which a second person may be asked although the first has not asked for force. */
     private final Map<UserTask, Diagram> unasked = new LinkedHashMap<>();
 
-    /** A step that is for one of several choices, and those that were taken before it. */
+    /** A visit to a step for one of its ordered choices. The path tells which choices came before. */
     private record Turn(Diagram diagram, ServiceTask task, Choice choice, Path path) {}
 
     private Safety(Contents contents, Set<Place> broken) {
@@ -61,7 +61,7 @@ final class Safety {
     /** An element of a file. */
     record Place(String file, String element) {}
 
-    /** @param others what else is wrong: of what comes of that nothing is told */
+    /** @param others the breaches of other rules, whose consequences are not reported again */
     static List<Breach> of(Contents contents, List<Breach> others) {
         Set<Place> broken = others.stream()
                 .filter(breach -> MISLEADING.contains(breach.rule()))
@@ -167,7 +167,7 @@ final class Safety {
         deeds.choice(task, path, walk.values()).ifPresent(choice -> turns.add(new Turn(diagram, task, choice, path)));
     }
 
-    /** A command that changes something does what its editor wrote, which no plan tells. */
+    /** Whether the task runs a command of the editor's own that changes something on the hosts. */
     private static boolean isActOfEditor(ServiceTask task) {
         return Optional.ofNullable(Diagram.inputs(task).get("acts"))
                 .filter(acts -> acts.getTextContent().strip().equals("yes"))
@@ -192,7 +192,7 @@ final class Safety {
         }
     }
 
-    /** A phase must not say that it is done where its own look says that it is not. */
+    /** A phase must not end with the outcome "done" when its own probe last found the work unfinished. */
     private void ended(Diagram diagram, EndEvent end, Path path) {
         if (Deeds.isAnything(path)
                 || diagram.isStartable()
@@ -201,7 +201,7 @@ final class Safety {
         }
         contents.stepsOf(diagram).values().stream()
                 .filter(step -> !step.order().doneWhen().isEmpty())
-                // for what these leave open there is a rule of its own
+                // STEP_WITHOUT_ITS_END covers the steps that owe a follow-up
                 .filter(step -> step.order().owes().isEmpty())
                 .filter(step -> path.undone().contains(Path.NOT_SEEN + step.bean()))
                 .forEach(step -> breach(
@@ -214,7 +214,7 @@ final class Safety {
                                 .formatted(step.order().doneWhen())));
     }
 
-    /** Nothing is told of these where the step that they guard is refused already, for the same reason. */
+    /** Reports confirmations without a request for force, unless the file already breaks FORCE_NOT_CONFIRMED. */
     private void waitForNobody() {
         Set<String> refused = breaches.stream()
                 .filter(breach -> breach.rule() == Rule.FORCE_NOT_CONFIRMED)
@@ -241,7 +241,7 @@ final class Safety {
                 "Let the flows meet in an exclusive gateway before it.");
     }
 
-    /** Only what a run does at all has its turn. */
+    /** Reports choices that run out of order. Ignores an earlier choice that no path uses. */
     private void outOfOrder() {
         Set<String> taken = turns.stream().map(turn -> turn.choice().fact()).collect(Collectors.toSet());
         turns.forEach(turn -> turn.choice().earlier().stream()

@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Tells a command line that surely changes something on a node. What is not known here may be a read. */
+/** Recognizes command lines that certainly change something on a node. An unknown command may be a read. */
 final class ShellWords {
 
-    /** Programs that never only read. */
+    /** Programs that always count as acting. */
     private static final Set<String> ACT = Set.of(
             "poweroff",
             "reboot",
@@ -26,7 +26,7 @@ final class ShellWords {
             "umount",
             "hastop");
 
-    /** Programs that act with one of these among their words. */
+    /** Programs that act when given one of these arguments. */
     private static final Map<String, Set<String>> ACT_WITH = Map.of(
             "systemctl", Set.of("start", "stop", "restart", "poweroff", "reboot", "halt", "kill", "disable", "mask"),
             "service", Set.of("start", "stop", "restart"),
@@ -37,14 +37,14 @@ final class ShellWords {
             "vxclustadm", Set.of("startnode", "stopnode", "abortnode", "setmaster"),
             "vxdg", Set.of("import", "deport", "destroy"));
 
-    /** What may stand before a program. */
+    /** Wrappers and shell keywords that may precede the program's name. */
     private static final Set<String> BEFORE = Set.of("sudo", "nohup", "exec", "time", "env", "then", "do", "else");
 
     private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|([;&|()])|([^\\s;&|()\"']+)");
 
     private ShellWords() {}
 
-    /** The program that acts; empty if none is known to. */
+    /** Returns the first program in the line that is known to act; empty if there is none. */
     static Optional<String> act(String line) {
         List<String> command = new ArrayList<>();
         Matcher word = WORD.matcher(line);

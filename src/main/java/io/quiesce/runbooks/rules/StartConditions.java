@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 
 /**
- * What the files of a runbook say about its start.
+ * The conditions that a runbook's files place on its start.
  *
- * @param fields the variables that its start form hands over
+ * @param fields the variables that its start form submits
  * @param nodes the names and roles of nodes that are fixed in its diagrams
  */
 public record StartConditions(Set<String> fields, List<FixedNodes> nodes) {
@@ -27,14 +27,10 @@ public record StartConditions(Set<String> fields, List<FixedNodes> nodes) {
         nodes = List.copyOf(nodes);
     }
 
-    /** A selection of nodes that stands in a diagram. */
+    /** A selection of nodes that is written in a diagram. */
     public record FixedNodes(String process, String step, String nodes) {}
 
-    /**
-     * Reads them.
-     *
-     * @param files all that was deployed with the runbook
-     */
+    /** Reads the conditions from all files of the runbook's deployment. */
     public static StartConditions of(String runbook, Map<String, FileText> files, StepCatalogue steps) {
         Contents contents =
                 Contents.of(new Submission(files, Optional.empty()), steps, new Inventory(List.of()), Map::of);
@@ -70,7 +66,7 @@ public record StartConditions(Set<String> fields, List<FixedNodes> nodes) {
                 .toList();
     }
 
-    /** Why a run cannot be about this cluster: a step is for a node that the cluster does not have. */
+    /** Returns a refusal if a step names a node that the cluster does not have. */
     public Optional<String> refusal(Cluster cluster) {
         return nodes.stream()
                 .flatMap(fixed -> NodeSelector.unknownNodes(fixed.nodes(), cluster)

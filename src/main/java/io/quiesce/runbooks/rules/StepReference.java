@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** How a service task names its step. The rules and the engine have to read it alike. */
+/** Parses the step's name from a service task. The rules and the engine share this class so that they agree. */
 public final class StepReference {
 
     private static final Pattern BEAN = Pattern.compile("\\s*[$#]\\{\\s*(\\w+)\\s*}\\s*");

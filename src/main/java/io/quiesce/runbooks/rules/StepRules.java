@@ -17,7 +17,7 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaScript;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaTaskListener;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
-/** What the tasks of a diagram run. */
+/** Checks that a diagram runs only known steps, each with the right setting of "Asynchronous before". */
 final class StepRules {
 
     private static final String TEMPLATE = "Apply the template of a step to it.";

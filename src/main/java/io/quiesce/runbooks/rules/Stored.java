@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.rules;
 
-/** A text of a deployment that goes into a column of the database, at the deployment or when a run comes to its element. */
+/** The kinds of text that go into database columns, either at deployment or when a run reaches the element. */
 enum Stored {
     FILE_NAME("name of the file", 255),
     NAMESPACE("target namespace of the file", 255),
@@ -27,12 +27,12 @@ enum Stored {
         this.longest = longest;
     }
 
-    /** In words, for a sentence. */
+    /** Returns the name of this kind for messages. */
     String what() {
         return what;
     }
 
-    /** In characters. */
+    /** Returns the maximum length, in characters. */
     int longest() {
         return longest;
     }

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What somebody hands in to be deployed.
+ * The files submitted for one deployment.
  *
- * @param files by their names in the deployment
- * @param tenant whom it is meant for; empty if for everybody, as it should be
+ * @param files the contents, by resource name
+ * @param tenant the tenant id; the rules require it to be empty
  */
 public record Submission(Map<String, FileText> files, Optional<String> tenant) {
 

@@ -12,7 +12,7 @@ import org.camunda.bpm.model.bpmn.instance.Expression;
 import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
 import org.jspecify.annotations.Nullable;
 
-/** Whether the times of timers can be read, by the calendars that the engine uses. */
+/** Checks that the engine's calendars can parse the date, duration or cycle of each timer. */
 final class Timers {
 
     private static final BusinessCalendar DATES = new DueDateBusinessCalendar();
@@ -57,15 +57,15 @@ final class Timers {
 
     private static Optional<Time> time(
             BusinessCalendar calendar, @Nullable Expression time, String kind, String example) {
-        // the engine strips it too
+        // the engine strips the whitespace too
         return Optional.ofNullable(time)
                 .map(written -> new Time(calendar, written.getTextContent().strip(), kind, example));
     }
 
-    /** A time as it stands in the diagram. */
+    /** A timer's date, duration or cycle, as written in the diagram. */
     private record Time(BusinessCalendar calendar, String text, String kind, String example) {
 
-        /** Whether a value in its place is no expression, and no time either. */
+        /** Whether the value is neither an expression nor a time that the calendar can parse. */
         boolean isUnread(String value) {
             if (!Expressions.isPlain(value)) {
                 return false;

@@ -16,7 +16,7 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
 import org.jspecify.annotations.Nullable;
 
-/** What a path knows of variables, as diagrams hand them on. */
+/** Tracks the known variable values of a {@link Path} through parameters, calls and end events. */
 final class Values {
 
     private final LiveVariables live;
@@ -66,7 +66,7 @@ final class Values {
                 : read(text.strip()).value(path.known());
     }
 
-    /** A path within an activity that has variables of its own. */
+    /** Returns the path inside an activity, with its input parameters as local variables. */
     Path entered(Activity activity, Path path) {
         Map<String, String> inputs = parameters(activity).inputs();
         return inputs.isEmpty() ? path : path.forgetting(inputs.keySet()).knowing(values(inputs, path));
@@ -78,7 +78,7 @@ final class Values {
         return known;
     }
 
-    /** A path behind an activity whose output parameters have copied what they say. */
+    /** Returns the path after an activity: drops its local variables and applies its output parameters. */
     Path left(FlowNode activity, Path before, Path within) {
         Parameters own = parameters(activity);
         if (own.inputs().isEmpty() && own.outputs().isEmpty()) {
@@ -92,7 +92,7 @@ final class Values {
                 .knowing(values(own.outputs(), within));
     }
 
-    /** A path behind a sub-process. */
+    /** Returns the path after a sub-process. */
     Path leftScope(Diagram diagram, SubProcess scope, Path before, Path after) {
         Map<String, String> unchanged = new HashMap<>(before.known());
         unchanged.keySet().removeAll(setWithin(diagram, scope));
@@ -112,7 +112,7 @@ final class Values {
         });
     }
 
-    /** A path at the start of a called process. */
+    /** Returns the path at the start of a called process. */
     Path handedOver(CallActivity call, Path path) {
         Map<String, String> known = new HashMap<>();
         Diagram.extensions(call, CamundaIn.class).forEach(in -> {
@@ -133,7 +133,7 @@ final class Values {
                 : Optional.ofNullable(path.known().get(variable));
     }
 
-    /** A path behind a call, from one at the end of the called process. */
+    /** Returns the path after a call, given the path at the end of the called process. */
     Path takenBack(CallActivity call, Path before, Path after) {
         Map<String, String> known = new HashMap<>(before.known());
         Diagram.extensions(call, CamundaOut.class)
@@ -148,7 +148,7 @@ final class Values {
                 .behind(before);
     }
 
-    /** A path behind an end that sets a variable. */
+    /** Returns the path after an end event, with the variable that the event sets. */
     Path ended(EndEvent end, boolean isOfProcess, Path path) {
         Optional<String> value = isOfProcess ? Outcomes.value(end).or(() -> written(end)) : written(end);
         return value.map(text -> path.knowing(Map.of(Outcomes.variable(end), text)))

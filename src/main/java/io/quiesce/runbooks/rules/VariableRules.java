@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 
-/** Whether what is read anywhere is set somewhere. */
+/** Checks that every variable that is read is also set somewhere. */
 final class VariableRules {
 
     private VariableRules() {}
@@ -35,7 +35,7 @@ final class VariableRules {
         return broken(contents, Rule.MISSING_PARAMETER);
     }
 
-    /** What nobody calls is not judged: nobody can tell what it would be given. */
+    /** Skips phases that no runbook calls, because the variables that they would receive are unknown. */
     private static Stream<Breach> broken(Contents contents, Rule rule) {
         return contents.all()
                 .filter(diagram -> contents.reached().contains(diagram.id()))
@@ -69,7 +69,7 @@ final class VariableRules {
                                             + " set it."));
         }
         if (use.element() instanceof ServiceTask task && ProcessRules.isTakeLease(task)) {
-            // called, a runbook works under the lease of the run that calls it
+            // a called runbook works under the lease of the calling run
             return Stream.empty();
         }
         return without.stream().map(call -> call.diagram()

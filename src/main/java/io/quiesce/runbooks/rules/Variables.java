@@ -31,7 +31,7 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
  */
 final class Variables {
 
-    /** What the engine, or Quiesce beside the diagram, provides: the failure of a step, and what is to be forced. */
+    /** Variables that are set outside the diagram, by the engine or by Quiesce. */
     static final Set<String> ALWAYS = Set.of("execution", "task", "failure", "force");
 
     private static final Set<String> OF_LOOPS =
@@ -40,7 +40,7 @@ final class Variables {
     /**
      * A place where a variable is read.
      *
-     * @param rule what is broken if nothing sets it
+     * @param rule the rule that is broken if nothing sets the variable
      */
     record Use(Rule rule, FlowElement element, String variable) {}
 
@@ -80,11 +80,11 @@ final class Variables {
         Diagram.outputs(element)
                 .forEach(output -> set(around(element, false), String.valueOf(output.getCamundaName())));
         if (element instanceof ServiceTask task) {
-            // what an unknown step would set is not known
+            // an unknown step might set any variable
             takesAny |= contents.step(task).isEmpty();
             contents.setBy(task).forEach(name -> set(around(task, true), name));
         } else if (element instanceof UserTask task) {
-            // what a missing form would set is not known either
+            // a missing form might set any variable
             takesAny |= task.getCamundaFormRef() != null
                     && formOf(task.getCamundaFormRef()).isEmpty();
             formOf(task.getCamundaFormRef())
@@ -103,7 +103,7 @@ final class Variables {
                         .forEach(name -> set(around(element, false), name)));
     }
 
-    /** A variable is set where it was declared nearest, else in the process. */
+    /** A variable is set in the nearest scope that declares it, or else in the process. */
     private void set(List<ModelElementInstance> scopes, String name) {
         if (scopes.stream()
                 .noneMatch(scope -> local.getOrDefault(scope, Set.of()).contains(name))) {
@@ -140,12 +140,12 @@ final class Variables {
                         .anyMatch(scope -> local.getOrDefault(scope, Set.of()).contains(name));
     }
 
-    /** Whether the start of the process by a person sets it. */
+    /** Whether the variable is set when a person starts the process. */
     boolean isKnownAtStart(String name) {
         return startsWithAny || ofStart.contains(name);
     }
 
-    /** Whether a call can take it back when the process is over. */
+    /** Whether the variable is available to the call's out mappings when the process ends. */
     boolean isKnownAtEnd(String name, CallActivity call) {
         return isKnown(List.of(), name)
                 || ofEnds.contains(name)
@@ -160,7 +160,7 @@ final class Variables {
                         : names(out.getCamundaSourceExpression()));
     }
 
-    /** Where something is read that the process itself does not set: it has to come from its start or its callers. */
+    /** Returns the reads of variables that the process does not set. Its start or its callers must supply them. */
     List<Use> fromOutside() {
         return diagram.all(FlowElement.class).flatMap(this::readBy).toList();
     }
@@ -180,7 +180,7 @@ final class Variables {
                 .distinct();
     }
 
-    /** Where the engine takes the bare name of a variable. */
+    /** Returns the variables that an activity reads by bare name, without an expression. */
     private static Stream<String> plainNames(Activity activity) {
         return Stream.concat(
                         Diagram.extensions(activity, CamundaIn.class).map(CamundaIn::getCamundaSource),
@@ -188,7 +188,7 @@ final class Variables {
                 .filter(name -> name != null && Expressions.isPlain(name));
     }
 
-    /** An input is computed before it is there: it sees those above it, not itself. */
+    /** Inputs are evaluated in order. An input can read the inputs before it, but not itself. */
     private Stream<Use> readByParameters(FlowElement element) {
         List<Use> uses = new ArrayList<>();
         Set<String> before = new HashSet<>();
@@ -232,7 +232,7 @@ final class Variables {
                 .isPresent();
     }
 
-    /** Whether an input is given nothing but the variable of its own name. */
+    /** Whether an input only passes on the variable of the same name. */
     static boolean handsOn(ServiceTask task, String name) {
         CamundaInputParameter input = Diagram.inputs(task).get(name);
         return input != null
@@ -246,12 +246,12 @@ final class Variables {
                 && input.getDomElement().getChildElements().isEmpty();
     }
 
-    /** Whether an empty input hides what comes from outside. */
+    /** Whether an empty input parameter shadows the outer variable of the same name. */
     static boolean isHidden(Use use) {
         return use.element() instanceof ServiceTask task && isEmptyInput(task, use.variable());
     }
 
-    /** The variables that a call hands over, or none if it hands over all. */
+    /** Returns the variables that a call passes in; an empty Optional if it passes all variables. */
     static Optional<Set<String>> handedOver(BaseElement call) {
         List<CamundaIn> mappings = Diagram.extensions(call, CamundaIn.class).toList();
         if (mappings.stream().anyMatch(in -> in.getCamundaVariables() != null)) {

@@ -27,12 +27,12 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /**
- * Whether each wait ends by itself or asks a person. What waits for something to happen needs a timer beside it; a loop that
- * waits by a timer needs one too, unless each round asks a person or goes on only because a step says that it is worth it.
+ * Checks that each wait ends by itself or asks a person. A wait for an event needs a timeout. A polling loop needs one
+ * too, unless each round asks a person or continues only at the request of a step.
  */
 final class Waits {
 
-    /** What steps say is left to wait for or to do; each of them comes to an end of it by itself, or fails. */
+    /** The variables by which steps request another round. Each such step eventually stops requesting, or fails. */
     private static final Pattern WORTH_IT =
             Pattern.compile("[$#]\\{\\s*(worthWaiting|repairable|rabbitStartable|nodesLeft)\\s*}?");
 
@@ -102,7 +102,7 @@ final class Waits {
                 .anyMatch(event -> event.cancelActivity() || leadsToAnEnd(diagram, event));
     }
 
-    /** Whether a scope that it stands in has a timer at its border, or a handler that a timer starts. */
+    /** Whether a boundary timer or a timer event sub-process limits one of the enclosing scopes. */
     private static boolean isLimitedAround(Diagram diagram, FlowNode node) {
         List<ModelElementInstance> around = diagram.scopesAround(node);
         return around.stream()
@@ -114,7 +114,7 @@ final class Waits {
                                 .anyMatch(start -> has(start, TimerEventDefinition.class)));
     }
 
-    /** Whether a timer that interrupts nothing leads to a person, or to an end of all that goes on beside it. */
+    /** Whether a non-interrupting timer leads to a user task or to a terminate end event. */
     private static boolean leadsToAnEnd(Diagram diagram, FlowNode timer) {
         return diagram.reachableFrom(timer).stream()
                 .anyMatch(node -> asks(diagram, node) || has(node, TerminateEventDefinition.class));
@@ -129,7 +129,7 @@ final class Waits {
                 one -> one.equals(node) || diagram.scopesAround(one).contains(node));
     }
 
-    /** Timers, and sub-processes that wait for one, to which a way comes back that nothing limits. */
+    /** Returns the timers, and the sub-processes with a timer, that are in an unlimited loop. */
     private static Stream<FlowNode> loops(Diagram diagram) {
         return diagram.all(FlowNode.class)
                 .filter(node -> isTimerAtBorder(node) || isOrHolds(diagram, node, timers(diagram)))
@@ -145,7 +145,7 @@ final class Waits {
         return diagram.all(IntermediateCatchEvent.class).filter(event -> has(event, TimerEventDefinition.class));
     }
 
-    /** Whether another branch of the same scope meanwhile asks a person or waits for a timer, and that leads somewhere. */
+    /** Whether another branch of the scope has a user task or timer that leads on to a person or terminates it. */
     private static boolean isLimitedBeside(Diagram diagram, FlowNode node) {
         Set<FlowNode> begun = diagram.in(node.getParentElement(), StartEvent.class)
                 .flatMap(start -> diagram.reachableFrom(start).stream())
@@ -157,7 +157,7 @@ final class Waits {
                 .anyMatch(other -> leadsToAnEnd(diagram, other) && !comesBack(diagram, other));
     }
 
-    /** Whether a run can come from a node to the same one without a person being asked, or a step saying that it is worth it. */
+    /** Whether a run can loop back to the node without asking a person, and without a step requesting the round. */
     private static boolean comesBack(Diagram diagram, FlowNode node) {
         Set<FlowNode> reached = new HashSet<>();
         Deque<FlowNode> open = new ArrayDeque<>(next(diagram, node));
@@ -170,7 +170,7 @@ final class Waits {
         return reached.contains(node);
     }
 
-    /** Where a run goes on from a node if it asks nobody there. */
+    /** Returns the successors that a run reaches without a person's answer or a step's request. */
     private static List<FlowNode> next(Diagram diagram, FlowNode node) {
         List<FlowNode> next = new ArrayList<>();
         if (!asks(diagram, node)) {
@@ -185,7 +185,7 @@ final class Waits {
         return next;
     }
 
-    /** Whether a flow is taken only while a step says so, which ends by itself. */
+    /** Whether the flow is taken only while a step requests another round. */
     private static boolean isWorthIt(SequenceFlow flow) {
         return Expressions.conditionsOf(flow).anyMatch(condition -> WORTH_IT.matcher(
                                 condition.getTextContent().strip())

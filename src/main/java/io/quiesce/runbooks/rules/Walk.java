@@ -35,12 +35,12 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 /**
  * Follows a run along every path through its diagrams, phases included.
  *
- * <p>Each branch of a parallel gateway is followed alone, since the others may be slower. Where branches join, the run has done
- * what was done on any of them. A condition is decided where the path tells what its variables are.
+ * <p>Each parallel branch is followed alone, since the others may be slower. After a join, the work of all branches
+ * counts as done. A condition is evaluated if the path knows the values of its variables.
  */
 final class Walk {
 
-    /** Beyond that a diagram is too tangled to say anything about it, and the acts alone hold the line. */
+    /** Beyond this limit the walk gives up and reports nothing. Only the acts' own checks then protect a run. */
     private static final int MOST_STEPS = 200_000;
 
     private final Contents contents;
@@ -55,13 +55,13 @@ final class Walk {
     private int steps;
     private boolean callsItself;
 
-    /** Is told of each element where a run does something, and of each way on which it comes there. */
+    /** A callback for each element where a run does something, called for each path that reaches it. */
     @FunctionalInterface
     interface Seen {
         void at(Diagram diagram, FlowNode node, Path path);
     }
 
-    /** @param broken elements behind which nothing can be told of a run */
+    /** @param broken the elements after which the state of a run is unknown */
     Walk(Contents contents, Deeds deeds, Seen watcher, Set<Safety.Place> broken) {
         this.broken = broken;
         this.contents = contents;
@@ -71,7 +71,6 @@ final class Walk {
         this.values = new Values(live);
     }
 
-    /** What this walk knows of variables. */
     Values values() {
         return values;
     }
@@ -81,7 +80,7 @@ final class Walk {
         return steps < MOST_STEPS;
     }
 
-    /** The gateways that wait for several flows, where a run comes by one of them only. */
+    /** Returns the joins that wait forever, because a run cannot arrive on all of their incoming flows. */
     Map<FlowNode, Diagram> standstills() {
         return callsItself ? Map.of() : standstills;
     }
@@ -100,19 +99,19 @@ final class Walk {
     private record Thrown(Raised what, Path path) {}
 
     /**
-     * How a scope can be left.
+     * The ways in which a run can leave a scope.
      *
-     * @param anytime what is true wherever the run waits in the scope; empty if it waits nowhere
+     * @param anytime the state common to all waits in the scope; empty if the run never waits there
      */
     private record Ways(List<Path> ended, List<Thrown> thrown, Optional<Path> anytime) {
         static final Ways NONE = new Ways(List.of(), List.of(), Optional.empty());
     }
 
     /**
-     * What is around a scope.
+     * The context of a scope.
      *
-     * @param isCalled whether its process is called by another one: an abort is a message to the runbook itself
-     * @param caught the errors and escalations that end it
+     * @param isCalled whether another process calls its process; an abort message reaches only the root runbook
+     * @param caught the errors and escalations that end the scope
      */
     private record Around(boolean isCalled, Set<Raised> caught) {}
 
@@ -133,7 +132,7 @@ final class Walk {
         return ways;
     }
 
-    /** One process or sub-process, from one state on. */
+    /** The walk through one process or sub-process, from one entry state. */
     private final class Scope {
 
         private final Diagram diagram;
@@ -206,7 +205,7 @@ final class Walk {
             }
         }
 
-        /** @param flow by which the run comes; empty if by none */
+        /** @param flow the id of the incoming flow; empty if the run arrives without one */
         private void arrive(FlowNode node, Path path, String flow) {
             Path here = path.keeping(live.at(diagram, node));
             if (node instanceof ParallelGateway && diagram.flowsTo(node) > 1) {
@@ -227,7 +226,7 @@ final class Walk {
             return paths.add(path);
         }
 
-        /** Lets those go on who have waited for each other. */
+        /** Continues past each join that all branches have reached. Returns whether any join had new paths. */
         private boolean join() {
             boolean any = false;
             for (Map.Entry<FlowNode, Map<String, List<Path>>> join : joins.entrySet()) {
@@ -323,7 +322,7 @@ final class Walk {
                     (activity, before, after) -> values.takenBack(call, before, after));
         }
 
-        /** What an activity leaves of a path through what is within it. */
+        /** Computes the path after an activity from the path before it and the path through its inside. */
         interface Leaving {
             Path left(FlowNode activity, Path before, Path after);
         }
@@ -350,7 +349,7 @@ final class Walk {
             }
         }
 
-        /** An event at the border that may come at any time. */
+        /** Follows the boundary events that can fire at any time: all except errors and escalations. */
         private void interrupted(FlowNode activity, Optional<Path> anytime) {
             anytime.ifPresent(path -> diagram.boundariesOf(activity).stream()
                     .filter(event -> raisedAt(event).isEmpty())
@@ -377,7 +376,7 @@ final class Walk {
                     .flatMap(handler -> raisedAt(startOf(handler)).stream());
         }
 
-        /** Something that an activity raises, or lets through. */
+        /** Routes an error or escalation to the activity's boundary event, or else to the enclosing scope. */
         private void raise(FlowNode activity, Thrown one) {
             Optional<BoundaryEvent> event = diagram.boundariesOf(activity).stream()
                     .filter(border -> raisedAt(border).stream().anyMatch(one.what()::isCaughtBy))
@@ -423,7 +422,7 @@ final class Walk {
             }
         }
 
-        /** Goes on by the first flow whose condition is true, or else by the default. */
+        /** Takes the first flow whose condition is true, or else the default. An unknown condition goes both ways. */
         private void choose(FlowNode gateway, Path path) {
             Path left = path;
             SequenceFlow otherwise = gateway instanceof ExclusiveGateway exclusive ? exclusive.getDefault() : null;
@@ -457,7 +456,7 @@ final class Walk {
             arrive(flow.getTarget(), asked, flow.getId());
         }
 
-        /** Goes on by every flow that is not ruled out, each on a branch of its own. */
+        /** Follows every outgoing flow. The flows become parallel branches only if all are certain to be taken. */
         private void fork(FlowNode node, Path path) {
             List<SequenceFlow> flows = diagram.flowsFrom(node);
             boolean isSure = !(node instanceof InclusiveGateway)
@@ -473,7 +472,7 @@ final class Walk {
                 arrive(flow.getTarget(), isSure ? forked.forked(branch) : path, flow.getId());
             }
             if (flows.isEmpty()) {
-                // links lead on without a flow, and what leads nowhere is an end
+                // a link continues without a flow, and an element without a successor acts as an end
                 List<FlowNode> next = diagram.after(node);
                 next.forEach(one -> arrive(one, path, ""));
                 if (next.isEmpty()) {

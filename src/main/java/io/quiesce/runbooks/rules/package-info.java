@@ -10,9 +10,9 @@
  *   <li>A refusal has to be right, so no rule guesses. {@link VariableRules} asks whether something sets a
  *       variable, and not when: parallel branches and loops have no fixed order.
  *   <li>{@link Safety} follows a run along every path, phases included, and asks at each step what was done before. Each
- *       step says in its description what it relies on. A choice of a person makes a path of its own.
- *   <li>Where a path depends on what only a run knows, both ways count. Where another rule is broken, nothing is told of
- *       what comes of that.
+ *       step says in its description what it relies on. Each choice at a user task starts a path of its own.
+ *   <li>If a condition is known only at run time, both paths are checked. The consequences of another rule's breach
+ *       are not reported again.
  *   <li>The drawing has to show what ends a wait. So {@link Waits} accepts a loop that goes on only while a step
  *       asks for it. A loop that goes on by default needs a limit beside it.
  *   <li>Camunda Modeler waits five seconds for the answer to a deployment. {@code RunbookRulesBench} holds the
