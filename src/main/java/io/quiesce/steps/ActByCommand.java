@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/** <i>Act by a command</i>: does on nodes what stands in the call of the phase, so that an editor draws one box for it. */
+/** Takes its command from the call of the phase, so that an editor draws only one box. */
 @Described(
         name = "Act by a command",
         text = "The step runs one command line that changes something, as Run command on nodes does. "
@@ -69,7 +69,7 @@ final class ActByCommand implements Step {
 
     static final String BEAN = "actByCommand";
 
-    /** Whatever else <i>Run command on nodes</i> may be told is a variable here, and that could be anybody's. */
+    /** The only inputs passed on. Other inputs would come from process variables, which users can write. */
     static final Set<String> OF_CALL = Set.of("nodes", "atOnce", "command", "within");
 
     private final DrawnCommand command;

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.springframework.stereotype.Component;
 
-/** Reads from the diagram with which a run was started what its own commands do. */
+/** Builds the {@link DrawnPlan} of a run from the diagram that the run was started with. */
 @Component
 final class ActsOfDiagram implements DrawnActs {
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
-/** Reads a plan as the step has kept it that made it. */
+/** Lists the acts of a stored plan. The survey step that made the plan supplies its type. */
 @Component
 final class ActsOfPlan implements PlannedActs {
 

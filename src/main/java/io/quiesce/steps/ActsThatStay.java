@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Tells after an abort what the diagram of the run has changed by itself: only whoever drew it knows how to take that back. */
+/** Names the diagram's own acts that remain after an abort. Only the editor knows how to undo them. */
 @Component
 final class ActsThatStay {
 
@@ -23,7 +23,7 @@ final class ActsThatStay {
         this.transcript = transcript;
     }
 
-    /** Empty if nothing of the kind was done. */
+    /** Returns empty if the run carried out none of these acts. */
     Optional<String> sentence(String rootId) {
         List<DrawnPlan.Row> rows =
                 plans.of(rootId).flatMap(kept -> approved.drawn(kept.body())).orElse(List.of());
@@ -41,7 +41,7 @@ final class ActsThatStay {
                 : Optional.of("Nothing takes back what these steps have done: %s".formatted(steps));
     }
 
-    /** Calls of one phase share its task, so their lines tell them apart, as far as the plan knew them. */
+    /** Calls of one phase share a task. They are told apart by the command line, up to its first unknown value. */
     private static boolean isOf(DrawnPlan.Row row, List<DrawnPlan.Row> rows, Told told) {
         boolean isAlone =
                 rows.stream().filter(other -> other.task().equals(row.task())).count() == 1;

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes the answer of a command from the output of a host: the whole text, its lines, the exit code, or a field of a JSON
- * document. Pure.
+ * Extracts the answer from a command's result: the whole text, its lines, the exit code or a JSON field. Pure.
  *
- * @param how one of these words, or the way to the field as a JSON pointer (RFC 6901) such as {@code /pg_summary/num_pgs}
+ * @param how {@code text}, {@code lines}, {@code code}, or a JSON pointer (RFC 6901) such as {@code
+ *     /pg_summary/num_pgs}
  */
 record AnswerForm(String how) {
 

@@ -38,11 +38,11 @@ public final class AnyPlan {
     }
 
     /**
-     * Proves right before a step of the diagram acts that what it is about to do stands in the approved plan. Only what no one knew
-     * then may differ. A run without a plan has nothing to prove, nor has one whose plan an earlier release made.
+     * Checks that the approved plan contains the act that a step is about to carry out. Only values that were unknown
+     * at approval may differ. A run without a plan passes, as does a run whose plan an earlier release made.
      *
-     * @param bean the step
-     * @throws StepRefused if it does not stand there, or if nobody has approved the plan
+     * @param bean the bean name of the step
+     * @throws StepRefused if the plan lacks the act or is not approved
      */
     void require(Assignment assignment, String bean) {
         Optional<List<Row>> agreed = plans.of(assignment.rootId()).flatMap(kept -> approved.drawn(kept.body()));

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** A plan with a finding that blocks cannot be approved; one that is approved is approved exactly as it was shown. */
+/** Refuses to approve a plan with a blocking finding. An approval covers the plan exactly as it was shown. */
 @Component
 final class ApprovePlanRule implements DecisionRule {
 

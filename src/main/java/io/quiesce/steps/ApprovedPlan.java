@@ -22,16 +22,16 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
- * The plan of a run that a person agreed to, taken from its row and proved to be that one: whoever may complete a task
- * can write any process variable, so none of them decides what is acted upon.
+ * Loads the plan of a run from the database and verifies that a person approved exactly this plan. Process variables
+ * never decide what a step acts on, because any user who completes a task can write them.
  */
 @Component
 public final class ApprovedPlan {
 
-    /** The field of a kept plan that has the digest of what a person read of it. */
+    /** The JSON field of a stored plan that holds the digest of the view shown to the approver. */
     private static final String SHOWN = "shownSha256";
 
-    /** The field that has what the diagram does by itself; there is none if an earlier release kept the plan. */
+    /** The JSON field that holds the diagram's own acts. Plans stored by an earlier release lack it. */
     private static final String DRAWN = "drawn";
 
     private static final int MOST_ROWS = 200;
@@ -52,10 +52,10 @@ public final class ApprovedPlan {
     }
 
     /**
-     * What was approved.
+     * Returns the approved plan.
      *
      * @param type the kind of plan that the run has
-     * @throws StepRefused if it is not the one that was approved, or not for the cluster that the run holds
+     * @throws StepRefused if the plan is unapproved, has changed since, or is not for the run's cluster
      */
     public <T extends Surveyed> T of(String rootId, Class<T> type) {
         Lease lease = leases.ofRun(rootId);
@@ -84,18 +84,18 @@ public final class ApprovedPlan {
     }
 
     /**
-     * A plan that was kept.
+     * A stored plan.
      *
      * @param hash its fingerprint
-     * @param view what a person reads of it, with the fingerprint
+     * @param view the plan as its form shows it, including the fingerprint
      */
     public record Shown(String hash, JsonNode view) {}
 
     /**
-     * Keeps the plan of a run, in place of an earlier one, with what the diagram does by itself. Its fingerprint is of all that is done
-     * and of all that a person reads, such as the findings: who agrees, agrees to both.
+     * Stores the plan of a run with the diagram's own acts, replacing any earlier plan. The fingerprint covers the acts
+     * and everything the approver reads, such as the findings. An approval therefore applies to both.
      *
-     * @param survey which step made it, so that the same one can look again
+     * @param survey the step that made the plan, recorded so that the survey can be repeated
      * @param view the plan as its form shows it
      */
     public Shown keep(String rootId, Surveyed plan, PlanSurvey survey, Object view) {
@@ -107,16 +107,19 @@ public final class ApprovedPlan {
         ObjectNode body = json.valueToTree(plan);
         own.findings().forEach(finding -> body.withArray("findings").add(json.valueToTree(finding)));
         body.set(DRAWN, json.valueToTree(own.rows()));
-        // a step's bean is named as its class
+        // a step's bean is named after its class
         String bean = Introspector.decapitalize(survey.getClass().getSimpleName());
         plans.keep(rootId, plan.cluster(), hash, body.put(SHOWN, shown).toString(), bean);
         return new Shown(hash, read.put("hash", hash));
     }
 
-    /** Puts it where the forms of all releases show it. Beside the steps of a stack it has no number, and says when its turn is. */
+    /**
+     * Adds the diagram's acts and findings to the lists that the forms of all releases show. If the stack has steps of
+     * its own, each act names its predecessor instead of having a number.
+     */
     private void show(DrawnPlan own, ObjectNode read) {
         own.findings().forEach(finding -> {
-            // the gravest come first
+            // the most severe findings come first
             ArrayNode findings = read.withArray("findings");
             int place = finding.severity() == Severity.INFORMS ? findings.size() : 0;
             findings.insert(place, json.valueToTree(ShownFinding.of(finding)));
@@ -139,7 +142,7 @@ public final class ApprovedPlan {
                 : new Canonical(plan.hash()).add(shown).sha256();
     }
 
-    /** What the survey of a plan found, whatever kind of plan it is. */
+    /** Returns the findings of a stored plan of any type. */
     public List<Finding> findings(String body) {
         try {
             return List.of(json.treeToValue(tree(body).path("findings"), Finding[].class));
@@ -148,7 +151,7 @@ public final class ApprovedPlan {
         }
     }
 
-    /** Reads from a plan the acts that the diagram does by itself; empty if an earlier release kept the plan. */
+    /** Returns the diagram's own acts; empty if an earlier release stored the plan. */
     Optional<List<Row>> drawn(String body) {
         JsonNode rows = tree(body).path(DRAWN);
         try {
@@ -158,7 +161,7 @@ public final class ApprovedPlan {
         }
     }
 
-    /** A plan as it was kept, with what the diagram does by itself. */
+    /** Returns a stored plan together with the diagram's own acts. */
     Surveyed whole(String body, Class<? extends Surveyed> type) {
         return new WholePlan(read(body, type), drawn(body).orElse(List.of()));
     }

@@ -45,7 +45,7 @@ final class ChosenNodes {
     }
 
     /**
-     * Those that are selected, without those that a person left out when the run was started; empty if these were all.
+     * Returns the selected nodes, minus those left out at the start of the run. The result may be empty.
      *
      * @throws StepRefused if nothing is selected: an empty selection never means all
      */
@@ -74,7 +74,7 @@ final class ChosenNodes {
                         .toList();
     }
 
-    /** The same, without those that people have gone on without at these steps. */
+    /** Like {@link #of}, but also omits the nodes that a person skipped at the given steps. */
     List<Target> left(Assignment assignment, Set<String> steps) {
         Set<String> without = skipped.of(assignment.rootId(), steps);
         return of(assignment).stream()

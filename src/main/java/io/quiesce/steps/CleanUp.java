@@ -22,8 +22,8 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
 /**
- * Ends what a run still does on its nodes, and removes what it created there: processes, job directories, and what its stack knows
- * of. Says of each node what is left, or that it could not be asked. May be repeated.
+ * Ends a run's remote processes and removes its job directories and any leftovers that its stack knows about. Reports
+ * for each node what remains, or that the node could not be asked. Safe to repeat.
  */
 @Component
 final class CleanUp {
@@ -54,12 +54,12 @@ final class CleanUp {
     }
 
     /**
-     * What came of it.
+     * The result of a clean-up.
      *
      * @param done one sentence for each thing that is clean
-     * @param left one sentence for each thing that is not, or is not known to be
-     * @param unknown nodes on which an act of the run may go on: its end is not known, and neither is it that it was ended
-     * @param goingOff nodes that are not off yet, and were asked to go so short a while ago that they may be about to
+     * @param left one sentence for each thing that is not known to be clean
+     * @param unknown nodes where an act may still be running: it is not known to have ended or been stopped
+     * @param goingOff nodes that were recently asked to shut down and are not off yet
      */
     record Report(List<String> done, List<String> left, List<String> unknown, List<String> goingOff) {}
 
@@ -110,7 +110,7 @@ final class CleanUp {
                 report.done().add(target.node() + ": 0 processes left");
             } else {
                 report.left().add(target.node() + ": " + said(result));
-                // what takes a node off may take it off later
+                // a shutdown request may still take effect later
                 if (unended.contains(target) || askedAt != null) {
                     report.unknown().add(target.node());
                 }
@@ -122,7 +122,7 @@ final class CleanUp {
         return result instanceof NotStarted notStarted && notStarted.reason() == Reason.NO_SUCH_NODE;
     }
 
-    /** Nobody can ask a node that has left the inventory. The run ends all the same, and says so. */
+    /** Reports a node that cannot be asked because it has left the inventory. The run still ends. */
     private static void gone(Target target, boolean mayGoOn, Report report) {
         String why = target.node() + ": was not asked, because the inventory does not have it any more";
         if (mayGoOn) {
@@ -133,7 +133,7 @@ final class CleanUp {
         }
     }
 
-    /** Nodes that do not answer, perhaps since they have no power. */
+    /** Probes the nodes that did not answer, since they may be powered off. */
     private Map<Target, Sighting> silent(Map<Target, CommandResult> results, CommandRunner runner) {
         Set<Target> silent = results.entrySet().stream()
                 .filter(result -> Sighting.mayBeOff(result.getValue()))

@@ -11,8 +11,8 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
 /**
- * Cleans up after a run that was deleted, notes the state of its nodes, and then gives its cluster back. Nothing is ended of a run that is past its point of no
- * return, and the cluster is kept until an administrator has looked. It stands in no diagram.
+ * Cleans up after a deleted run, records the state of its nodes and releases its lease. No diagram uses this step. Past
+ * the point of no return it stops nothing, and keeps the lease until an administrator has checked the cluster.
  */
 @Component
 final class CleanUpDeletedRun implements Step {

@@ -12,11 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Clean up</i>: ends remote work and removes what the run created, after an abort or when it was abandoned. It names the steps
- * of the diagram whose work stays, such as a flag that is set. A cluster on
- * which an act may go on, since its node could not be asked, is kept until an administrator has looked.
- */
+/** Runs after a run is aborted or abandoned. Also names the steps whose effects remain, such as a flag they set. */
 @Described(
         name = "Clean up",
         text = "Ends what the run still does on the nodes and removes what it created there: snapshots, "
@@ -67,7 +63,7 @@ final class CleanUpRun implements Step {
         return Outcome.done();
     }
 
-    /** A shutdown cannot be taken back: who takes the cluster next must not meet nodes that are about to go. */
+    /** A shutdown cannot be cancelled. Waiting keeps the next run from finding nodes that are about to go down. */
     private Outcome waitFor(List<String> goingOff, Assignment assignment) {
         if (assignment.round() == 0) {
             transcript.note(

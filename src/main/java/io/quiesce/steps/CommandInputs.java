@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What <i>Run command on nodes</i> asks of its inputs together. An act may take longer than a read. */
+/** Validates the inputs of a command step together. An act may have a longer time limit than a read. */
 final class CommandInputs implements InputCheck {
 
     @Override

@@ -30,21 +30,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A command line that a diagram wants run on nodes, read and checked; and what follows from the answers. Pure.
+ * A parsed and validated command of a diagram, with the rules for judging its results. Pure.
  *
- * <p>A read holds a thread and a connection until it ends, so it gets ten minutes at the most. An act goes on
- * without them, and the step asks after it again and again. So an act may take days.
+ * <p>A read holds a thread and a connection until it ends, so it gets ten minutes at the most. An act runs detached
+ * while the step polls it, so it may take days.
  *
- * @param targets where, at least one
- * @param line what, with places for values
- * @param values what stands in these places
- * @param within how long it may take, tries included
- * @param success the exit codes that are as expected
- * @param raises whether any other end is a failure of the step; else it is only noted
- * @param acts whether it changes something: then it is detached, and started once
- * @param pace on how many nodes at a time, and what has to hold around each
- * @param answer what of the output is the answer
- * @param keepAs the name under which the answer is kept; empty if nobody wants it
+ * @param targets the nodes to run on; at least one, unless {@link #without} removed them all
+ * @param line the command line, with placeholders
+ * @param values the values of the placeholders
+ * @param within the time limit, retries included
+ * @param success the expected exit codes
+ * @param raises whether any other result fails the step; if false, the result is only noted
+ * @param acts whether the command changes something; such a command is detached and started only once
+ * @param pace how many nodes run it at a time, and the checks before and after
+ * @param answer the part of the result that is the answer
+ * @param keepAs the name under which the answer is stored; empty to discard it
  */
 record CommandOrder(
         List<Target> targets,
@@ -58,7 +58,7 @@ record CommandOrder(
         AnswerForm answer,
         String keepAs) {
 
-    /** Stands in a command for the node that it is for. */
+    /** The placeholder for the name of the target node. */
     static final String EACH = "each";
 
     static final String STEP = "Run command on nodes";
@@ -67,17 +67,17 @@ record CommandOrder(
     static final Duration LONGEST_READ = Duration.ofMinutes(10);
     static final Duration LONGEST_ACT = Duration.ofDays(7);
 
-    /** How long one call waits for an act, so that no thread is held for hours: after that it is asked after again. */
+    /** The longest that one call waits for an act before the step polls again. No thread is held for hours. */
     private static final Duration SLICE = Duration.ofMinutes(1);
 
-    /** What is asked for when its time is over, after a crash say, may have ended long ago: that much its answer may take. */
+    /** The minimum timeout. Lets the step fetch a result after the time limit, for example after a crash. */
     private static final Duration SHORTEST = Duration.ofSeconds(5);
 
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
     private static final String ID = "run-command";
     static final String SKIPPING = "Whatever the command was for is not known to be so on these nodes.";
 
-    /** As much as a variable of the engine holds. */
+    /** The capacity of an engine variable, in characters. */
     private static final int LONGEST_ANSWER = 4000;
 
     private static final int MOST_OUTPUT = 2800;
@@ -90,12 +90,12 @@ record CommandOrder(
     }
 
     /**
-     * Reads what the diagram gives.
+     * Parses the inputs of the step.
      *
-     * @param cluster the one that the run holds
+     * @param cluster the cluster that the run holds
      * @param node the name of the node that the run is about; empty if it is about the whole cluster
-     * @param values what may stand in the command, by name
-     * @throws StepRefused if something is missing or wrong: nothing is sent then
+     * @param values the values of the placeholders, by name
+     * @throws StepRefused if an input is missing or invalid; nothing is sent then
      */
     static CommandOrder of(
             Assignment assignment, Cluster cluster, Optional<String> node, Map<String, List<String>> values) {
@@ -129,9 +129,9 @@ record CommandOrder(
     }
 
     /**
-     * The same without the nodes that a person left out when the run was started; an act may have none left.
+     * Returns a copy without the nodes left out at the start of the run. An act may end up with no targets.
      *
-     * @throws StepRefused if nobody is left who could be asked
+     * @throws StepRefused if no node remains to answer a read or a check
      */
     CommandOrder without(LeaveOut leaveOut) {
         List<Target> left = left(targets, leaveOut);
@@ -159,7 +159,7 @@ record CommandOrder(
         return line.isBlank() ? "" : line(line);
     }
 
-    /** A line as it is for this node. */
+    /** Fills in the placeholders of a line for one node. */
     String filled(String line, Target target) {
         Map<String, List<String>> here = new HashMap<>(values);
         here.put(EACH, List.of(target.node()));
@@ -210,7 +210,7 @@ record CommandOrder(
         return Duration.parse(text);
     }
 
-    /** What is wrong with a time limit, a sentence without its full stop. */
+    /** Returns why a time limit is invalid, as a sentence without its full stop. */
     static Optional<String> withinFault(String text, Duration longest) {
         Duration within;
         try {
@@ -235,7 +235,7 @@ record CommandOrder(
         return numbers(text).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** What is wrong with a list of exit codes, a sentence without its full stop. */
+    /** Returns why a list of exit codes is invalid, as a sentence without its full stop. */
     static Optional<String> exitCodeFault(String text) {
         return numbers(text)
                 .filter(code -> code > 255)
@@ -247,7 +247,7 @@ record CommandOrder(
         return Arrays.stream(text.split(",")).map(String::strip).map(Integer::valueOf);
     }
 
-    /** Whether a word is this one; it may be no other than the two. */
+    /** Returns true for {@code one} and false for {@code other}, and refuses any other word. */
     private static boolean word(String word, String input, String one, String other) {
         if (!word.equals(one) && !word.equals(other)) {
             throw refused("'%s' is '%s', expected %s or %s.".formatted(input, word, one, other));
@@ -260,10 +260,10 @@ record CommandOrder(
     }
 
     /**
-     * What is sent to each node. An act has the same id in every round and after a crash: it is started once, and asked after
-     * from then on.
+     * Builds the command for one node. An act has the same id in every round and after a crash, so it is started once
+     * and then only polled.
      *
-     * @param waited how long this piece of work has been at it
+     * @param waited how much of the time limit is used up
      */
     Command command(Target target, Duration waited) {
         Duration left = within.minus(waited);
@@ -273,7 +273,7 @@ record CommandOrder(
                 : Command.read(ID, filled(line, target), deadline);
     }
 
-    /** Those that did not end as expected, and why; empty when all did. */
+    /** Returns the nodes where the command did not end as expected, each with the reason. */
     Map<Target, String> bad(Map<Target, CommandResult> results) {
         Map<Target, String> bad = new TreeMap<>();
         results.forEach((target, result) -> {
@@ -290,7 +290,7 @@ record CommandOrder(
                 : Reading.why(result);
     }
 
-    /** Whether no other node is asked where one is enough: an act may have begun, and the answer to a read may be a no. */
+    /** Whether mode {@code any} stops at this node: an act may have begun, or a read got an answer, even a no. */
     boolean isFinal(CommandResult result) {
         return acts
                 ? !(result instanceof NotStarted)
@@ -298,9 +298,9 @@ record CommandOrder(
     }
 
     /**
-     * Takes from an answer the values that are kept; none if nobody wants them, however long it is.
+     * Extracts the values to store. Without {@code keepAs} it returns none, however long the answer is.
      *
-     * @throws IllegalArgumentException if it cannot be read or kept, with the reason as the end of a sentence
+     * @throws IllegalArgumentException if the answer is unreadable or too long; the message ends a sentence
      */
     List<String> kept(Exited exited) {
         if (keepAs.isEmpty()) {
@@ -315,7 +315,7 @@ record CommandOrder(
         return values;
     }
 
-    /** Whether asking again may show another end: a node may come back, and an act may still be at work. */
+    /** Whether another try may change the result: a node may come back, or an act may still be running. */
     boolean isOpen(Map<Target, CommandResult> results, Duration waited) {
         return waited.compareTo(within) < 0
                 && results.values().stream()
@@ -325,7 +325,7 @@ record CommandOrder(
                                         && notStarted.reason().mayPass());
     }
 
-    /** Half of the time waited so far, within bounds: an hour of waiting stays a hundred lines in the transcript. */
+    /** Half of the time waited so far, within bounds. An hour of waiting adds about 120 transcript lines. */
     static Duration pause(Duration waited) {
         return Pauses.after(waited.multipliedBy(5), SHORTEST, LONGEST_PAUSE);
     }

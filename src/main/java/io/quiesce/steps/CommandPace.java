@@ -4,12 +4,12 @@ import io.quiesce.command.Target;
 import java.util.List;
 
 /**
- * On how many nodes a command runs at a time, and what has to hold around each of them. Pure.
+ * The number of nodes that run a command at a time, and the checks before and after it. Pure.
  *
- * @param atOnce {@code all}, {@code any} for one that answers, or a number
- * @param before a line that has to exit 0 before the command is sent to a node; empty for none
- * @param after a line that has to come to exit 0 afterwards; empty for none
- * @param askedOn where these two run, the first that answers; empty for the node itself
+ * @param atOnce {@code all}, {@code any} for the first node that answers, or a number
+ * @param before a line that must exit 0 before the command is sent to a node; empty for none
+ * @param after a line that is repeated afterwards until it exits 0; empty for none
+ * @param askedOn the nodes that run the checks, tried in order until one answers; empty for the target itself
  */
 record CommandPace(String atOnce, String before, String after, List<Target> askedOn) {
 
@@ -37,7 +37,7 @@ record CommandPace(String atOnce, String before, String after, List<Target> aske
         return atOnce.equals(ALL) ? left : left.subList(0, Math.min(left.size(), Integer.parseInt(atOnce)));
     }
 
-    /** An act that may have begun on a node is for no other, not even if the inventory has lost that node meanwhile. */
+    /** An act that may have begun on one node never moves to another, even if the first has left the inventory. */
     private static List<Target> ofOne(List<Target> targets, Visit visit) {
         return visit.begun().isEmpty()
                 ? targets
@@ -46,7 +46,7 @@ record CommandPace(String atOnce, String before, String after, List<Target> aske
                         .toList();
     }
 
-    /** Where to ask about a node. */
+    /** Returns the nodes that run the checks for this target. */
     List<Target> askedAbout(Target target) {
         return askedOn.isEmpty() ? List.of(target) : askedOn;
     }

@@ -49,11 +49,11 @@ final class CommandTurns {
     }
 
     /**
-     * The end of one round.
+     * The result of one round.
      *
      * @param again how long to wait until the next round; empty when the command is over
-     * @param failure why it is over too early; empty if it is not
-     * @param answers what the nodes answered on which it ended as expected
+     * @param failure why the command ended early; empty if it did not
+     * @param answers the answers of the nodes where the command ended as expected
      */
     record Round(Optional<Duration> again, Optional<Failure> failure, Map<String, List<String>> answers) {
 
@@ -99,7 +99,7 @@ final class CommandTurns {
                 : ended(assignment, order, visit, results, waited);
     }
 
-    /** A no is final. A check that nobody has answered is asked again within the time of the command. */
+    /** A check that says no is final. An unanswered check is repeated within the command's time limit. */
     private Round heldBack(
             Assignment assignment, CommandOrder order, Visit visit, Map<Target, No> refused, Duration waited) {
         if (waited.compareTo(order.within()) < 0 && refused.values().stream().anyMatch(No::isSilence)) {
@@ -147,7 +147,7 @@ final class CommandTurns {
         return goOn(assignment, order, visit, results.keySet(), answers);
     }
 
-    /** Whoever skips a failure also gives up the nodes whose turn has not come. */
+    /** Warns that skipping this failure also skips the nodes whose turn has not come. */
     private static Round failed(CommandOrder order, Visit visit, Collection<Target> turn, Failure failure) {
         Visit after = visit.ended(visit.since(), names(turn), Map.of());
         boolean isLast = order.pace().turn(order.targets(), after).isEmpty();
@@ -164,7 +164,7 @@ final class CommandTurns {
                 "%s: '%s' %s, and the run goes on: %s".formatted(target.node(), order.line(), what, text)));
     }
 
-    /** These nodes had their turn. */
+    /** Ends the turn of these nodes and moves on to the next turn, if there is one. */
     private Round goOn(
             Assignment assignment,
             CommandOrder order,
@@ -179,7 +179,7 @@ final class CommandTurns {
         return Round.again(Duration.ZERO);
     }
 
-    /** One after the other, until one answers. */
+    /** Tries the nodes in order until one answers. */
     private Map<Target, CommandResult> onOne(
             Assignment assignment, CommandOrder order, Visit visit, List<Target> targets, Duration waited) {
         Map<Target, CommandResult> results = new LinkedHashMap<>();
@@ -193,7 +193,7 @@ final class CommandTurns {
         return results;
     }
 
-    /** Keeps before it sends an act that it may have begun: the engine may be killed at any moment. */
+    /** Records an act as begun before sending it, because the engine may be killed at any moment. */
     private Map<Target, CommandResult> send(
             Assignment assignment, CommandOrder order, Visit visit, List<Target> targets, Duration waited) {
         List<String> fresh = new ArrayList<>();
@@ -220,15 +220,15 @@ final class CommandTurns {
         return results;
     }
 
-    /** Only the question after an act was not sent: the act itself was, in an earlier round. */
+    /** Treats an unsent poll as a lost connection, because the act itself was sent in an earlier round. */
     private static CommandResult unheard(NotStarted silent) {
         return new ConnectionLost(silent.why(), Output.EMPTY, Output.EMPTY);
     }
 
     /**
-     * A check does not hold.
+     * A failed check.
      *
-     * @param isSilence whether nobody has answered it
+     * @param isSilence whether it failed because no node answered
      */
     private record No(String why, boolean isSilence) {}
 

@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ConfirmedForce {
 
-    /** More than any run has. */
+    /** A query limit above the number of decisions in any run. */
     static final int ALL = 10_000;
 
     private final Transcript transcript;
@@ -28,7 +28,7 @@ public final class ConfirmedForce {
         this.json = json;
     }
 
-    /** The nodes that did not answer when a second person confirmed the force, by name: those it was about, and no others. */
+    /** Returns the names of the nodes that the confirmation form showed as silent. The force covers only these. */
     public Set<String> silentNodes(String rootId) {
         try {
             return silentNodes(json.readTree(transcript.lastShown(rootId).orElse("{}")));
@@ -54,7 +54,7 @@ public final class ConfirmedForce {
                 : row.path("state").asText().startsWith("up, but ");
     }
 
-    /** Whether one person chose this force after a moment, and another confirmed it at once. */
+    /** Whether one person chose this force since the given time, and another confirmed it as the next decision. */
     public boolean wasConfirmed(String rootId, String choice, Instant since) {
         return wasConfirmed(transcript.lastDecisions(rootId, ALL), choice, since);
     }

@@ -7,14 +7,14 @@ import io.quiesce.power.SystemUuid;
 import java.util.Optional;
 
 /**
- * What a node and its management controller said at one moment, and what is known of them from before.
+ * One observation of a node and its management controller, combined with stored facts about them.
  *
- * @param machine where the node is reached over SSH; two nodes with the same are one machine
- * @param presence whether the node answered over SSH; unknown where it was not asked
- * @param system the UUID that the node's own system shows, now or when it answered last
- * @param controller where its controller is reached; two with the same are one, and empty means that it has none
- * @param power what the controller said of the power; empty where it was not asked
- * @param shown the UUID that the controller shows; empty where it shows none, or was not asked
+ * @param machine the SSH address and port; nodes that share them are one machine
+ * @param presence whether the node answered over SSH; unknown if it was not asked
+ * @param system the UUID that the node itself reported when it last answered
+ * @param controller the address that identifies the controller; empty if the node has none
+ * @param power the power state that the controller reported; empty if it was not asked
+ * @param shown the UUID that the controller reported; empty if it reported none or was not asked
  * @param changed whether the power at this controller was seen to change with this node
  */
 record ControlledNode(
@@ -31,7 +31,7 @@ record ControlledNode(
         return !controller.isEmpty();
     }
 
-    /** Whether it answers, and its controller does not say otherwise. Some controllers say "on" a while after the node. */
+    /** Whether the node answers and its controller, if any, says "on" or "powering on". Some controllers lag. */
     boolean isOn() {
         return presence == NodePresence.UP
                 && (!hasController()
@@ -41,13 +41,13 @@ record ControlledNode(
                                 .isPresent());
     }
 
-    /** Whether it is silent, and its controller says that it is off. */
+    /** Whether the node is down and its controller says "off". */
     boolean isOff() {
         return presence == NodePresence.DOWN
                 && power.filter(PowerState.Off.class::isInstance).isPresent();
     }
 
-    /** Whether it answers while its controller says that it is off. */
+    /** Whether the node answers although its controller says "off". */
     boolean isContradictory() {
         return presence == NodePresence.UP
                 && power.filter(PowerState.Off.class::isInstance).isPresent();

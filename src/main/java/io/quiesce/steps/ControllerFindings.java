@@ -18,18 +18,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Says whose the management controllers of one cluster are. Pure.
+ * Turns the ownership of a cluster's management controllers into findings. Pure.
  *
- * @param ownerships what was decided of each
- * @param places where each is
- * @param silent why those that were asked said nothing
+ * @param ownerships the verdict on each node's controller
+ * @param places the address of each node's controller
+ * @param silent the reason for each controller that was asked and reported no power state
  */
 record ControllerFindings(
         String cluster, Map<Target, Ownership> ownerships, Map<Target, String> places, Map<Target, String> silent) {
 
     private static final int NAMED = 10;
 
-    /** For a plan that takes no power: it only reads there whether nodes are off. */
+    /** For a plan that cuts no power, and only asks the controllers whether nodes are off. */
     List<Finding> ofShutdown() {
         List<Finding> findings = new ArrayList<>(contradictions());
         findings.addAll(unheard("it cannot tell whether the node is off, nor switch it on again"));
@@ -90,7 +90,7 @@ record ControllerFindings(
                         .formatted(places.get(target), owner.node(), target.node()));
     }
 
-    /** Found out now, a wrong password costs a minute; found out once the nodes are off, it costs the night. */
+    /** Reports silent controllers early. A wrong password costs far more time once the nodes are off. */
     private List<Finding> unheard(String so) {
         return silent.entrySet().stream()
                 .map(one -> needsConsent(

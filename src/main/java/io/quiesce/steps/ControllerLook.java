@@ -28,8 +28,8 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
- * Looks at nodes and their management controllers at the same time. Keeps who answered, because that is what proves a
- * controller when its node is silent.
+ * Probes nodes together with their management controllers. Stores the identity of each node that answers, so that its
+ * controller can be verified later, when the node is silent.
  */
 @Sends(
         value = "cat /sys/class/dmi/id/product_uuid",
@@ -58,13 +58,13 @@ final class ControllerLook {
         this.fanOut = fanOut;
     }
 
-    /** What one node and its controller said now. */
+    /** The current answers of one node and its controller. */
     private record Said(CommandResult host, Optional<PowerState> power, Optional<SystemUuid> shown) {}
 
     /**
-     * Looks at some nodes.
+     * Probes the given nodes.
      *
-     * @return all nodes of the inventory; of those that were not asked only what is known from before
+     * @return all nodes of the inventory; those that were not asked carry only stored facts
      */
     List<ControlledNode> look(Collection<Target> asked, CommandRunner runner) {
         Map<Target, Said> said = fanOut.over(asked, target -> ask(target, runner));
@@ -86,7 +86,7 @@ final class ControllerLook {
         return nodes;
     }
 
-    /** Keeps only who answers, without asking any controller. */
+    /** Stores the identity of each node that answers, without asking any controller. */
     void remember(Collection<Target> asked, CommandRunner runner) {
         fanOut.over(asked, target -> who(target, runner)).forEach(this::keep);
     }
@@ -104,7 +104,7 @@ final class ControllerLook {
         CommandResult host = who(target, runner);
         if (host instanceof Exited
                 && power.filter(PowerState.Off.class::isInstance).isPresent()) {
-            // it may have come up between the two questions
+            // the node may have come up between the two queries
             power = Optional.of(control.read(target));
         }
         return new Said(host, power, shown);

@@ -7,12 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the samples of a drain say: does it move, how fast, when will it be over, when is the next sample worth taking.
- * Pure: the same samples give the same answers.
+ * Derives a drain's verdict, rate, forecast and next pause from its samples. Pure.
  *
  * @param samples all measurements, oldest first; at least one
- * @param rebased when a person last said "wait", or the beginning: before it nothing counts as lack of progress
- * @param stuckAfter how long nothing may move before the drain is stuck
+ * @param rebased when a person last chose "wait", or else the start; earlier time never counts as lack of progress
+ * @param stuckAfter how long the drain may make no progress before it is stuck
  */
 record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter) {
 
@@ -47,14 +46,14 @@ record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter)
         return quietFor().compareTo(stuckAfter) >= 0 ? Verdict.STUCK : Verdict.MOVING;
     }
 
-    /** How long nothing has become less, counted at the latest sample and never from before the last "wait". */
+    /** Returns the time without progress up to the latest sample. A "wait" decision restarts the count. */
     Duration quietFor() {
         Instant since = lastMove().isAfter(rebased) ? lastMove() : rebased;
         Duration quiet = Duration.between(since, latest().at());
         return quiet.isNegative() ? Duration.ZERO : quiet;
     }
 
-    /** When the amount last became less than ever before; the first sample counts as a move. */
+    /** Returns when the amount last reached a new low. The first sample counts as a low. */
     Instant lastMove() {
         Instant moved = samples.get(0).at();
         long least = samples.get(0).left();
@@ -67,7 +66,7 @@ record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter)
         return moved;
     }
 
-    /** The samples of the last five minutes: what the forecast is made from. */
+    /** Returns the samples of the last five minutes, on which the forecast is based. */
     List<Sample> recent() {
         Instant from = latest().at().minus(TREND_WINDOW);
         return samples.stream().filter(sample -> !sample.at().isBefore(from)).toList();
@@ -78,7 +77,7 @@ record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter)
         return Duration.between(recent().get(0).at(), latest().at());
     }
 
-    /** How much became less, per second, within the last five minutes; empty if nothing did. */
+    /** Returns the decrease per second over the last five minutes; empty if there was none. */
     Optional<Double> perSecond() {
         Sample latest = latest();
         Sample first = recent().get(0);
@@ -92,15 +91,15 @@ record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter)
         return perSecond().map(rate -> Duration.ofSeconds((long) Math.ceil(latest().left() / rate)));
     }
 
-    /** As {@link #pause(Optional)}, by the forecast from the amounts. */
+    /** Like {@link #pause(Optional)}, using {@link #forecast()}. */
     Duration pause() {
         return pause(forecast());
     }
 
     /**
-     * How long to wait before the next sample: a tenth of the forecast, or of the time waited so far while there is none,
-     * between {@link #SHORTEST} and {@link #LONGEST}. So a short drain is seen to end at once, and hours of waiting stay
-     * a few hundred samples.
+     * Returns the pause before the next sample: a tenth of the forecast or, without one, of the time waited. The pause
+     * stays between {@link #SHORTEST} and {@link #LONGEST}. The end of a short drain is thus noticed at once, and hours
+     * of waiting produce only a few hundred samples.
      */
     Duration pause(Optional<Duration> forecast) {
         Duration waited = Duration.between(samples.get(0).at(), latest().at());

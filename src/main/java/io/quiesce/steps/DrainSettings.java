@@ -6,11 +6,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How patient runs are.
+ * The timeouts and the polling interval of waiting runs.
  *
- * @param stuckAfter how long nothing of a drain may become less before it is called stuck
+ * @param stuckAfter how long a drain may make no progress before it counts as stuck
  * @param downWithin how long a node may take to go down after it was asked; a slow volumedriver alone may need minutes
- * @param lookEvery how often Quiesce looks, while a run asks about a failure, whether its cause is gone
+ * @param lookEvery how often Quiesce checks whether the cause of an unanswered failure is gone
  */
 @ConfigurationProperties("quiesce.drain")
 public record DrainSettings(

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** What a sample of a drain means for the diagram and for the form. */
+/** Stores the samples of a drain and turns them into variables for the diagram and the form. */
 @Described.Part(
         inputs =
                 @Described.Input(
@@ -79,10 +79,10 @@ public final class Drains {
     /**
      * One thing that is left.
      *
-     * @param percent how much of it is done; null if nobody says
-     * @param disk what people call it, as in {@link Remainder.Thing}
-     * @param usedBy what kind of thing uses the disk; null if the disk itself is waited for
-     * @param bytes how large it is at most; null if the storage does not tell
+     * @param percent how much of it is done; null if unknown
+     * @param disk the disk name that people know, as in {@link Remainder.Thing}
+     * @param usedBy the kind of thing that uses the disk; null if the drain waits for the disk itself
+     * @param bytes an upper bound of the size; null if the storage reports none
      */
     public record Row(
             String what,
@@ -98,7 +98,7 @@ public final class Drains {
             this(what, node, state, left, percent, null, null, null);
         }
 
-        /** The same as {@code bytes}, for people. */
+        /** Returns {@code bytes} in human-readable form. */
         @JsonProperty(access = JsonProperty.Access.READ_ONLY)
         @JsonInclude(JsonInclude.Include.NON_NULL)
         public @Nullable String size() {
@@ -123,17 +123,17 @@ public final class Drains {
     }
 
     /**
-     * How it will go on.
+     * The expected course of a drain.
      *
-     * @param moving whether anything has come on of late
+     * @param moving whether the recent samples show progress
      */
     record Outlook(Optional<Duration> forecast, boolean moving) {}
 
     /**
-     * What the form shows; see the catalogue of the processes.
+     * The drain as its form shows it; see the catalogue of the processes.
      *
-     * @param trend what is known, in one sentence
-     * @param forecast how long the rest will take; empty if nothing tells
+     * @param trend the progress so far, in one sentence
+     * @param forecast how long the rest will take; empty if unknown
      */
     record Shown(
             String unit,
@@ -148,11 +148,10 @@ public final class Drains {
             List<Row> rows) {}
 
     /**
-     * Keeps a sample and says what follows: whether all is drained, whether the drain is stuck, and when the next sample
-     * is worth taking.
+     * Stores a sample. The outcome says whether the drain is finished or stuck, and when to sample again.
      *
-     * @param drain which drain of the run this is
-     * @param rows what is left, one row each; empty when it is drained
+     * @param drain the name of the drain within the run
+     * @param rows one row for each thing that is left; empty when the drain is finished
      */
     public Outcome sampled(Assignment assignment, String drain, String unit, List<Row> rows) {
         return sampled(assignment, drain, unit, rows.size(), rows);
@@ -165,8 +164,8 @@ public final class Drains {
     }
 
     /**
-     * As {@link #sampled}, for things of which each takes long and whose rows say how far it is: a row that has changed is
-     * progress too, and the forecast comes from the percentages.
+     * Like {@link #sampled}, for slow items whose rows show their own progress. A changed row counts as progress too,
+     * and the forecast comes from the percentages.
      */
     public Outcome sampledWithProgress(Assignment assignment, String drain, String unit, List<Row> rows) {
         DrainProgress progress = progress(assignment, keep(assignment, drain, unit, rows));
@@ -205,7 +204,7 @@ public final class Drains {
                 lastChange(recent).isAfter(recent.get(0).at()));
     }
 
-    /** What was left at a sample, as far as it was kept. */
+    /** Returns the rows stored with a sample, at most {@link #MOST_ROWS}. */
     public List<Row> read(Sample sample) {
         try {
             return List.of(json.readValue(sample.rest(), Row[].class));
@@ -224,7 +223,7 @@ public final class Drains {
                 Map.of("drain", shown(progress, outlook, bounded(rows))));
     }
 
-    /** Keeps a sample and gives all samples of the drain so far, the latest last. */
+    /** Stores a sample and returns all samples of the drain, oldest first. */
     public List<Sample> keep(Assignment assignment, String drain, String unit, List<Row> rows) {
         return keep(assignment, drain, unit, rows.size(), rows);
     }
@@ -244,7 +243,7 @@ public final class Drains {
                 samples, rebased(assignment).orElse(samples.get(0).at()), settings.stuckAfter());
     }
 
-    /** When a person last said "wait", be it while this sample was being taken. */
+    /** Returns when a person last chose "wait", even if that happened during this sample. */
     private Optional<Instant> rebased(Assignment assignment) {
         return Stream.concat(Stream.ofNullable(assignment.inputs().get("drainRebasedAt")), rebasedNow(assignment))
                 .filter(text -> !text.isBlank())
@@ -297,7 +296,7 @@ public final class Drains {
                 .orElse("");
     }
 
-    /** The unit in the number that goes with the total; units end in s. */
+    /** Returns the unit, in the singular if the total is 1. Assumes that the unit ends in "s". */
     private static String unit(Sample sample) {
         String unit = sample.unit();
         return sample.total() == 1 ? unit.substring(0, unit.length() - 1) : unit;

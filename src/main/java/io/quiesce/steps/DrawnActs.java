@@ -3,10 +3,10 @@ package io.quiesce.steps;
 import io.quiesce.runbooks.rules.DrawnAct;
 import java.util.function.UnaryOperator;
 
-/** Tells what the diagram of a run does by itself, beside what the plan of its stack tells. */
+/** Lists the acts that a run's diagram defines itself, in addition to the plan of its stack. */
 @FunctionalInterface
 interface DrawnActs {
 
-    /** @param given what becomes of each step of the diagram before it is told */
+    /** @param given transforms each step of the diagram before it is listed */
     DrawnPlan of(String rootId, UnaryOperator<DrawnAct> given);
 }

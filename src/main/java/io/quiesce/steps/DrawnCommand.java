@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/** Runs a command line of a diagram on nodes: {@link RunCommand} has it from its task, {@link ActByCommand} from the call of its phase. */
+/** Runs a diagram's command line on nodes, for {@link RunCommand} and {@link ActByCommand}. */
 @Component
 final class DrawnCommand {
 
@@ -42,7 +42,7 @@ final class DrawnCommand {
         this.stacks = stacks;
     }
 
-    /** @param bean the step that stands in the diagram */
+    /** @param bean the bean name of the step in the diagram */
     Outcome run(Assignment assignment, String bean) {
         Lease lease = leases.ofRun(assignment.rootId());
         Cluster cluster = inventory.require(lease.cluster());
@@ -90,7 +90,7 @@ final class DrawnCommand {
         return told(assignment, order, different.stream().findFirst().orElse(List.of()));
     }
 
-    /** Keeps the answer for later commands and tells it to the diagram, also that there is none: an older one would be taken for it. */
+    /** Stores the answer for later commands and the diagram. Even an empty answer must replace the previous one. */
     private Outcome.Done told(Assignment assignment, CommandOrder order, List<String> answer) {
         if (order.keepAs().isEmpty()) {
             return new Outcome.Done(Map.of(), Map.of());

@@ -19,17 +19,17 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What the commands of a diagram are going to do, told before anybody approves it. Pure.
+ * The acts that a diagram defines itself, listed for approval. Pure.
  *
  * @param rows one for each command that changes something, in the order of the flows
- * @param findings why some of them could not be carried out
+ * @param findings findings about these acts, such as why one cannot be carried out
  */
 record DrawnPlan(List<Row> rows, List<Finding> findings) {
 
     /** A diagram that changes nothing by itself. */
     static final DrawnPlan NONE = new DrawnPlan(List.of(), List.of());
 
-    /** With this begins what is not known yet. */
+    /** Marks the start of a value that is not known yet. */
     static final String GAP = "‹";
 
     private static final int NAMED = 10;
@@ -43,14 +43,14 @@ record DrawnPlan(List<Row> rows, List<Finding> findings) {
     /**
      * One command.
      *
-     * @param element the id of its task, with that of its process
+     * @param element the process id and the task id, joined by a slash
      * @param step the name of its task
      * @param nodes where it runs
      * @param atOnce on how many of them at a time, see {@link CommandPace}
-     * @param what the line, with what is not known yet and who tells it in {@code ‹…›}, and the beginning of its checks
-     * @param when what has to be so that it is run; empty if it is in any case
-     * @param forceful whether only a choice leads to it that a second person has to confirm
-     * @param after what is done just before it; empty if it is the first
+     * @param what the line and the start of its checks; unknown values appear with their source in {@code ‹…›}
+     * @param when the condition under which it runs; empty if it always runs
+     * @param forceful whether it is reached only through a choice that a second person must confirm
+     * @param after the preceding step; empty if there is none
      */
     record Row(
             String element,
@@ -71,7 +71,7 @@ record DrawnPlan(List<Row> rows, List<Finding> findings) {
             return element.substring(element.indexOf('/') + 1);
         }
 
-        /** Whether only what leads to it may differ. */
+        /** Whether both rows describe the same act, regardless of the path that leads to it. */
         boolean doesTheSameAs(Row other) {
             return element.equals(other.element)
                     && nodes.equals(other.nodes)
@@ -90,12 +90,12 @@ record DrawnPlan(List<Row> rows, List<Finding> findings) {
             };
         }
 
-        /** As one sentence in a list that has the order of the diagram. */
+        /** Describes the command for a list that follows the order of the diagram. */
         String words() {
             return words("");
         }
 
-        /** As one sentence in a list of other things: it says itself when its turn is. */
+        /** Describes the command and names its predecessor, for a list in another order. */
         String wordsWithPlace() {
             return words(after.isEmpty() ? "" : "after: " + after);
         }
@@ -111,11 +111,11 @@ record DrawnPlan(List<Row> rows, List<Finding> findings) {
     }
 
     /**
-     * Tells them.
+     * Builds the plan from the steps of a diagram.
      *
      * @param node the name of the node that the run is about; empty if it is about the whole cluster
-     * @param values what may stand in commands, as far as it is known
-     * @param leaveOut what is left out of all of them
+     * @param values the placeholder values known so far
+     * @param leaveOut the nodes and applications that every step omits
      */
     static DrawnPlan of(
             List<DrawnAct> acts,
@@ -168,7 +168,7 @@ record DrawnPlan(List<Row> rows, List<Finding> findings) {
                 : List.of();
     }
 
-    /** Whether a step needs an answer, and nobody is left who could give it. */
+    /** Whether a step needs an answer, but all nodes that could give it are left out. */
     private static boolean isMute(
             DrawnAct act, List<String> left, Cluster cluster, Optional<String> node, LeaveOut leaveOut) {
         Map<String, String> inputs = act.inputs();
@@ -186,7 +186,7 @@ record DrawnPlan(List<Row> rows, List<Finding> findings) {
         return act.process() + "/" + act.element();
     }
 
-    /** What a step is going to do; empty if it changes nothing, or if the plan of its stack tells that. */
+    /** Describes a step's act; empty if the step changes nothing or the plan of its stack covers it. */
     private static Optional<String> what(
             DrawnAct act,
             Cluster cluster,
@@ -214,10 +214,10 @@ record DrawnPlan(List<Row> rows, List<Finding> findings) {
     }
 
     /**
-     * What a command is going to do, and what has to be so around it; empty if it only reads. Any line that could not be sent is found,
-     * also one that only reads: when its turn comes, services may be down.
+     * Describes a command and its checks; empty if it only reads. Adds a blocking finding for each line that cannot be
+     * filled in. That includes reads, because services may already be down when a read fails.
      *
-     * @param answers the name of each value that only a host tells, and the step that asks for it
+     * @param answers maps each value that a host will supply to the step that asks for it
      */
     private static Optional<String> command(
             DrawnAct act, Map<String, List<String>> values, Map<String, String> answers, List<Finding> findings) {
@@ -247,7 +247,7 @@ record DrawnPlan(List<Row> rows, List<Finding> findings) {
 
     private static boolean changes(DrawnAct act) {
         return act.bean().equals(ActByCommand.BEAN)
-                // what only a run computes may be a yes
+                // an expression may evaluate to "yes" at run time
                 || act.bean().equals(RunCommand.BEAN)
                         && !Set.of("", "no").contains(act.inputs().getOrDefault("acts", "no"));
     }

@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The memory of a run for whatever only its own diagram gives a meaning.
+ * The stored state of the steps that a run's diagram defines itself.
  *
- * @param values what stands in its commands, by name: further fields of the start form, and answers of hosts
- * @param visits how far commands have come, each by its piece of work
- * @param off nodes that went off as the run had asked them to, and cannot have come up since
- * @param halted applications that it has halted, each with its node
- * @param started applications that it has started again, and not halted since
+ * @param values placeholder values by name: extra fields of the start form, and answers of hosts
+ * @param visits the progress of each command, by work id
+ * @param off nodes that shut down at the run's request and cannot have come up since
+ * @param halted applications that the run has halted, each with its node
+ * @param started applications that the run has started again, and not halted since
  */
 record DrawnRecord(
         Map<String, List<String>> values,

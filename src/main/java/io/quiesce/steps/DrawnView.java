@@ -9,7 +9,7 @@ record DrawnView(String title, String reason, String startedBy, String drainLimi
 
     private static final int MOST_ROWS = 200;
 
-    /** @param runbook what people call it */
+    /** @param runbook the display name of the runbook */
     static DrawnView of(Lease lease, String runbook, SurveyedDiagram plan) {
         return new DrawnView(
                 "%s, %s".formatted(runbook, plan.cluster()),

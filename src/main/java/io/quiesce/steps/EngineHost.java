@@ -8,8 +8,8 @@ import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
 /**
- * Knows the ids of the machine this engine runs on, so that no run switches it off. Addresses do not: a machine has many,
- * and in the lab all nodes share one.
+ * Holds the ids of the engine's own machine, so that no run switches it off. Addresses cannot identify a machine: it
+ * has many, and in the lab all nodes share one.
  */
 @Component
 public final class EngineHost {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Failures of steps in words. */
+/** Builds the {@link Failure} of a step from one reason per node. */
 public final class Failures {
 
     private Failures() {}

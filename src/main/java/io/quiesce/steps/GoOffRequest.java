@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
 /**
- * Asks nodes to shut down, and tells of which it is not known whether they will. It never asks the machine that it runs on, whichever
- * survey has made the plan.
+ * Asks nodes to shut down and reports those that may not. Never asks the engine's own machine, whichever survey made
+ * the plan.
  */
 @Component
 public final class GoOffRequest {
@@ -39,12 +39,12 @@ public final class GoOffRequest {
     }
 
     /**
-     * Asks each of them, at the same time.
+     * Sends the request to the nodes in parallel.
      *
-     * @param step the name of the step, as its failures have it
-     * @param machineIds what identifies the machine of each node; empty if the plan does not say it, and the node is not asked then
-     * @param skipping what it means to go on without those that fail
-     * @return which nodes will perhaps not go off; empty if all will
+     * @param step the step name to use in failures
+     * @param machineIds the machine id of each node from the plan; a node with an empty id is not asked
+     * @param skipping the consequence of skipping the nodes that fail
+     * @return a failure naming the nodes that may stay on; empty if there are none
      */
     public Optional<Failure> send(Assignment assignment, String step, Map<Target, String> machineIds, String skipping) {
         PowerOff powerOff = new PowerOff(assignment.runner());
@@ -86,7 +86,7 @@ public final class GoOffRequest {
                 : Unheard.of(stillThere.ask(silent, assignment.runner()), retried.unclear(assignment.rootId(), step));
     }
 
-    /** A request whose answer was lost may have been heard: whether the node goes down, a later look sees. */
+    /** A lost answer is no failure, since the request may have arrived. A later probe checks the node. */
     private static Optional<String> problem(Reading<Answer> reading) {
         if (reading instanceof Reading.NotRead<Answer> lost) {
             return PowerOff.mayHaveBeenHeard(lost.result()) ? Optional.empty() : Optional.of(lost.why());

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/** <i>Halt applications</i>: halts what the inventory lists, one after the other in its order, wherever it runs. */
 @Described(
         name = "Halt applications",
         text =
@@ -109,7 +108,7 @@ final class HaltApplications implements Step {
         if (!refused.isEmpty()) {
             return Outcome.failed(Failures.onNodes(STEP, refused, SKIPPING));
         }
-        // one comes after the other, and each has its time
+        // applications halt one after the other, and each gets the full timeout
         Instant asked = transcript
                 .lastRequest(assignment.rootId(), assignment.step(), assignment.since())
                 .orElse(assignment.since());

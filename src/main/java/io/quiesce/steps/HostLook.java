@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** Looks at hosts of any stack: who they are, what time they have, and which programs they lack. */
+/** Reads the identity, the clock and the missing programs of hosts of any stack. */
 @Sends(value = "date +%s, uname -n", source = "POSIX; date +%s is GNU coreutils 9.1, date(1)", seen = "9.1")
 @Component
 final class HostLook {
@@ -56,7 +56,7 @@ final class HostLook {
         }
     }
 
-    /** @param programs what each of them needs, by its name */
+    /** @param programs the required programs, by node name */
     Map<Target, Reading<Seen>> at(Collection<Target> targets, Map<String, Set<String>> programs, CommandRunner runner) {
         return fanOut.over(
                 targets,
@@ -95,7 +95,7 @@ final class HostLook {
                         .toList());
     }
 
-    /** A host tells whole seconds, at some moment between the question and the answer. */
+    /** Returns a lower bound. The host reports whole seconds, read at some time between request and response. */
     private static Duration skew(Instant says, Instant before, Instant after) {
         Duration late = Duration.between(says.plusSeconds(1), before);
         Duration early = Duration.between(after, says);

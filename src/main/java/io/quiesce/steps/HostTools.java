@@ -16,8 +16,8 @@ import java.util.List;
 import org.springframework.stereotype.Component;
 
 /**
- * Proves on each node what the acts of a run need there, before anything is touched: the programs, a {@code ps} that can
- * list processes as the commands ask it to, and room for the state of commands. Else a run finds out when it is half done.
+ * Checks that each node has the programs that acts need, a suitable {@code ps} and room for command state. Without this
+ * early check, a run would fail halfway.
  */
 @Sends(value = "ps axeww -o pid=,ppid=,sid=,stat=,command=", source = "procps 4.0, ps(1)", seen = "4.0")
 @Component
@@ -45,7 +45,7 @@ public final class HostTools {
         this.fanOut = fanOut;
     }
 
-    /** What nodes lack, each with its remedy. Of a node that does not answer other looks tell. */
+    /** Returns a finding with a remedy for each unmet requirement. Other probes report the silent nodes. */
     public List<Finding> lacking(Collection<Target> nodes, CommandRunner runner) {
         List<Finding> findings = new ArrayList<>();
         if (!nodes.isEmpty()) {

@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
-/** Keeps what a run owes when it is over, for the name of its end. */
+/** Records the debts of a finished run. They determine how its end is labelled. */
 @Component
 final class KeepDebts implements RunOver {
 
-    /** The steps that do what a diagram says. What the steps of a stack leave undone, its support knows. */
+    /** The steps whose acts the diagram defines. {@link StackSupport} reports the debts of a stack's steps. */
     private static final Set<String> TOLD_BY_DIAGRAM =
             Set.of(CommandOrder.STEP, HaltApplications.STEP, StartApplications.STEP);
 
@@ -48,7 +48,7 @@ final class KeepDebts implements RunOver {
     }
 
     /**
-     * How often two people went on although something that a diagram waits for was not so, or nobody could say.
+     * Counts the waits that two people cut short while the awaited condition was false or unknown.
      *
      * @param decisions the latest first
      */
@@ -67,7 +67,7 @@ final class KeepDebts implements RunOver {
         return waits;
     }
 
-    /** Hosts of any stack that did not go off, and that people went on without. */
+    /** Returns the hosts, of any stack, that a person skipped and that did not shut down. */
     private Set<String> stayOn(String rootId) {
         Set<String> on = new TreeSet<>(skipped.of(rootId, ShutDownHosts.PHASE));
         on.removeAll(records.off(rootId));

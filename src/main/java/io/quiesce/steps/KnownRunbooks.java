@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * The runbooks that the steps can tell apart, each stack's own; a copy of one is worked like its original. Of a stack that only the
- * inventory knows, each runbook is an original, and is started like all others.
+ * The original runbooks of each stack. A copy of a runbook is treated like its original. In a stack without a {@link
+ * StackSupport}, every runbook is an original and takes the usual start variables.
  */
 @Component
 final class KnownRunbooks implements Originals {
@@ -77,9 +77,9 @@ final class KnownRunbooks implements Originals {
     }
 
     /**
-     * The variables of a start that the steps know. The start form of an editor may ask for more.
+     * Returns the start variables without the extra fields that an editor added to the start form.
      *
-     * @param asked those that the start form hands over
+     * @param asked the variables that the start form submits
      */
     Map<String, @Nullable Object> withoutThoseOfTheEditor(
             String runbook, Map<String, @Nullable Object> given, Set<String> asked) {
@@ -88,7 +88,7 @@ final class KnownRunbooks implements Originals {
         return left;
     }
 
-    /** The variables of a start that only the start form of an editor asks for. */
+    /** Returns the start variables that come from the editor's extra fields. */
     Map<String, @Nullable Object> ofTheEditor(String runbook, Map<String, @Nullable Object> given, Set<String> asked) {
         Set<String> known = new TreeSet<>(ALWAYS);
         of(runbook)

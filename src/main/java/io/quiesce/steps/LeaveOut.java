@@ -15,13 +15,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a person left out when the run was started. It is taken from the lease, since a variable could be anybody's. Pure.
+ * The names that a person left out at the start of a run. They come from the lease, because users can write process
+ * variables. Pure.
  *
- * @param names of nodes, vPools and applications
+ * @param names the names of nodes, vPools and applications
  */
 public record LeaveOut(Set<String> names) {
 
-    /** The variable of the start that has the names, separated by commas. */
+    /** The start variable that holds the names, separated by commas. */
     public static final String SETTING = "leaveOut";
 
     /** The kind of a finding that gives up a flush: only an approver who did not start the run can agree to that. */
@@ -45,7 +46,7 @@ public record LeaveOut(Set<String> names) {
     }
 
     /**
-     * Why that cannot be left out of a run; empty if it can.
+     * Returns why these names cannot be left out of a run; empty if they can.
      *
      * @param node the name of the node that the run is about; empty if it is about the whole cluster
      */
@@ -96,7 +97,7 @@ public record LeaveOut(Set<String> names) {
                 .toList();
     }
 
-    /** What it means to leave out nodes and applications, whatever the stack. */
+    /** Returns a finding that needs consent for each node and application left out, in any stack. */
     List<Finding> findings(Cluster cluster) {
         List<Finding> findings = new ArrayList<>();
         cluster.nodes().stream()

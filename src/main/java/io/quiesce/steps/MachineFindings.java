@@ -21,11 +21,11 @@ final class MachineFindings {
     private MachineFindings() {}
 
     /**
-     * What is odd about the machines.
+     * Reports machines that bear another node's name or have changed since the last approval.
      *
      * @param seen the machines that answered
      * @param names the names of all nodes of the inventory
-     * @param known which machine each node was when a person agreed to it last
+     * @param known the machine behind each node at the last approval
      */
     static List<Finding> of(Collection<Machine> seen, Collection<String> names, Map<String, Machine> known) {
         List<Finding> findings = new ArrayList<>();
@@ -48,14 +48,14 @@ final class MachineFindings {
         return findings;
     }
 
-    /** The node whose name this machine bears, if it is not its own. */
+    /** Returns the other node whose name this machine bears, if any. */
     static Optional<String> otherNode(Machine machine, Collection<String> names) {
         return isCalled(machine.node(), machine.name())
                 ? Optional.empty()
                 : names.stream().filter(name -> isCalled(name, machine.name())).findFirst();
     }
 
-    /** Whether two looks saw one machine, by all that both of them know. */
+    /** Whether two probes saw the same machine. An id or a name counts only if both probes have it. */
     static boolean isSame(Machine one, Machine other) {
         return (one.id().isEmpty() || other.id().isEmpty() || one.id().equals(other.id()))
                 && (one.name().isEmpty() || other.name().isEmpty() || isCalled(one.name(), other.name()));
@@ -66,7 +66,7 @@ final class MachineFindings {
         return machine.id().isEmpty() ? name : name + " (" + machine.id() + ")";
     }
 
-    /** Names are the same with and without their domain. */
+    /** Compares host names, ignoring the domain if only one name has it. */
     private static boolean isCalled(String name, String host) {
         if (name.isEmpty() || host.isEmpty()) {
             return false;

@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * Nodes that were switched on, as the form shows them.
  *
- * @param headline how many are still waited for
- * @param since how long they have been waited for
- * @param rows those that are still waited for
+ * @param headline says how many nodes the run still waits for
+ * @param since how long the run has waited
+ * @param rows the nodes that the run still waits for
  */
 public record NodesView(String headline, String since, String updated, List<Row> rows) {
 
@@ -20,9 +20,9 @@ public record NodesView(String headline, String since, String updated, List<Row>
     /**
      * One node.
      *
-     * @param node where it stands, for forms that show the thing and its node
-     * @param state how it is, and what is missing
-     * @param answers whether it answers, and only is not yet as far as it has to be
+     * @param node the node's name, for forms that show an item beside its node
+     * @param state the node's state, and what is missing
+     * @param answers whether the node answers and is merely not ready yet
      */
     public record Row(String what, String node, String state, boolean answers) {}
 }

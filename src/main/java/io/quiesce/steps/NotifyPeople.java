@@ -14,7 +14,6 @@ import io.quiesce.work.Step;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** <i>Notify people</i>: tells groups what the diagram says to them, and does not wait until they have heard it. */
 @Described(
         name = "Notify people",
         text =

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 /**
- * Proves that the management controllers of the inventory are those of their nodes: in each plan, and once more before power
- * is cut. See {@link Ownership} for what a proof is.
+ * Verifies that each management controller in the inventory belongs to its node. The check runs for each plan, and
+ * again before power is cut. {@link Ownership} defines what counts as proof.
  */
 @Component
 public final class OwnControllers {
@@ -39,7 +39,7 @@ public final class OwnControllers {
         this.transcript = transcript;
     }
 
-    /** Keeps what proves the controllers of nodes that may be silent the next time. */
+    /** Stores the identities of the nodes, so that their controllers can be verified when the nodes are silent. */
     public void remember(String cluster, CommandRunner runner) {
         List<Target> controlled =
                 nodes(cluster).stream().filter(this::hasController).toList();
@@ -48,20 +48,18 @@ public final class OwnControllers {
         }
     }
 
-    /** What a person should know of the controllers before nodes are shut down. */
     public List<Finding> beforeShutdown(String cluster, CommandRunner runner) {
         return findings(cluster, nodes(cluster), runner).ofShutdown();
     }
 
-    /** What a person should know of the controllers before nodes are switched on. */
     public List<Finding> beforeRestart(String cluster, CommandRunner runner) {
         return findings(cluster, nodes(cluster), runner).ofRestart();
     }
 
     /**
-     * Looks at the whole cluster, and says for which of these nodes a person has to cut the power.
+     * Probes the whole cluster and returns the targets whose power a person must cut. The caller may cut the others.
      *
-     * @return why, as the end of a sentence; the power of all others may be cut now
+     * @return the reason for each node, as the end of a sentence
      */
     public Map<Target, String> notToCut(Collection<Target> targets, CommandRunner runner) {
         if (targets.isEmpty()) {
@@ -75,9 +73,9 @@ public final class OwnControllers {
     }
 
     /**
-     * Asks only the controllers of these nodes, and says which of them a person has to switch on.
+     * Probes only the targets and returns those that a person must switch on. The caller may switch on the others.
      *
-     * @return why, as the end of a sentence; all others may be switched on
+     * @return the reason for each node, as the end of a sentence
      */
     public Map<Target, String> notToSwitchOn(Collection<Target> targets, CommandRunner runner) {
         if (targets.isEmpty()) {
@@ -90,8 +88,8 @@ public final class OwnControllers {
     }
 
     /**
-     * Keeps the power of all nodes before a run switches one off or on. So its change can prove its controller. Nothing is
-     * kept if several are switched together, if the controller is proved already, or while another run may switch nodes too.
+     * Stores the power state of all nodes before a run switches one, so that the change can prove its controller.
+     * Stores nothing if several nodes are switched, the controller is already proved, or another run holds a lease.
      */
     public void beforeChange(String rootId, Collection<Target> switched, CommandRunner runner) {
         controllers.keepBefore(rootId, Map.of());
@@ -108,12 +106,12 @@ public final class OwnControllers {
         controllers.keepBefore(rootId, power);
     }
 
-    /** Looks again after a node has gone off, and keeps it if that proves its controller. */
+    /** Probes again after a node has gone off. Records the proof if the change proves its controller. */
     public void wentOff(String rootId, Target target, CommandRunner runner) {
         changed(rootId, target, PowerChange.Power.ON, runner);
     }
 
-    /** Looks again after a node has come up, and keeps it if that proves its controller. */
+    /** Probes again after a node has come up. Records the proof if the change proves its controller. */
     public void cameUp(String rootId, Target target, CommandRunner runner) {
         changed(rootId, target, PowerChange.Power.OFF, runner);
     }

@@ -11,24 +11,24 @@ import java.util.TreeMap;
 /**
  * Whether the management controller that the inventory names for a node is the node's own. Pure.
  *
- * <p>A controller is proved by the UUID of its machine, or by its power that changed with the node. A name that it shows
- * proves nothing, because people write such names.
+ * <p>Two things count as proof: the controller reports the node's UUID, or its power state changed with the node. A
+ * name that the controller shows proves nothing, because people enter such names.
  */
 sealed interface Ownership {
 
-    /** It is the node's own. */
+    /** The controller belongs to the node. */
     record Own() implements Ownership {}
 
-    /** Nothing speaks against it, and nothing proves it. */
+    /** There is no evidence either way. */
     record Unproved() implements Ownership {}
 
-    /** It shows the UUID of another node. */
+    /** The controller reports the UUID of another node. */
     record OfAnother(Target owner) implements Ownership {}
 
     /**
-     * It says that the node is off, and the node answers.
+     * The controller says "off", but the node answers.
      *
-     * @param owner whose it is, if its UUID tells
+     * @param owner the node that the controller belongs to, if its UUID identifies one
      */
     record Contradicted(Optional<Target> owner) implements Ownership {}
 
@@ -60,7 +60,7 @@ sealed interface Ownership {
         return !owners.isEmpty() || node.changed() ? new Own() : new Unproved();
     }
 
-    /** The nodes that are the one machine with this UUID; none if several machines or controllers show it. */
+    /** Returns the nodes whose machine has this UUID; none if several machines or controllers report it. */
     private static List<ControlledNode> owners(SystemUuid uuid, Collection<ControlledNode> all) {
         List<ControlledNode> owners = all.stream()
                 .filter(node -> node.system().filter(uuid::equals).isPresent())

@@ -2,7 +2,7 @@ package io.quiesce.steps;
 
 import java.time.Duration;
 
-/** How long to wait until the next look: what changes is noticed soon, and nobody is hammered for hours. Pure. */
+/** Backoff for polling. An early change is noticed soon, and a long wait puts little load on the hosts. Pure. */
 public final class Pauses {
 
     private Pauses() {}

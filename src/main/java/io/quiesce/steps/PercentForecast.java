@@ -7,17 +7,14 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * When things that each say how far they are will all be done, if each goes on as it did; pure. They go on side by side: the
- * one that needs longest decides.
- */
+/** Extrapolates the end of a drain from percentages. Items progress in parallel, so the slowest decides. Pure. */
 final class PercentForecast {
 
     private static final double ALL = 100;
 
     private PercentForecast() {}
 
-    /** What was left at one moment. */
+    /** The rows of one sample. */
     record Look(Instant at, List<Drains.Row> rows) {
 
         Look {
@@ -35,10 +32,10 @@ final class PercentForecast {
     }
 
     /**
-     * How long it will take from the last look on.
+     * Returns the time remaining after the last sample.
      *
-     * @param looks those that the forecast is made from, the oldest first; at least one
-     * @return empty if something that is left does not say how far it is, or has not come on
+     * @param looks the samples, oldest first; at least one
+     * @return empty if a remaining item has no percentage or has made no progress
      */
     static Optional<Duration> of(List<Look> looks) {
         Duration longest = Duration.ZERO;
@@ -62,7 +59,7 @@ final class PercentForecast {
         double before = now;
         for (int i = looks.size() - 2; i >= 0; i--) {
             Double then = looks.get(i).percent(what);
-            // what is less far than before has begun anew: only what came after that counts
+            // a drop in the percentage means a restart, so only the later samples count
             if (then == null || then > before) {
                 break;
             }

@@ -1,11 +1,11 @@
 package io.quiesce.steps;
 
 /**
- * One difference between the plan that a person agreed to and the one that a later look led to, as the form of the plan shows it.
+ * One difference between the approved plan and the plan of a later survey, as the form shows it.
  *
- * @param change in which way it differs
+ * @param change the kind of difference
  * @param where a node, a volume or a cluster
- * @param what is done there, or was found there
+ * @param what the act or the finding
  */
 record PlanChange(String change, String where, String what) {
 

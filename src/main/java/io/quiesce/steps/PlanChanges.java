@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Decides whether an agreement to one plan holds for a later one. Pure.
+ * Decides whether the approval of a plan also covers a later plan. Pure.
  *
- * <p>It holds if the same is going to be done, and nothing is found that needs an agreement which was not given. A finding that only
- * informs needs none. What is better than before needs none either.
+ * <p>It does if the acts are the same and no new finding blocks or needs consent. Findings that only inform, or that
+ * have improved, need no new approval.
  */
 final class PlanChanges {
 
     private PlanChanges() {}
 
-    /** What a person has to agree to anew, the findings first; empty if the agreement holds. */
+    /** Returns the changes that need a new approval, findings first; empty if the approval still holds. */
     static List<PlanChange> between(Surveyed agreed, Surveyed now) {
         List<PlanChange> changes = new ArrayList<>();
         now.findings().stream()

@@ -5,9 +5,9 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How long a plan is believed.
+ * How long a plan stays valid.
  *
- * @param freshFor so old may a plan be when a person approves it; one that is older is surveyed again, and with zero each is
+ * @param freshFor the age at approval from which a plan is surveyed again; zero means always
  */
 @ConfigurationProperties("quiesce.plan")
 public record PlanSettings(@DefaultValue("15m") Duration freshFor) {

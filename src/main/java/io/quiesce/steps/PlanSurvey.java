@@ -2,9 +2,9 @@ package io.quiesce.steps;
 
 import io.quiesce.work.Step;
 
-/** A step that looks at a cluster and makes the plan of a run. It changes nothing there, so it may look again at any time. */
+/** A step that probes a cluster and makes the plan of a run. It changes no host, so it is safe to repeat. */
 public interface PlanSurvey extends Step {
 
-    /** As what it keeps its plan. */
+    /** Returns the type of the plan that this step stores. */
     Class<? extends Surveyed> plan();
 }

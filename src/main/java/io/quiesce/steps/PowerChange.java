@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Decides whether one node alone changed its power between two looks. Only then does it prove that the controller whose
- * power changed is the node's own. Pure.
+ * Decides whether exactly one node changed its power state between two probes. Only such a change proves that a
+ * controller belongs to the node. Pure.
  *
- * <p>Say the controllers of two nodes are exchanged, and both nodes go off: each controller seems to follow its node. So the
- * power of every other node must be known, and the same in both looks. Then no exchange within the cluster can pass.
+ * <p>If two nodes with swapped controllers both go off, each controller seems to follow its node. Every other node's
+ * power must therefore be known and unchanged. That rules out any swap within the cluster.
  */
 final class PowerChange {
 
@@ -20,7 +20,7 @@ final class PowerChange {
     enum Power {
         ON,
         OFF,
-        /** They do not agree, or one of them did not say. */
+        /** Node and controller disagree, or the state of one is unknown. */
         UNCLEAR
     }
 

@@ -7,7 +7,6 @@ import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.springframework.stereotype.Component;
 
-/** <i>Arm the limit again</i>: a person said "wait"; from now on it counts afresh whether anything moves. */
 @Described(
         name = "Arm the limit of a drain again",
         text = "A person chose to wait: from now on it counts afresh whether anything moves. It asks no " + "node.",

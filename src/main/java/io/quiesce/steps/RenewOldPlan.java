@@ -20,10 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Renew old plan</i>: lets the step that made the plan look again, if the plan was old when a person approved it. The agreement
- * goes over to the new plan only if {@link PlanChanges} finds nothing that needs another one.
- */
+/** The approval carries over to the new plan only if {@link PlanChanges} finds no change that needs another. */
 @Described(
         name = "Renew old plan",
         text = "The step stands behind the approval of a plan. A plan that is younger than quiesce.plan.fresh-for "
@@ -67,7 +64,7 @@ final class RenewOldPlan implements Step {
     public Outcome run(Assignment assignment) {
         String rootId = assignment.rootId();
         Plans.Kept kept = kept(rootId);
-        // nobody has approved the plan yet if this engine was killed between the second survey and the end of this step
+        // the plan is unapproved if the engine was killed between the second survey and the end of this step
         if (kept.approvedBy() != null && isFresh(kept)) {
             return Outcome.done();
         }
@@ -115,7 +112,7 @@ final class RenewOldPlan implements Step {
         return new Failure("Renew old plan", "", "", "", text, "Nothing can be skipped here.", List.of());
     }
 
-    /** The new plan as its form shows it, with what has changed. */
+    /** Adds the changes to the view of the new plan. */
     private Outcome.Done withChanges(Outcome.Done looked, Agreed agreed, List<PlanChange> changes) {
         Map<String, Object> shown = new HashMap<>(looked.shown());
         ObjectNode view = json.valueToTree(shown.get("planView"));

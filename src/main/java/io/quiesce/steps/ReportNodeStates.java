@@ -17,10 +17,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Record state of nodes</i>: says of each node whether it is up, down, or not known, and what was taken from the one that
- * was to leave.
- */
 @Described(
         name = "Record state of nodes",
         version = 2,
@@ -85,7 +81,7 @@ final class ReportNodeStates implements Step {
         return Outcome.done(Map.of("mayBeOff", mayBeOff), Map.of("nodeStates", states));
     }
 
-    /** None are there to be asked if the run never took a cluster, or if its cluster has left the inventory. */
+    /** Returns an empty map if the run never took a lease, or if its cluster has left the inventory. */
     private Map<Target, Sighting> look(Assignment assignment) {
         List<Target> targets = leases.ofRunIfAny(assignment.rootId())
                 .flatMap(lease -> inventory.cluster(lease.cluster()))
@@ -96,7 +92,7 @@ final class ReportNodeStates implements Step {
         return targets.isEmpty() ? Map.of() : stillThere.ask(targets, assignment.runner());
     }
 
-    /** What each node says by itself: one whose power is on may hang, or be on its way down. */
+    /** Counts a node as up only if it answers. A node that has power may hang or be shutting down. */
     private static Map<String, NodePresence> bySelf(Map<Target, Sighting> seen) {
         Map<String, NodePresence> nodes = new TreeMap<>();
         seen.forEach((target, sighting) -> nodes.put(

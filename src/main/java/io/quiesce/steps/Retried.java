@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
-/** What a person was told that nobody could tell how it is, and has said since that the step shall be tried again. */
+/** Finds the nodes that a failure showed as unclear when a person chose to retry the step. */
 @Component
 public final class Retried {
 
-    /** With this began what earlier releases said of such a node; they wrote no list. */
+    /** Earlier releases stored no list of unclear nodes. Their message for such a node began with this text. */
     private static final String SAID_EARLIER = "it could not be asked to go off, and whether it is off is not known";
 
     private final Transcript transcript;
@@ -25,9 +25,9 @@ public final class Retried {
     }
 
     /**
-     * Nodes by name; none if the last decision of the run was another, or was about another step.
+     * Returns the node names; none unless the run's last decision was to retry this step.
      *
-     * @param step the name of the step, as its failure has it
+     * @param step the step name used in the failure
      */
     public Set<String> unclear(String rootId, String step) {
         List<Transcript.Decision> last = transcript.lastDecisions(rootId, 1);

@@ -30,25 +30,25 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Answers <i>Resolve failure</i> with "retry" once the nodes are as the failed step needed them. Whoever has claimed the task is
- * about to answer it, and may be repairing the nodes for another answer.
+ * Answers <i>Resolve failure</i> with "retry" once the nodes are in the state that the failed step needed. Leaves a
+ * claimed task alone, because its assignee may be preparing the nodes for another answer.
  *
- * <p>It goes on beside the question and stands in no diagram. What it answers has to be safe without a person: so it does that only
- * a few times, and believes that a node is off only if the power control says so. A host that hangs, or starts anew, may look off.
+ * <p>Runs while the task is open; no diagram uses it. To be safe without a person, it retries only a few times. A node
+ * counts as off only if its power control says so, since a hung or rebooting host can look off.
  */
 @Component
 final class RetryOnceMended implements Step {
 
     private static final Logger log = LoggerFactory.getLogger(RetryOnceMended.class);
 
-    /** Whom the record names, and with which rights. */
+    /** The user name and the group under which Quiesce answers. */
     private static final String ITSELF = "Quiesce";
 
     private static final String OPERATOR = "operator";
     private static final String RETRY = "retry";
     private static final int MOST_RETRIES = 3;
 
-    /** Hours later nobody expects that a run goes on by itself. */
+    /** The time limit for automatic retries. Operators do not expect a run to resume by itself hours later. */
     private static final Duration LONGEST = Duration.ofHours(1);
 
     private final TaskQuestions questions;
@@ -121,7 +121,7 @@ final class RetryOnceMended implements Step {
         Collection<Sighting> seen = stillThere.ask(nodes, assignment.runner()).values();
         if (seen.stream()
                 .anyMatch(node -> node.isLockedOut() || !failure.notDown().isEmpty() && node.isDownByNetworkAlone())) {
-            // a power control may shut out who tries a wrong login again and again
+            // a power control may lock the account after repeated failed logins
             return Outcome.done();
         }
         if (!isMended(failure, seen)) {
@@ -135,7 +135,7 @@ final class RetryOnceMended implements Step {
         return tasks.createTaskQuery().taskId(task).taskAssigned().count() > 0;
     }
 
-    /** Not where an editor's form asks for more, or where two people decide it. */
+    /** False if the form has extra fields, or if a retry needs a second person. */
     private boolean offersRetry(String task) {
         return questions
                 .of(task, "", List.of())
@@ -145,7 +145,7 @@ final class RetryOnceMended implements Step {
                 .anyMatch(choice -> choice.value().equals(RETRY) && !choice.force());
     }
 
-    /** How often it has answered so. An answer counts for each step if its form did not show which one had failed. */
+    /** Counts the automatic retries of a step. A retry whose form named no step counts for every step. */
     private long retries(String rootId, String step) {
         return transcript.shownWhen(rootId, RETRY, ITSELF).stream()
                 .map(this::failureShown)
@@ -153,7 +153,6 @@ final class RetryOnceMended implements Step {
                 .count();
     }
 
-    /** Pure. */
     static boolean isMended(Failure failure, Collection<Sighting> seen) {
         return seen.stream().allMatch(failure.notDown().isEmpty() ? Sighting::answers : Sighting::isProvedOff);
     }

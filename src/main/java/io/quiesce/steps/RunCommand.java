@@ -8,13 +8,11 @@ import io.quiesce.work.Step;
 import org.springframework.stereotype.Component;
 
 /**
- * <i>Run command on nodes</i>: runs a command line of the diagram on some nodes of the cluster that the run holds; what an editor
- * needs who writes no Java.
+ * Takes the command only from the diagram, and the run's node only from the lease. Any user who completes a task could
+ * write process variables of those names.
  *
- * <p>Which command it is stands in the diagram and nowhere else: a process variable of that name is not looked at, since
- * whoever completes a task could write it. For the same reason the node that the run is about is that of the lease. What the
- * command does is not known here, so nothing is looked at before it: an act is started at most once for one visit of the task,
- * because its id stays the same when the step is done again.
+ * <p>Quiesce does not know what the command does, so it has no probe of its own for it. An act keeps its id when the
+ * step is repeated, and therefore starts at most once per visit of the task.
  */
 @Described(
         name = CommandOrder.STEP,
@@ -149,7 +147,7 @@ final class RunCommand implements Step {
 
     static final String BEAN = "runCommand";
 
-    /** In the grammar that Java and the Modeler share. */
+    /** Uses only the regex syntax that Java and the Modeler share. */
     static final String COMMAND = "(?![^\\n\\r]*[$#]\\{)[^\\n\\r]{1,3900}";
 
     static final String ONE_LINE = "must be one line of 3900 characters at the most, without ${ or #{";

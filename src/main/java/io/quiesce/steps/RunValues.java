@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * The values that may stand in the commands of a run: what it was started with, the facts of its cluster, and answers of hosts.
- * None is a process variable, since whoever completes a task could write it.
+ * The placeholder values for a run's commands: start inputs, cluster facts and answers of hosts. None is read from a
+ * process variable, because any user who completes a task can write those.
  */
 @Component
 final class RunValues {
 
-    /** More than there are between a shutdown and the restart after it. */
+    /** How many runs to look back: more than occur between a shutdown and its restart. */
     private static final int LOOKED_AT = 50;
 
     private final RunRecords rows;
@@ -40,7 +40,7 @@ final class RunValues {
         this.json = json;
     }
 
-    /** All of them by name. What a person gave at the start takes the place of a fact of the same name. */
+    /** Returns all values by name. A start input overrides a cluster fact of the same name. */
     Map<String, List<String>> of(Lease lease, Cluster cluster) {
         Map<String, List<String>> values = new HashMap<>(cluster.facts());
         values.putAll(records.of(lease.rootId()).values());
@@ -52,12 +52,11 @@ final class RunValues {
         return values;
     }
 
-    /** Keeps what a host answered, in place of an earlier answer of that name. */
+    /** Stores a host's answer, replacing any earlier answer of that name. */
     void keep(String rootId, String name, List<String> values) {
         records.change(rootId, record -> record.with(Map.of(name, values)));
     }
 
-    /** How far a command has come since the run came to its task. */
     Visit visit(Assignment assignment) {
         return records.of(assignment.rootId())
                 .visits()
@@ -77,7 +76,7 @@ final class RunValues {
         records.change(rootId, record -> record.withOff(node));
     }
 
-    /** From now on a later shutdown asks the node again. */
+    /** Stops treating the node as off, so that a later shutdown asks it again. */
     void mayComeUp(String rootId, String node) {
         if (off(rootId).contains(node)) {
             records.change(rootId, record -> record.withUp(node));
@@ -101,7 +100,7 @@ final class RunValues {
         }
     }
 
-    /** Keeps the fields of a start form that no step knows. What a person left empty has no value. */
+    /** Stores the editor's extra fields of the start form, except the empty ones. */
     void keepStart(String rootId, Map<String, @Nullable Object> fields) {
         Map<String, List<String>> values = new HashMap<>();
         fields.forEach((name, value) -> {
@@ -115,7 +114,7 @@ final class RunValues {
         }
     }
 
-    /** A list of choices comes as JSON, or as a list of Java. */
+    /** A multiple choice arrives as a JSON array or as a Java collection. */
     private List<String> texts(@Nullable Object value) {
         if (value instanceof SpinJsonNode spin) {
             return texts(tree(spin.toString()));

@@ -26,10 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.stereotype.Component;
 
-/**
- * Proves that the machine at the address of a node is the one that is meant: in each plan, and once more just before a
- * step acts on it.
- */
+/** Verifies that the expected machine answers at a node's address: for each plan, and again before a step acts. */
 @Sends(value = "cat /etc/machine-id, hostname", source = "systemd 252, machine-id(5); hostname(1)", seen = "252")
 @Component
 public final class SameMachines implements ActGuard {
@@ -48,7 +45,7 @@ public final class SameMachines implements ActGuard {
         this.inventory = inventory;
     }
 
-    /** Keeps which machines a survey saw. Says what is odd about them, and about the diagram that is to act on them. */
+    /** Stores the machines that a survey saw. Returns the findings about them and about the run's diagram. */
     public List<Finding> look(String rootId, String cluster, Collection<Machine> seen) {
         machines.keep(rootId, cluster, seen);
         List<String> names = inventory.clusters().stream()
@@ -60,7 +57,7 @@ public final class SameMachines implements ActGuard {
         return findings;
     }
 
-    /** A person agreed to the plan for these machines. */
+    /** Marks the surveyed machines as approved along with the plan. */
     void agreed(String rootId) {
         machines.approve(rootId);
     }
@@ -99,7 +96,7 @@ public final class SameMachines implements ActGuard {
             return runner.stop(target, idPrefix);
         }
 
-        /** Not within the map: it would let a node that hangs hold up others. */
+        /** Avoids {@code computeIfAbsent}: a hanging node would hold the map's lock and block other nodes. */
         private Optional<CommandResult> look(Target target) {
             Optional<CommandResult> before = looked.get(target);
             if (before != null) {

@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/** <i>Sample by a command</i>: asks one node what is left to wait for, with the command of whoever calls the phase. */
 @Described(
         name = "Sample by a command",
         text = "The step asks one node how much is left to wait for. The command stands in the call of Wait until.",
@@ -122,7 +121,9 @@ final class SampleCommand implements Step {
         return Outcome.disturbed(Failures.onNodes(STEP, silent, line, "", SKIPPING));
     }
 
-    /** A command that reports by its exit code may time out until all is done. One that cannot run tells nothing. */
+    /**
+     * Whether the result is a sample. In mode {@code code}, an exit by timeout(1) counts; a failure to run does not.
+     */
     static boolean tells(String how, Exited exited) {
         return exited.ok() || how.equals(AnswerForm.CODE) && exited.hasRun();
     }

@@ -7,8 +7,8 @@ import java.util.Locale;
 /**
  * A finding as the forms of plans show it.
  *
- * @param severity for the conditions in forms, those of earlier releases included
- * @param importance what people read
+ * @param severity the value that conditions in forms test, including forms of earlier releases
+ * @param importance the label shown to people
  */
 public record ShownFinding(String severity, String importance, String subject, String text) {
 

@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/** <i>Shut down hosts</i>: asks nodes of any stack to shut down, each once it has proved to be the machine of the plan. */
 @Described(
         name = "Shut down hosts",
         text =
@@ -31,7 +30,7 @@ final class ShutDownHosts implements Step {
     static final String STEP = "Shut down hosts";
     private static final String SKIPPING = "These nodes stay on; the run goes on with the rest.";
 
-    /** At both steps people may go on without a host. */
+    /** The two steps at which a person can skip a host. */
     static final Set<String> PHASE = Set.of(STEP, WaitUntilHostsAreOff.STEP);
 
     private final AnyPlan plans;
@@ -73,7 +72,7 @@ final class ShutDownHosts implements Step {
                 .flatMap(stack -> stack.owedBeforeOff(assignment, going).stream())
                 .findFirst();
         if (owed.isPresent()) {
-            // whoever skips this lets the nodes stay on, and does not give up what is owed
+            // skipping this failure leaves the nodes on; it does not waive the debt
             return Outcome.disturbed(
                     owed.get().about(STEP, going.stream().map(Target::node).toList()));
         }

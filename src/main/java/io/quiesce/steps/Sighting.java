@@ -10,12 +10,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What was seen of a node from two sides: its network, and its power control where it has one that can be read. It is
- * down only if neither side says otherwise; a power control that does not answer leaves it unknown. Pure.
+ * The state of a node according to the network and, if readable, its power control. The node is down only if neither
+ * source disagrees. A power control that does not answer leaves the state unknown. Pure.
  *
- * @param probe how the smallest command ended
- * @param power what its power control said; empty where there is none to read, or where it was not asked because the
- *     node answers
+ * @param probe the result of a trivial command
+ * @param power the state that the power control reported; empty if there is none to read, or if the node answered
  */
 public record Sighting(CommandResult probe, Optional<PowerState> power) {
 
@@ -29,7 +28,7 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
         return power.get() instanceof PowerState.Unknown ? NodePresence.UNKNOWN : NodePresence.UP;
     }
 
-    /** Whether its power control can tell more than this: the node was silent, or nobody got as far as it. */
+    /** Whether to ask the power control: the node was silent, or the connection never got as far as the node. */
     public static boolean mayBeOff(CommandResult probe) {
         return NodePresence.of(probe) == NodePresence.DOWN || isNoWay(probe) || isNotStarted(probe, Reason.SILENT);
     }
@@ -42,7 +41,7 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
         return probe instanceof NotStarted notStarted && notStarted.reason() == reason;
     }
 
-    /** Whether nobody got as far as the node, which says nothing of it. */
+    /** Whether the name lookup or the jump host failed. That says nothing about the node itself. */
     public boolean isNoWay() {
         return isNoWay(probe);
     }
@@ -56,28 +55,28 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
         return presence() == NodePresence.DOWN;
     }
 
-    /** Whether its power control, and not its network alone, says that it is off. */
+    /** Whether the power control confirms that the node is off. */
     public boolean isProvedOff() {
         return isDown() && power.isPresent();
     }
 
-    /** Whether it looks off, and no power control can tell. */
+    /** Whether the node seems off and has no readable power control to confirm it. */
     public boolean isDownByNetworkAlone() {
         return isDown() && power.isEmpty();
     }
 
-    /** Whether nothing at all answers where it is, and no power control says that it is on. */
+    /** Whether the node counts as down and nothing at all answers at its address. */
     public boolean isOutOfReach() {
         return isDown() && isNotStarted(probe, Reason.UNREACHABLE);
     }
 
-    /** Whether its power control does not let Quiesce in: waiting does not help. */
+    /** Whether the power control refused the login. Waiting does not help then. */
     public boolean isLockedOut() {
         return power.filter(state -> state instanceof PowerState.Unknown unknown && unknown.loginRefused())
                 .isPresent();
     }
 
-    /** What each side says, where the power control was asked; otherwise empty. */
+    /** Describes both the network and the power state; empty if the power control was not asked. */
     public Optional<String> bothSides() {
         return power.map(state -> network() + power(state));
     }
@@ -92,9 +91,9 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
     }
 
     /**
-     * Why a node does not count as down, for one that {@link #isDown} refuses.
+     * Explains why the node does not count as down. Call it only if {@link #isDown} is false.
      *
-     * @param waited how long ago it was asked to go down
+     * @param waited how long ago the node was asked to go down
      */
     public String notDown(Duration waited) {
         String since = " " + Drains.words(waited) + " after it was asked to go down";
@@ -105,7 +104,7 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
                         : "it is not known whether it is down" + since + ": " + Reading.why(probe));
     }
 
-    /** What a person should know about a node that does not answer. */
+    /** Describes a node that does not answer, for the operator. */
     public String silence() {
         return bothSides().orElseGet(() -> "it does not answer: " + Reading.why(probe));
     }

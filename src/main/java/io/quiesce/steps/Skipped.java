@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
-/** What people have gone on without in a run: the things that had failed when they chose to skip. */
+/** Finds the objects, such as nodes or volumes, whose failure a person chose to skip in a run. */
 @Component
 public final class Skipped {
 
@@ -24,17 +24,17 @@ public final class Skipped {
         this.json = json;
     }
 
-    /** By name, such as nodes or volumes. */
+    /** Returns the names of the skipped objects. */
     public Set<String> of(String rootId) {
         return of(transcript.shownWhen(rootId, "skip"), step -> true, json);
     }
 
-    /** As {@link #of(String)}, but only what these steps could not do, by the names that people know. */
+    /** Like {@link #of(String)}, but only for the steps with these display names. */
     public Set<String> of(String rootId, Set<String> steps) {
         return of(transcript.shownWhen(rootId, "skip"), steps::contains, json);
     }
 
-    /** How often people have gone on without one of these steps. */
+    /** Counts the skipped failures of these steps. */
     int times(String rootId, Set<String> steps) {
         return failures(transcript.shownWhen(rootId, "skip"), steps::contains, json)
                 .size();

@@ -13,17 +13,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What is known of a stack beyond its word, as one bean. A stack without one is worked by the shared steps alone.
+ * The stack-specific behaviour, one bean per stack. A stack without such a bean uses only the shared steps.
  *
- * <p>The shared steps ask every such bean about a run; one that has no record of the run adds nothing. The inventory and the engine
- * are made with the help of these beans, so whatever they need of either they may ask for only when they are called.
+ * <p>The shared steps ask every implementation about a run; one that has no record of the run adds nothing. The
+ * inventory and the engine depend on these beans, so an implementation must look up both lazily.
  */
 public interface StackSupport {
 
-    /** Its word, and what the inventory may say of its clusters. */
+    /** Returns the stack, which defines its name and the inventory entries allowed for its clusters. */
     Stack stack();
 
-    /** With what the runbooks of the stack are started beside cluster and reason, by their ids. */
+    /** Returns the start variables other than cluster and reason, by runbook id. */
     Map<String, Map<String, StartSetting>> runbooks();
 
     /** The nodes that the run has switched off, so that nothing of the run is left there. */
@@ -32,50 +32,50 @@ public interface StackSupport {
     }
 
     /**
-     * Tells what the run owes before nodes of the stack may go off, whichever step wants that; empty if it owes nothing, and for a run
-     * on another stack.
+     * Returns a failure if the run still owes work before these nodes may go off, whichever step asks. Returns empty if
+     * nothing is owed or the run is on another stack.
      */
     default Optional<Failure> owedBeforeOff(Assignment assignment, Collection<Target> going) {
         return Optional.empty();
     }
 
-    /** Removes what the run has made on its nodes beside processes. May be repeated. */
+    /** Removes the run's leftovers from its nodes, other than processes. Safe to repeat. */
     default Remains cleanUp(Assignment assignment) {
         return Remains.NONE;
     }
 
-    /** Why nothing of the run may be ended any more, as the beginning of a sentence; empty as long as it may. */
+    /** Returns why the run is past its point of no return, as the start of a sentence; empty if it is not. */
     default Optional<String> noWayBack(String rootId) {
         return Optional.empty();
     }
 
-    /** A step that all stacks share has failed: a person decides about this failure next, and not about an earlier one. */
+    /** Called when a shared step fails. The next decision is about this failure, not an earlier one. */
     default void sharedStepFailed(String rootId, String step) {}
 
-    /** What the run has taken from a node and not put back, in a sentence. */
+    /** Describes in one sentence what the run took from a node and did not put back. */
     default Optional<String> notPutBack(String rootId) {
         return Optional.empty();
     }
 
-    /** What the run owes now that it is over. It is told from what is kept; no host is asked. */
+    /** Returns the debts of a finished run from stored records, without asking any host. */
     default List<Debt> owed(String rootId) {
         return List.of();
     }
 
     /**
-     * Virtual machines that ran before the run and are off now. The hosts are asked.
+     * Asks the hosts which virtual machines ran before the run and are off now.
      *
-     * @param nodes what each node said by itself just now; only those that are up are asked
+     * @param nodes the result of a fresh probe of each node; only nodes that are up are asked
      */
     default List<String> machinesOff(Assignment assignment, Map<String, NodePresence> nodes) {
         return List.of();
     }
 
     /**
-     * What came of a clean-up.
+     * The result of a clean-up.
      *
      * @param done one sentence for each thing that is clean
-     * @param left one sentence for each thing that is not, or is not known to be
+     * @param left one sentence for each thing that is not known to be clean
      */
     record Remains(List<String> done, List<String> left) {
 

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/** <i>Start applications</i>: starts what earlier runs have halted, in the opposite order, and nothing else. */
 @Described(
         name = "Start applications",
         text =
@@ -80,11 +79,11 @@ final class StartApplications implements Step {
         return Outcome.done();
     }
 
-    /** Empty once it runs. */
+    /** Starts the application if needed. Returns the problem, or empty once the application runs. */
     private static Optional<String> started(Applications applications, Target target, Application application) {
         Reading<Boolean> before = applications.runs(target, application);
         if (before instanceof Reading.NotRead<Boolean> || before.asOptional().orElse(false)) {
-            // one that may run is not started a second time
+            // never start an application that may be running already
             return notRunning(before, application);
         }
         Reading<Asked> asked = applications.start(target, application);

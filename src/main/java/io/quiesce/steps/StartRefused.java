@@ -3,7 +3,7 @@ package io.quiesce.steps;
 import io.quiesce.runbooks.ForWhoeverAsked;
 import org.camunda.bpm.engine.ProcessEngineException;
 
-/** A run is not started. Nothing is left behind; the message says what was expected. */
+/** Thrown to refuse the start of a run. Nothing is left behind; the message says what was expected. */
 public final class StartRefused extends ProcessEngineException implements ForWhoeverAsked {
 
     private static final long serialVersionUID = 1L;
@@ -19,7 +19,7 @@ public final class StartRefused extends ProcessEngineException implements ForWho
         this.wanted = wanted;
     }
 
-    /** The same refusal, of a start whose runbook and cluster are known. */
+    /** Returns a copy that also names the runbook and the cluster. */
     StartRefused of(String runbook, String cluster) {
         return new StartRefused(String.valueOf(getMessage()), "%s, %s".formatted(runbook, cluster));
     }

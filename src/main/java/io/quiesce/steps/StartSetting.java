@@ -6,10 +6,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One variable with which a runbook is started, beside cluster and reason.
+ * A start variable of a runbook, other than cluster and reason.
  *
- * @param missing what it is when nobody said, or null if somebody must say
- * @param check gives the value as it is kept, or refuses it with {@link StartRefused}
+ * @param missing the default value, or null if the variable is required
+ * @param check returns the value to store, or throws {@link StartRefused}
  */
 public record StartSetting(@Nullable String missing, UnaryOperator<String> check) {
 
@@ -27,11 +27,7 @@ public record StartSetting(@Nullable String missing, UnaryOperator<String> check
     /** Names that the run leaves out, see {@link LeaveOut}; usually none. */
     public static final StartSetting LEAVE_OUT = new StartSetting("", UnaryOperator.identity());
 
-    /**
-     * A choice of two.
-     *
-     * @param usual the one that is taken when nobody said
-     */
+    /** A choice between two values, with {@code usual} as the default. */
     public static StartSetting choice(String name, String one, String other, String usual) {
         return new StartSetting(usual, value -> {
             if (!value.equals(one) && !value.equals(other)) {

@@ -6,10 +6,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run was started with, checked.
+ * The validated start variables of a run.
  *
  * @param cluster the cluster's name, as given
- * @param reason why, stripped of blanks around it
+ * @param reason the reason for the run, without surrounding whitespace
  * @param settings the other variables of the runbook, with their defaults filled in
  */
 record StartVariables(String cluster, String reason, Map<String, String> settings) {
@@ -19,8 +19,8 @@ record StartVariables(String cluster, String reason, Map<String, String> setting
     /**
      * Checks the variables of a start.
      *
-     * @param known what the runbook takes beside cluster and reason
-     * @throws StartRefused if one is missing, unknown or wrong
+     * @param known the runbook's variables other than cluster and reason
+     * @throws StartRefused if a variable is missing, unknown or invalid
      */
     static StartVariables of(String runbook, Map<String, StartSetting> known, Map<String, @Nullable Object> given) {
         TreeSet<String> unknown = new TreeSet<>(given.keySet());
@@ -35,7 +35,7 @@ record StartVariables(String cluster, String reason, Map<String, String> setting
         String reason = reason(given);
         Map<String, String> settings = new TreeMap<>();
         known.forEach((name, setting) -> settings.put(name, setting(name, setting, given)));
-        // what nobody said, and needs nobody to say, is no setting
+        // drop the optional variables that stayed empty
         settings.values().removeIf(String::isEmpty);
         return new StartVariables(cluster, reason, Map.copyOf(settings));
     }

@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The applications that runs have halted and not started again. Somebody may have moved one between two runs, and on two nodes it
- * would spoil its data. So only the last run that has halted it tells where to start it. Pure.
+ * The applications that runs have halted and not restarted. Only the last run that halted one decides where it starts.
+ * It may have moved between runs, and running on two nodes would corrupt its data. Pure.
  *
- * @param last each where the last run has halted it
- * @param earlier each of them where only earlier runs have halted it
+ * @param last each application with the nodes where it was last halted
+ * @param earlier the same applications with the nodes where only earlier runs halted them
  */
 record StillHalted(List<Halted> last, List<Halted> earlier) {
 
@@ -23,7 +23,7 @@ record StillHalted(List<Halted> last, List<Halted> earlier) {
         earlier = List.copyOf(earlier);
     }
 
-    /** @param runs what runs on one cluster know, the newest first */
+    /** @param runs the records of the runs on one cluster, newest first */
     static StillHalted of(List<DrawnRecord> runs) {
         Set<Halted> started = new HashSet<>();
         Set<String> told = new HashSet<>();
@@ -42,7 +42,7 @@ record StillHalted(List<Halted> last, List<Halted> earlier) {
         return new StillHalted(List.copyOf(last), List.copyOf(earlier));
     }
 
-    /** Tells whoever approves a plan which of them the step starts, and which it does not. */
+    /** Tells the approver which applications the step will start and which it will not. */
     List<Finding> findings(String step) {
         List<Finding> findings = new ArrayList<>();
         findings.add(Finding.informs(

@@ -19,10 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/**
- * Looks whether nodes are there: by the smallest command there is, and, where that finds nobody, by asking the node's
- * power control.
- */
+/** Probes nodes with a trivial command, and asks the power control of each node that does not answer. */
 @Sends(value = "true", source = "POSIX")
 @Component
 public final class StillThere {
@@ -39,7 +36,7 @@ public final class StillThere {
         this.lookout = lookout;
     }
 
-    /** What was seen of each node; at least one must be asked. */
+    /** @param targets at least one node */
     public Map<Target, Sighting> ask(Collection<Target> targets, CommandRunner runner) {
         return fanOut.over(targets, target -> {
             CommandResult probe = runner.run(target, Command.read("still-there", CommandLine.of("true"), DEADLINE));
@@ -50,7 +47,7 @@ public final class StillThere {
         });
     }
 
-    /** Those that answer neither of two looks: one that is up may miss one by chance. None are asked if there are none. */
+    /** Returns the nodes that miss two probes, since a live node may miss one. The targets may be empty. */
     public Map<Target, Sighting> silent(Collection<Target> targets, CommandRunner runner) {
         Map<Target, Sighting> silent = Map.of();
         Collection<Target> left = targets;

@@ -35,7 +35,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** <i>Survey hosts</i>: looks at the hosts of any stack, and makes the plan from the diagram itself. */
 @Described(
         name = "Survey hosts",
         text = "The step looks at every node of the cluster and changes nothing. It finds out whether each node "
@@ -140,7 +139,7 @@ final class SurveyHosts implements PlanSurvey {
         return findings;
     }
 
-    /** Only the task of the first survey says it: a later one is made by {@link RenewOldPlan}. */
+    /** Falls back on the stored plan, because {@link RenewOldPlan} repeats the survey without this input. */
     private boolean mayBeOff(Assignment assignment) {
         return Optional.ofNullable(assignment.inputs().get("off"))
                 .map("yes"::equals)
@@ -212,7 +211,7 @@ final class SurveyHosts implements PlanSurvey {
                     .ofKind("clock"));
         }
         if (!seen.lacks().isEmpty()) {
-            // only the words of a line tell which programs it calls
+            // only informs, since the programs are guessed from the words of the command line
             findings.add(Finding.informs(
                     node,
                     "Programs seem to be missing that commands of the diagram call: %s."

@@ -4,7 +4,7 @@ import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedAct;
 import java.util.List;
 
-/** What a survey led to, as the plan of a run keeps it. */
+/** The result of a survey, stored as the plan of a run. */
 public interface Surveyed {
 
     /** The cluster that the plan is for. */
@@ -13,9 +13,9 @@ public interface Surveyed {
     /** The fingerprint of what is going to be done. */
     String hash();
 
-    /** What is going to be done, one row for each thing, for whoever compares two plans. */
+    /** Returns the planned acts, one row each, for comparing two plans. */
     List<PlannedAct> acts();
 
-    /** What a person should know before agreeing. */
+    /** Returns the findings that a person should read before approving. */
     List<Finding> findings();
 }

@@ -6,11 +6,10 @@ import io.quiesce.plan.PlannedAct;
 import java.util.List;
 
 /**
- * The plan of a run whose diagram alone says what is done: {@link WholePlan} adds that to every plan.
+ * The plan of a run whose acts all come from its diagram. {@link WholePlan} adds those acts.
  *
  * @param cluster the cluster's name
- * @param mayBeOff whether nodes may be off, as the survey was told
- * @param findings what a person should know
+ * @param mayBeOff whether the survey was told that nodes may be off
  */
 record SurveyedDiagram(String cluster, boolean mayBeOff, List<Finding> findings) implements Surveyed {
 

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/** <i>Switch on hosts</i>: asks the power controls of nodes of any stack that do not answer and have no power. */
 @Described(
         name = "Switch on hosts",
         text =
@@ -27,7 +26,7 @@ final class SwitchOnHosts implements Step {
 
     static final String STEP = "Switch on hosts";
 
-    /** At both steps people may go on without a host. */
+    /** The two steps at which a person can skip a host. */
     static final Set<String> PHASE = Set.of(STEP, WaitUntilHostsAnswer.STEP);
 
     private final AnyPlan plans;
@@ -52,7 +51,7 @@ final class SwitchOnHosts implements Step {
             return Outcome.done();
         }
         plans.require(assignment, "switchOnHosts");
-        // one may come up although people go on without it
+        // a node may come up even if a person skips it
         chosen.forEach(target -> records.mayComeUp(assignment.rootId(), target.node()));
         Map<Target, String> byHand = new TreeMap<>();
         request.send(assignment, chosen).forEach((target, asked) -> {

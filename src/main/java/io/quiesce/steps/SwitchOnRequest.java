@@ -40,7 +40,7 @@ public final class SwitchOnRequest {
      */
     public record Progress(boolean underWay, String said) {}
 
-    /** Asks for each node that needs it, and tells the outcome for all of them; none if there are none. */
+    /** Switches on the nodes that need it and returns an outcome for every target. The targets may be empty. */
     public Map<Target, Progress> send(Assignment assignment, Collection<Target> targets) {
         Map<Target, Progress> asked = new TreeMap<>();
         if (!targets.isEmpty()) {

@@ -24,10 +24,7 @@ import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Take lease</i>: checks what the run was started with and takes the cluster, in the start's own transaction. A runbook
- * that another one calls works under the lease of that run.
- */
+/** A runbook that another runbook calls takes no lease. It works under the lease of the calling run. */
 @Described(
         name = "Take lease",
         version = 3,
@@ -139,7 +136,7 @@ final class TakeLease implements JavaDelegate {
     public void execute(DelegateExecution execution) {
         String rootId = ((ExecutionEntity) execution).getRootProcessInstanceId();
         if (!rootId.equals(execution.getProcessInstanceId())) {
-            // fails if the run that calls holds no cluster
+            // throws if the calling run holds no lease
             leases.ofRun(rootId);
             return;
         }

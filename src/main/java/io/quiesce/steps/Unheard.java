@@ -8,17 +8,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Nodes that could not be asked to go off. One may be up without its SSH server, whose port is closed then. Where nothing answers
- * at all a person may have switched it off, and says so by trying again after having been told of just that. Pure.
+ * Nodes that could not be asked to shut down. A node with a closed port may be up without its SSH server. An
+ * unreachable node counts as off once a person has been told about it and has chosen to retry. Pure.
  *
- * @param why for each of which it is not known whether it is off, what to say of it
- * @param told all of which a person was told so, now or before: who tries again has looked at them
+ * @param why the message for each node that does not count as off
+ * @param told all nodes reported as unclear, on this try or before; a retry means that a person has checked them
  */
 record Unheard(Map<Target, String> why, List<String> told) {
 
     static final Unheard NONE = new Unheard(Map.of(), List.of());
 
-    /** @param lookedAt what the last try had {@link #told} */
+    /** @param lookedAt the {@link #told} nodes of the previous try */
     static Unheard of(Map<Target, Sighting> nodes, Set<String> lookedAt) {
         Map<Target, String> why = new TreeMap<>();
         Set<String> told = new TreeSet<>();

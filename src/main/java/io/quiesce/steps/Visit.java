@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How far a command has come since the run came to its task. Immutable.
+ * The progress of a command since the run reached its task. Immutable.
  *
- * @param since when its present turn began
+ * @param since when the current turn began
  * @param begun nodes of this turn on which an act may have begun
  * @param done nodes that had their turn
- * @param answers what nodes have answered on which it ended as expected
+ * @param answers the answers of the nodes where the command ended as expected
  */
 record Visit(Instant since, List<String> begun, List<String> done, Map<String, List<String>> answers) {
 
@@ -33,7 +33,7 @@ record Visit(Instant since, List<String> begun, List<String> done, Map<String, L
         return new Visit(since, all, done, answers);
     }
 
-    /** These nodes had their turn, and the next one begins. What has begun on others goes on. */
+    /** Ends the turn of these nodes and starts the next. Other nodes stay in {@link #begun}. */
     Visit ended(Instant now, Collection<String> nodes, Map<String, List<String>> more) {
         List<String> still = new ArrayList<>(begun);
         still.removeAll(nodes);

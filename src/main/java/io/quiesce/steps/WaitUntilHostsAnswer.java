@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/** <i>Wait until hosts answer</i>: looks, ever more seldom, until each chosen node lets the run in. */
+/** Polls at growing intervals. */
 @Described(
         name = "Wait until hosts answer",
         text = "The step waits until each of the chosen nodes runs commands again. It says nothing of their services.",

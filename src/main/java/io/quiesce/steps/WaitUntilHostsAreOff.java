@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/** <i>Wait until hosts are off</i>: looks, ever more seldom, until no chosen node answers any more and none has power. */
+/** Polls at growing intervals. */
 @Described(
         name = "Wait until hosts are off",
         text =

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The plan of a survey, with the acts that the diagram does by itself.
+ * The plan of a survey together with the diagram's own acts.
  *
- * @param drawn its commands; none where an earlier release made the plan
+ * @param drawn the diagram's own acts; empty if an earlier release made the plan
  */
 record WholePlan(Surveyed plan, List<Row> drawn) implements Surveyed {
 
@@ -23,7 +23,7 @@ record WholePlan(Surveyed plan, List<Row> drawn) implements Surveyed {
         return plan.cluster();
     }
 
-    /** That of the survey alone if there is nothing more, as in earlier releases. */
+    /** Equals the survey's hash if the diagram adds no acts, which matches the hashes of earlier releases. */
     @Override
     public String hash() {
         if (drawn.isEmpty()) {

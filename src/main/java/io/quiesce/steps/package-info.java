@@ -2,9 +2,9 @@
  * The service tasks and the drain that all stacks share.
  *
  * <p>Each service task is one small class: it reads its inputs, calls one verb and translates the outcome. The
- * class, the bean and the label in the diagram have the same words. The package knows {@code command},
+ * class, the bean and the label in the diagram have the same words. The package knows {@code command}, {@code hosts},
  * {@code inventory}, {@code lease}, {@code plan}, {@code power}, {@code runbooks}, {@code transcript} and
- * {@code work}. It knows no stack: each stack hands in a {@link StackSupport}.
+ * {@code work}. It knows no stack: each stack provides a {@link StackSupport}.
  *
  * <p>What a step may trust:
  *
@@ -20,17 +20,17 @@
  * <p>What an editor sees of a step:
  *
  * <ul>
- *   <li>{@link io.quiesce.work.Described} on the class says it. {@code StepDescriptionsTest} compares that with the
- *       code. The test sees names and no conditions: a variable that a step sets on one of two ways counts as set. It
+ *   <li>{@link io.quiesce.work.Described} on the class defines it. {@code StepDescriptionsTest} compares that with the
+ *       code. The test sees names and no conditions: a variable that a step sets in only one branch counts as set. It
  *       finds a name only as a literal, in {@code assignment.input("x")} or in {@code Outcome.done(Map.of("x", …))}.
  *   <li>The element templates and {@code docs/steps.md} are generated from the descriptions. They are checked in,
  *       because Camunda Modeler needs them beside the diagrams. A build only compares them: a build that wrote them
  *       would hide the difference.
- *   <li>A published template never changes under its number. Otherwise the Modeler does not offer the change to
- *       anybody.
+ *   <li>A published template never changes without a new version. Otherwise the Modeler does not offer the
+ *       update.
  *   <li>The Modeler hides the inputs of a task that has a template. So each value that an editor gives is a field
  *       of the template, even one that only hands a variable on, such as {@code ${group}}.
- *   <li>A variable that the run or an earlier step sets is no field. An empty field would write an empty input, and
+ *   <li>A variable that the run or an earlier step sets has no field. An empty field would write an empty input, and
  *       that input would hide the variable.
  * </ul>
  */
