@@ -2,11 +2,11 @@ package io.quiesce.work;
 
 import io.quiesce.command.CommandRunner;
 
-/** What has to be proved before a step acts on a node, whichever diagram or request led to the step. */
+/** A check that must pass before a step acts on a node, whichever diagram or request led to the step. */
 public interface ActGuard {
 
     /**
-     * A runner that sends an act only after the proof, and reads as before.
+     * Wraps a runner so that it sends an act only after the check has passed. Reads are not checked.
      *
      * @param rootId the run that the step belongs to
      */

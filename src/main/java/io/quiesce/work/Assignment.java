@@ -5,17 +5,17 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * What a step is given.
+ * The inputs and the context of a step.
  *
  * @param rootId the run's root process instance id
- * @param workId this piece of work; the same when it is repeated after a crash
+ * @param workId the id of this piece of work; unchanged when the work is repeated after a crash
  * @param step the id of the service task
  * @param person who started the run
- * @param inputs the process variables seen by the task when it was reached, as text. Anybody who may complete a task can
- *     write them: what is destructive is taken from the lease and the plan instead
- * @param round how often this piece of work was put off before; 0 at first
- * @param since when this piece of work was begun
- * @param runner sends commands, each with its line in the transcript
+ * @param inputs the task's variables at the time it was reached, as text. Any user who completes a task can write them,
+ *     so destructive steps rely on the lease and the plan instead
+ * @param round how often this piece of work has been postponed; 0 at first
+ * @param since when this piece of work was created
+ * @param runner sends commands and records each in the transcript
  */
 public record Assignment(
         String rootId,
@@ -31,7 +31,7 @@ public record Assignment(
         inputs = Map.copyOf(inputs);
     }
 
-    /** The same with other inputs. */
+    /** Returns a copy with the inputs replaced. */
     public Assignment with(Map<String, String> others) {
         return new Assignment(rootId, workId, step, person, others, round, since, runner);
     }

@@ -9,7 +9,7 @@ import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.springframework.stereotype.Component;
 
-/** Gives the engine its own calendars, but for that of cron expressions. */
+/** Registers Camunda's standard calendars, but replaces the cycle calendar with {@link CronInZone}. */
 @Component
 final class CalendarPlugin extends AbstractProcessEnginePlugin {
 

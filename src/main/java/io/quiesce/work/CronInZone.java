@@ -9,7 +9,7 @@ import java.util.Date;
 import org.camunda.bpm.engine.impl.calendar.CycleBusinessCalendar;
 import org.camunda.bpm.engine.impl.util.ClockUtil;
 
-/** Takes the hours of a cron expression for those of people, although the engine's own times are in UTC. */
+/** Evaluates cron expressions in the configured time zone, although the engine runs in UTC. */
 final class CronInZone extends CycleBusinessCalendar {
 
     private final ZoneId zone;
@@ -24,12 +24,12 @@ final class CronInZone extends CycleBusinessCalendar {
             return super.resolveDuedate(cycle, start, repeatOffset);
         }
         Instant from = (start == null ? ClockUtil.getCurrentTime() : start).toInstant();
-        // the engine reads the clock on the wall as if it were that of UTC
+        // the engine computes in UTC, so pass it the local time as if that were UTC
         Instant wall = LocalDateTime.ofInstant(from, zone).toInstant(ZoneOffset.UTC);
         Date due = super.resolveDuedate(cycle, Date.from(wall), repeatOffset);
         ZonedDateTime there =
                 LocalDateTime.ofInstant(due.toInstant(), ZoneOffset.UTC).atZone(zone);
-        // in autumn an hour is there twice
+        // one hour occurs twice when daylight saving time ends
         return Date.from((there.toInstant().isAfter(from) ? there : there.withLaterOffsetAtOverlap()).toInstant());
     }
 }

@@ -1,18 +1,18 @@
 package io.quiesce.work;
 
 /**
- * Tells whose a database is, from what was in it before this start.
+ * Decides from a database's contents before this start whether it belongs to a lab.
  *
- * @param owner as the database says
- * @param people whether anybody has a login
- * @param runs whether it knows runs
+ * @param owner the owner recorded in the database
+ * @param people whether the database has any login
+ * @param runs whether the database has any run
  * @param labAdministrator whether a lab made the login {@code admin}, and no engine with an inventory has started since
- * @param file whether it is an H2 file. Only one engine can use it, while others may share a PostgreSQL
+ * @param file whether it is an H2 file, which only one engine can use; several engines may share PostgreSQL
  */
 record DatabasePast(Owner owner, boolean people, boolean runs, boolean labAdministrator, boolean file) {
 
     enum Owner {
-        /** Earlier releases did not say it. */
+        /** Earlier releases recorded no owner. */
         UNKNOWN,
         LAB,
         REAL_HOSTS

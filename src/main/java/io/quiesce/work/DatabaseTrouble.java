@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Says in words why the database cannot be used, and what to do: for the log, and for whoever asks for a page. */
+/** Explains why the database is unusable and what to do, for the log and for error pages. */
 public final class DatabaseTrouble {
 
     private static final int DEEPEST = 20;
@@ -18,7 +18,7 @@ public final class DatabaseTrouble {
 
     private DatabaseTrouble() {}
 
-    /** The words; empty if the trouble is another, or one that only this transaction had. */
+    /** Returns the explanation; empty if the problem lies elsewhere or affects only this transaction. */
     public static Optional<String> of(Throwable problem) {
         boolean unusable = false;
         boolean ofDatabase = false;
@@ -42,7 +42,7 @@ public final class DatabaseTrouble {
         return unusable ? Optional.of(sentence(CLASS_NAME.matcher(why).replaceFirst(""), file)) : Optional.empty();
     }
 
-    /** Classes 08, 53, 57P and 58: no connection, no room, being shut down, a system that fails. */
+    /** SQLSTATE 08, 53, 57P and 58: no connection, out of resources, shutting down, system error. */
     private static boolean isUnusable(SQLException problem) {
         String state = problem.getSQLState();
         return problem instanceof SQLNonTransientConnectionException

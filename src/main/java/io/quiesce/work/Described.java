@@ -7,9 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * What an editor must know of a step who draws it into a diagram and reads no Java. Stands on each class that a diagram
- * may name in {@code camunda:delegateExpression}, and is the one source of its element template, of its section in
- * {@code docs/steps.md} and of what is checked when a diagram is deployed. Read by {@link StepCatalogue}.
+ * Describes a step for editors, who read no Java. Every class that a diagram may name in {@code
+ * camunda:delegateExpression} has this annotation. It is the only source of the step's element template, its section in
+ * {@code docs/steps.md} and its deployment checks. Read by {@link StepCatalogue}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -19,22 +19,22 @@ public @interface Described {
     /** The label in the Modeler: verb and object. */
     String name();
 
-    /** The number of the template; raised with whatever changes in what the editor is offered. */
+    /** The version of the element template. Raise it whenever the template changes. */
     int version() default 1;
 
-    /** What it does, in plain sentences. */
+    /** The description of the step, in plain sentences. */
     String text();
 
     /** Classes that read inputs or set variables for several steps, each with its {@link Part}. */
     Class<?>[] parts() default {};
 
-    /** What it asks of its inputs together. */
+    /** Validates the inputs in combination. */
     Class<? extends InputCheck> check() default InputCheck.Nothing.class;
 
-    /** What it reads beside that. */
+    /** The step's inputs, in addition to those of its {@link #parts}. */
     Input[] inputs() default {};
 
-    /** The process variables that it may set beside that, those for forms included. */
+    /** The variables that the step may set, including those for forms, in addition to those of its {@link #parts}. */
     Sets[] sets() default {};
 
     /** Whether it acts on hosts, so that the run must hold the lease of the cluster. */
@@ -44,39 +44,39 @@ public @interface Described {
     boolean raisesStepFailed() default true;
 
     /**
-     * Whether it fails only by refusing a plan that is not the one that was approved. Nobody can decide about that but an
-     * administrator, so nothing has to catch it: the run stops there with an incident.
+     * Whether the step fails only by refusing a plan that differs from the approved one. Only an administrator can
+     * resolve that, so no boundary event is required. The run stops with an incident.
      */
     boolean refusesOnly() default false;
 
     /** Whether it works on an approved plan: a survey and <i>Approve plan</i> come before it on every path. */
     boolean plan() default false;
 
-    /** The choice that one person has made and another one confirmed before it, such as {@code destroy}. */
+    /** The choice, such as {@code destroy}, that one person must make and another confirm before this step. */
     String force() default "";
 
     /**
-     * What comes before it on every path: the bean of a step. Several in one text, with {@code or} between them, are alternatives.
-     * {@code force:proceed} stands for that choice, confirmed by a second person.
+     * The bean names of the steps that must precede this one on every path. Names joined by {@code or} are
+     * alternatives. {@code force:proceed} stands for that choice, confirmed by a second person.
      */
     String[] needs() default {};
 
-    /** The beans of steps of which one comes after it, before the run ends. */
+    /** The bean names of steps, one of which must follow this step before the run ends. */
     String[] owes() default {};
 
     /** The beans of steps that have to be done again if this one comes after them. */
     String[] undoes() default {};
 
-    /** The input whose choices are taken one after the other, in their order. */
+    /** The name of an input whose choices the diagram must go through in their declared order. */
     String inOrder() default "";
 
     /**
-     * The variable that it sets to true when its work is done; after an exclamation mark, to false. Without it the step counts as
-     * done when it ends.
+     * The variable that the step sets to true when its work is done; a leading {@code !} means false. If empty, the
+     * work is done when the step ends.
      */
     String doneWhen() default "";
 
-    /** What a class reads and sets for each step that works with it. */
+    /** The inputs that a shared class reads, and the variables it sets, for every step that uses it. */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.TYPE)
     @interface Part {
@@ -99,10 +99,9 @@ public @interface Described {
 
         InputKind kind();
 
-        /** Under which heading of the Modeler's panel it is asked for. */
+        /** The heading under which the Modeler's panel shows the input. */
         String group() default "Inputs";
 
-        /** Whether the step cannot do without it. */
         boolean required() default false;
 
         /**
@@ -112,21 +111,21 @@ public @interface Described {
         boolean variable() default false;
 
         /**
-         * Whether it may stand in the call of the phase that the step is in. It is taken from there as it was deployed: a variable of
-         * the phase could be anybody's. What the task itself gives comes first.
+         * Whether the call activity of the step's phase may supply the input. The value comes from the deployed
+         * diagram, because users can write variables. A value on the task itself takes precedence.
          */
         boolean ofCall() default false;
 
-        /** What a literal value has to match as a whole, or empty for what the kind asks for anyway. */
+        /** The regex that a literal value must match in full; empty for the pattern of its kind. */
         String pattern() default "";
 
-        /** What is said of a value that does not match. */
+        /** The error message for a value that does not match. */
         String message() default "";
 
-        /** What the template writes at first; an expression such as <code>${group}</code> hands a variable on. */
+        /** The template's initial value. An expression such as <code>${group}</code> passes a variable on. */
         String defaultValue() default "";
 
-        /** Of a choice: its values. */
+        /** The allowed values of an {@link InputKind#CHOICE}. */
         String[] choices() default {};
     }
 

@@ -1,6 +1,6 @@
 package io.quiesce.work;
 
-/** Another living engine has this engine's name. The message is for who starts this one. */
+/** Another running engine has this engine's name. The message is for the person who starts this engine. */
 public final class EngineNameTaken extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
- * The table of engines that share the database. All times are the database's own: engines on machines whose clocks
- * differ agree on who is silent.
+ * The table of engines that share the database. All times come from the database's clock, so engines with different
+ * clocks agree on which engine is silent.
  */
 final class EngineRows {
 
@@ -19,10 +19,10 @@ final class EngineRows {
     }
 
     /**
-     * What is known of an engine.
+     * An engine's last sign of life.
      *
-     * @param incarnation differs from start to start
-     * @param place where it runs, for people
+     * @param incarnation an id that changes with every start
+     * @param place the host and process, for messages
      */
     record Sign(String incarnation, String place, Instant heartbeat) {}
 
@@ -36,7 +36,7 @@ final class EngineRows {
                 .optional();
     }
 
-    /** From now on the engine of this name is this incarnation; an earlier one has no say any more. */
+    /** Registers this incarnation under the name, which locks out any earlier incarnation. */
     void enter(String name, String incarnation, String place) {
         boolean known = jdbc.sql("update engine set incarnation = ?, place = ?, entered_at = current_timestamp,"
                                 + " heartbeat = current_timestamp where name = ?")
@@ -51,7 +51,7 @@ final class EngineRows {
         }
     }
 
-    /** Says that it lives; false if another incarnation has its name by now. */
+    /** Records a heartbeat. Returns false if another incarnation has taken the name. */
     boolean beat(String name, String incarnation) {
         return jdbc.sql("update engine set heartbeat = current_timestamp where name = ? and incarnation = ?")
                         .params(name, incarnation)
@@ -65,7 +65,7 @@ final class EngineRows {
                 .update();
     }
 
-    /** A moment in the past as both databases write it. */
+    /** Returns an SQL expression for a time in the past, valid in both H2 and PostgreSQL. */
     static String ago(Duration duration) {
         return "(current_timestamp - interval '%d.%03d' second)"
                 .formatted(duration.toSeconds(), duration.toMillisPart());

@@ -5,8 +5,8 @@ import java.util.TimeZone;
 import org.camunda.bpm.engine.impl.calendar.DateTimeUtil;
 
 /**
- * Keeps the engine's times in UTC, whatever the zone of the machine. The engine stores them without a zone, in that of its
- * JVM. So engines on machines in different zones would read each other's times wrongly, and one hour in autumn is there twice.
+ * Keeps the engine's times in UTC. Camunda stores them as local times of the JVM, without a zone. Without UTC, engines
+ * in different zones would misread each other's times, and one hour each autumn would be ambiguous.
  */
 public final class EngineTime {
 
@@ -15,7 +15,7 @@ public final class EngineTime {
     /** @param people the zone in which diagrams give their dates */
     public static void keepInUtc(ZoneId people) {
         TimeZone.setDefault(TimeZone.getTimeZone(people));
-        // the engine asks for the zone of dates in diagrams once, when this class is loaded
+        // the engine reads the zone for dates in diagrams once, when DateTimeUtil is loaded
         DateTimeUtil.now();
         TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
     }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Moves the engine's times of earlier releases to UTC. They were in the zone of the machine, which is taken to be the zone
- * that is set now.
+ * Converts the engine times that earlier releases stored in the machine's zone to UTC. Assumes that the machine's zone
+ * was the currently configured one.
  */
 @Component
 final class EngineTimesInUtc implements JavaMigration {
@@ -79,7 +79,7 @@ final class EngineTimesInUtc implements JavaMigration {
         return "(" + column + " at time zone '" + zone.getId() + "') at time zone 'UTC'";
     }
 
-    /** H2 has no conversion without the zone of the session, and tells the offset of that. */
+    /** H2 converts only through the session's zone, so the expression subtracts that zone's offset. */
     private static String inH2(String column) {
         String there = "cast(" + column + " as timestamp with time zone)";
         return "dateadd(second, -3600 * extract(timezone_hour from " + there + ") - 60 * extract(timezone_minute from "

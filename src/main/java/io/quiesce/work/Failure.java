@@ -4,20 +4,20 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Why a step could not do its work, for the person who decides what next.
+ * Why a step could not do its work, for the person who decides how to continue.
  *
- * @param step the step in the operator's words
- * @param node where, or empty if not on one node
+ * @param step the display name of the step
+ * @param node the affected nodes, separated by commas, or empty
  * @param command the command line in question, or empty
- * @param output what the host said, or empty
+ * @param output the host's output, or empty
  * @param text what went wrong, one or more sentences
- * @param whatSkipMeans what a person accepts by skipping
+ * @param whatSkipMeans the consequence that a person accepts by skipping
  * @param objects the things that failed, by name, such as volumes or nodes
- * @param unclear things of which a person was told that nobody knows how they are. The next try decides by them, so none is left
- *     out; earlier releases kept none
- * @param silent nodes of which only the silence made the step fail: once all of them answer, nobody has to decide anything.
- *     Empty if there is more to it; earlier releases kept none
- * @param notDown the same, of nodes that were not down: once all of them are off
+ * @param unclear the objects whose state was reported as unknown. Never truncated, because the next try depends on the
+ *     list. Empty in failures of earlier releases
+ * @param silent the nodes whose silence alone caused the failure; once all answer, the step can be retried without a
+ *     person. Empty if there was another cause, and in failures of earlier releases
+ * @param notDown like {@code silent}, for nodes that were not down; the retry waits until all are off
  */
 public record Failure(
         String step,
@@ -58,33 +58,32 @@ public record Failure(
         this(step, node, command, output, text, whatSkipMeans, objects, List.of(), List.of(), List.of());
     }
 
-    /** The same, where nobody knows how these things are. */
     public Failure withUnclear(List<String> names) {
         return new Failure(step, node, command, output, text, whatSkipMeans, objects, names, silent, notDown);
     }
 
-    /** The same, where these nodes did not answer. That counts only if nothing else failed. */
+    /** Returns a copy that marks the failed objects as silent, but only if all of them are among these nodes. */
     public Failure withSilent(Collection<String> nodes) {
         List<String> alone = nodes.containsAll(objects) ? objects : List.of();
         return new Failure(step, node, command, output, text, whatSkipMeans, objects, unclear, alone, notDown);
     }
 
-    /** The same, where nothing failed but that these nodes were not down. */
+    /** Returns a copy whose only cause is that these nodes were not down. */
     public Failure withNotDown(List<String> nodes) {
         return new Failure(step, node, command, output, text, whatSkipMeans, objects, unclear, silent, nodes);
     }
 
-    /** The same, told by this step about these things: whoever skips it goes on without them. */
+    /** Returns a copy with another step name and other objects. Skipping the failure skips these objects. */
     public Failure about(String name, List<String> things) {
         return new Failure(name, node, command, output, text, whatSkipMeans, things, unclear, silent, notDown);
     }
 
-    /** The same, where skipping means something else. */
+    /** Returns a copy with another {@link #whatSkipMeans}. */
     public Failure skippedBy(String meaning) {
         return new Failure(step, node, command, output, text, meaning, objects, unclear, silent, notDown);
     }
 
-    /** The same, with one more sentence. */
+    /** Returns a copy with a sentence appended to the text. */
     public Failure adding(String sentence) {
         return new Failure(
                 step, node, command, output, text + " " + sentence, whatSkipMeans, objects, unclear, silent, notDown);

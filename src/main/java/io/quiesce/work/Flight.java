@@ -5,8 +5,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One piece of work that this engine is at, or has a thread's time reserved for. Ends with its thread, not before: what
- * was cancelled is still in flight until its thread has noticed.
+ * One piece of work that this engine is running or has queued for a thread. Cancelled work stays in flight until its
+ * thread has noticed and returned.
  */
 final class Flight implements Runnable {
 
@@ -36,13 +36,13 @@ final class Flight implements Runnable {
         } finally {
             synchronized (this) {
                 thread = null;
-                // an interrupt was meant for this work, not for the thread's next
+                // clear the interrupt, so that it does not hit the thread's next task
                 Thread.interrupted();
             }
         }
     }
 
-    /** The work is ours now and sends its commands by this runner. */
+    /** Records that this engine has claimed the work and sends its commands through this runner. */
     synchronized void begun(String rootId, Recorded runner) {
         this.rootId = rootId;
         this.runner = runner;
@@ -51,7 +51,7 @@ final class Flight implements Runnable {
         }
     }
 
-    /** Whether the work is ours, and for this run. */
+    /** Whether the work has begun and belongs to this run. */
     synchronized boolean isAt(String rootId) {
         return rootId.equals(this.rootId);
     }
@@ -60,7 +60,7 @@ final class Flight implements Runnable {
         return rootId != null;
     }
 
-    /** Ends it: nothing is sent any more, and its thread is interrupted. */
+    /** Blocks further commands and interrupts the thread. */
     synchronized void cancel() {
         cancelled = true;
         if (runner != null) {

@@ -10,24 +10,22 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the texts that a call hands over to its phase. They are those of the diagram as deployed: a variable could be anybody's. */
+/**
+ * Reads the inputs that a call activity passes to its phase. Uses the deployed diagram, as users can write variables.
+ */
 public final class GivenByCall {
 
-    /** The name under which the process instance is given that was called: each call has another one. */
+    /** The input that holds the id of the called process instance, which is unique to each call. */
     private static final String CALL = "call";
 
     private GivenByCall() {}
 
-    /** What tells the phase of a step from others, and from the same one when it is called again; the step where nobody calls. */
+    /** Returns an id for this call of the step's phase, or the step's id if it is not in a called process. */
     public static String phaseOf(Assignment assignment) {
         return assignment.inputs().getOrDefault(CALL, assignment.step());
     }
 
-    /**
-     * The texts of these names, and the process instance that was called.
-     *
-     * @return nothing if nobody calls the process
-     */
+    /** Returns the named inputs and the id of the called process instance; empty if the process has no caller. */
     public static Map<String, String> to(DelegateExecution execution, Set<String> names) {
         Map<String, String> given = new TreeMap<>();
         @Nullable

@@ -3,13 +3,13 @@ package io.quiesce.work;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a step finds wrong with inputs that are fine one by one: one may decide what another may be. Pure. */
+/** Validates a step's inputs in combination, since one input may restrict another. Pure. */
 public interface InputCheck {
 
     /**
-     * Why the step would refuse what a diagram gives it, a sentence without its full stop; empty if it would not.
+     * Returns why the step would refuse these inputs, as a sentence without its full stop; empty if they are valid.
      *
-     * @param fixed the inputs that are texts and no expressions, by name
+     * @param fixed the literal inputs by name, without the expressions
      */
     Optional<String> refusal(Map<String, String> fixed);
 

@@ -1,8 +1,8 @@
 package io.quiesce.work;
 
-/** What sort of value an input of a step is. Diagrams hold them all as text. */
+/** The type of a step's input. Diagrams store every type as text. */
 public enum InputKind {
-    /** Any text that its own pattern allows. An expression counts as text, so that the pattern decides about it too. */
+    /** Any text that the input's pattern allows. An expression must match the pattern too. */
     TEXT("", "is not of the form that it needs"),
     /** An ISO-8601 duration with whole numbers, such as {@code PT30M}. */
     DURATION(
@@ -14,7 +14,7 @@ public enum InputKind {
     NAME("[A-Za-z][A-Za-z0-9_]{0,63}", "is not a name of letters, digits and '_' that begins with a letter"),
     /** A whole number from 0. */
     NUMBER("[0-9]{1,9}", "is not a whole number"),
-    /** Which nodes of the cluster: {@code all}, {@code node}, a role, or names; as it stands in the diagram, since variables are anybody's. */
+    /** A node selection: {@code all}, {@code node}, a role or names. Must be literal, as users can write variables. */
     NODES(
             "[A-Za-z0-9][A-Za-z0-9._-]*( *, *[A-Za-z0-9][A-Za-z0-9._-]*)*",
             "is not 'all', 'node', a role, or names of nodes separated by commas");
@@ -27,7 +27,7 @@ public enum InputKind {
         this.message = message;
     }
 
-    /** What a literal value matches as a whole, in a grammar that Java and the Modeler share; empty for anything. */
+    /** The regex for a whole literal value, in the syntax that Java and the Modeler share. Empty allows anything. */
     String pattern() {
         return pattern;
     }

@@ -12,9 +12,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Takes back the engine's jobs (timers, continuations) that an engine held when it was killed: this one at its start,
- * another one as soon as it counts as dead. The engine itself makes up a new name for its locks at each start, and a job of
- * a dead engine would wait until the lock runs out.
+ * Unlocks the Camunda jobs (timers, continuations) of killed engines. This engine's jobs are unlocked at startup,
+ * another engine's as soon as it counts as dead. By default Camunda picks a new lock owner at each start, so these jobs
+ * would wait until their locks expire.
  */
 @Component
 final class JobLocks extends AbstractProcessEnginePlugin {
@@ -40,7 +40,7 @@ final class JobLocks extends AbstractProcessEnginePlugin {
         lockTime = Duration.ofMillis(configuration.getJobExecutor().getLockTimeInMillis());
     }
 
-    /** The job executor is started later: what has our name now is from an earlier life. */
+    /** The job executor has not started yet, so any lock in this engine's name predates the restart. */
     @Override
     public void postProcessEngineBuild(ProcessEngine built) {
         int back = takeBack();
@@ -53,7 +53,7 @@ final class JobLocks extends AbstractProcessEnginePlugin {
         return jdbc.sql(FREE + "LOCK_OWNER_ = ?").param(engine).update();
     }
 
-    /** Takes back what this engine locked before a moment: until then it could not even say that it had failed. */
+    /** Unlocks the jobs that this engine locked before the given time. During an outage it cannot mark them failed. */
     int takeBack(Instant before) {
         return jdbc.sql(FREE + "LOCK_OWNER_ = ? and LOCK_EXP_TIME_ < ?")
                 .params(engine, Timestamp.from(before.plus(lockTime)))
@@ -61,8 +61,8 @@ final class JobLocks extends AbstractProcessEnginePlugin {
     }
 
     /**
-     * Frees what is locked by no engine that lives. A job that its engine is at all the same, since it was only cut off, is
-     * not done twice: one of both finds it changed and is rolled back, and jobs act on no host.
+     * Unlocks the jobs of dead engines. This is safe even if an engine was only cut off and still runs its job.
+     * Optimistic locking rolls back one of the two executions, and jobs never act on hosts.
      */
     int takeOver() {
         return jdbc.sql(FREE + "LOCK_OWNER_ is not null and LOCK_OWNER_ <> ? and not exists (select 1 from engine"

@@ -7,11 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An outcome as a row keeps it.
+ * An outcome as stored in the work table.
  *
  * @param variables plain values
- * @param shown Json values
- * @param failure set when the step failed
+ * @param shown JSON values for forms
+ * @param failure null unless the step failed
  */
 record KeptOutcome(Map<String, Object> variables, Map<String, JsonNode> shown, @Nullable Failure failure) {
 

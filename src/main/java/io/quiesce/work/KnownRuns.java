@@ -8,20 +8,20 @@ import java.util.function.UnaryOperator;
 import org.springframework.stereotype.Component;
 
 /**
- * The runs that this process has worked for, as long as they go on, each with the acts of its overtaken steps that this process
- * has ended, or has tried to: a silent node is waited for once. Thread-safe.
+ * The active runs that this JVM has worked on. For each run, remembers the acts of cancelled steps that it has tried to
+ * stop. A silent node thus delays the run only once. Thread-safe.
  */
 @Component
 final class KnownRuns {
 
     private final Map<String, Set<String>> tried = new ConcurrentHashMap<>();
 
-    /** Meets a run; true if that is the first time. */
+    /** Registers a run. Returns true if it is new. */
     boolean meet(String rootId) {
         return tried.putIfAbsent(rootId, ConcurrentHashMap.newKeySet()) == null;
     }
 
-    /** The acts that were tried; whoever tries another one adds it. */
+    /** Returns the live set of acts that this JVM has tried to stop. Callers add to it. */
     Set<String> tried(String rootId) {
         return tried.computeIfAbsent(rootId, run -> ConcurrentHashMap.newKeySet());
     }
@@ -32,9 +32,9 @@ final class KnownRuns {
     }
 
     /**
-     * Forgets runs that are over: nobody asks for what was tried of them any more.
+     * Forgets the runs that have ended.
      *
-     * @param goingOn answers of some runs those that go on
+     * @param goingOn filters a set of run ids down to the active runs
      */
     void forgetWhatIsOver(UnaryOperator<Set<String>> goingOn) {
         Set<String> over = new HashSet<>(tried.keySet());

@@ -9,8 +9,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Keeps the lab out of the database of a real installation. The lab starts where nobody names an inventory, and that may be
- * a slip of the hand. It would make logins with a known password, and take over the runs.
+ * Keeps the lab out of the database of a real installation. The lab starts whenever no inventory is configured, which
+ * can happen by mistake. It would create logins with a known password and take over the runs.
  */
 @Component
 public final class LabDatabase {
@@ -34,7 +34,7 @@ public final class LabDatabase {
     }
 
     /**
-     * Looks before the tables are made or changed, and changes nothing.
+     * Checks the database before the migrations run, and changes nothing.
      *
      * @throws NotALabDatabase if the database is not known to be a lab's
      */
@@ -44,7 +44,7 @@ public final class LabDatabase {
         }
     }
 
-    /** Keeps whose the database is from now on. The tables are up to date by then. */
+    /** Records whether the database belongs to a lab. Call it after the migrations. */
     public void keep(boolean lab) {
         jdbc.sql("delete from lab_database where lab <> ?").param(lab).update();
         jdbc.sql(
@@ -75,7 +75,7 @@ public final class LabDatabase {
         return jdbc.sql(question).query(Boolean.class).single();
     }
 
-    /** Without its options: a password may stand among them. */
+    /** Returns the JDBC URL without its options, which may contain a password. */
     private String address() {
         ConnectionCallback<String> url = connection -> connection.getMetaData().getURL();
         return String.valueOf(connections.execute(url)).split("[?;]", 2)[0];

@@ -2,13 +2,13 @@ package io.quiesce.work;
 
 import java.util.List;
 
-/** Brings what a runbook says to people. Whoever knows where they are reached hands one in. */
+/** Delivers a runbook's messages to people. The package that knows their addresses implements it. */
 @FunctionalInterface
 public interface Messenger {
 
     /**
-     * Takes a message; it is sent soon, and again while a server is away. A second one with the same id changes nothing.
-     * A note of the run names the groups that have no address.
+     * Queues a message. Delivery is retried while a server is unavailable, and a second message with the same id is
+     * ignored. A note in the run names the groups that have no address.
      */
     void take(Message message);
 

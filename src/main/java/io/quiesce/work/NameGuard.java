@@ -16,14 +16,13 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessResourceFailureException;
 
 /**
- * Guards an engine's name by a session with a PostgreSQL that nothing else uses: the locks of a session are given back
- * by the server as soon as its process is gone, so that a killed engine need not wait for its own shadow. Thread-safe.
+ * Reserves an engine's name with an advisory lock in a dedicated PostgreSQL session. The server releases the lock when
+ * the engine dies, so a killed engine can restart at once. Thread-safe.
  *
- * <p>The server is told to look after the line of this session: without it, it would miss an engine whose machine lost its
- * power only after hours.
+ * <p>The session sets short TCP keepalives. Without them, the server would need hours to notice that the engine's
+ * machine has lost power.
  *
- * <p>A connection pooler between the engine and PostgreSQL has to hand out whole sessions, because the lock belongs to
- * a session.
+ * <p>A connection pooler in front of PostgreSQL must use session mode, because the lock belongs to a session.
  */
 final class NameGuard implements AutoCloseable {
 
@@ -46,10 +45,10 @@ final class NameGuard implements AutoCloseable {
     }
 
     /**
-     * Two sessions that are open at the same time have a process of the server each, and keep it. A pooler that lends its
-     * sessions out for one transaction shows by that. It may stay hidden for once while others keep it busy.
+     * Detects a pooler in transaction mode. Two real sessions have different server processes and keep them. The check
+     * can miss a pooler that other clients keep busy.
      *
-     * @throws SharedSessions if the sessions are not whole
+     * @throws SharedSessions if such a pooler is detected
      */
     synchronized void mustHaveWholeSessions() {
         try (Connection other = server.getConnection()) {
@@ -63,7 +62,7 @@ final class NameGuard implements AutoCloseable {
         }
     }
 
-    /** Whether this engine may start now; only one at a time may, since tables, people and runbooks are made then. */
+    /** Tries to take the startup lock. Engines start one at a time, since they create tables, users and runbooks. */
     synchronized boolean tryStart() {
         return lock("start", "");
     }
@@ -72,15 +71,15 @@ final class NameGuard implements AutoCloseable {
         ask("select pg_advisory_unlock(?)", key("start", ""));
     }
 
-    /** Whether the name is ours. */
+    /** Tries to lock the name. Returns whether this engine holds it. */
     synchronized boolean tryName() {
         held = held || lock("engine", name);
         return held;
     }
 
     /**
-     * Opens the session again if it broke. The name is still ours if nobody else has taken it meanwhile; if our own former
-     * session has it, since the server has not missed it yet, that session is ended and the name ours the next time.
+     * Reopens a broken session and locks the name again, unless another engine has taken it. If this engine's former
+     * session still holds the lock, terminates that session so that the next call succeeds.
      */
     synchronized void keep() {
         if (isOpen() && held) {
@@ -124,7 +123,7 @@ final class NameGuard implements AutoCloseable {
             return open;
         }
         close();
-        // held no more: the server gives a lock back with its session
+        // the new session holds no locks: they belonged to the old one
         Connection opened = server.getConnection();
         session = opened;
         try (Statement statement = opened.createStatement()) {
@@ -137,7 +136,7 @@ final class NameGuard implements AutoCloseable {
         return opened;
     }
 
-    /** The process of the server that works for a session. */
+    /** Returns the pid of the session's server process. */
     private static int process(Connection session) throws SQLException {
         try (Statement statement = session.createStatement();
                 ResultSet answer = statement.executeQuery("select pg_backend_pid()")) {
@@ -146,7 +145,7 @@ final class NameGuard implements AutoCloseable {
         }
     }
 
-    /** Different for each schema, so that several installations in one database do not meet. */
+    /** The lock key includes the schema, so that installations in one database do not collide. */
     private long key(String what, String which) {
         try {
             String all = "quiesce/%s/%s/%s".formatted(opened().getSchema(), what, which);
@@ -163,7 +162,7 @@ final class NameGuard implements AutoCloseable {
         return new DataAccessResourceFailureException("the session that guards this engine's name does not answer", e);
     }
 
-    /** Gives back everything that it locks. */
+    /** Closes the session, which releases all its locks. */
     @Override
     public synchronized void close() {
         held = false;

@@ -1,8 +1,8 @@
 package io.quiesce.work;
 
 /**
- * Another engine has this engine's name by now, so this one does nothing any more and has to end.
+ * Published when another engine has taken this engine's name. This engine stops working and must shut down.
  *
- * @param sentence why, for the log
+ * @param sentence the reason, for the log
  */
 public record NameLost(String sentence) {}

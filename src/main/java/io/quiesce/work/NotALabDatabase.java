@@ -1,6 +1,6 @@
 package io.quiesce.work;
 
-/** The lab would start on a database that is not known to be a lab's. The message is for who starts it. */
+/** Refuses to start the lab on a database not known to be a lab's. The message is for the person starting it. */
 public final class NotALabDatabase extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -7,10 +7,10 @@ import java.util.Map;
 public sealed interface Outcome {
 
     /**
-     * It did its work.
+     * The step did its work.
      *
-     * @param variables what the diagram needs to know, by name: texts, numbers, truth values
-     * @param shown what forms show, by name: records, maps and lists, kept as Json variables
+     * @param variables process variables for the diagram: strings, numbers and booleans
+     * @param shown values for forms: records, maps and lists, stored as JSON variables
      */
     record Done(Map<String, Object> variables, Map<String, Object> shown) implements Outcome {
         public Done {
@@ -20,15 +20,15 @@ public sealed interface Outcome {
     }
 
     /**
-     * It could not do its work: the BPMN error {@code StepFailed}.
+     * The step could not do its work and raises the BPMN error {@code StepFailed}.
      *
-     * @param mayPass whether doing the step again by itself, a few times and a little later, may help; the error is
-     *     raised when it did not
-     * @param learned what the diagram and the forms need to know all the same
+     * @param mayPass whether the failure may be transient; the step is then retried a few times before the error is
+     *     raised
+     * @param learned the variables to set despite the failure
      */
     record Failed(Failure failure, boolean mayPass, Done learned) implements Outcome {}
 
-    /** It is not finished and wants to look again after a while; no thread waits meanwhile. */
+    /** The step is unfinished and runs again after a pause. No thread waits meanwhile. */
     record Again(Duration after) implements Outcome {}
 
     static Outcome done() {
@@ -51,7 +51,7 @@ public sealed interface Outcome {
         return new Failed(failure, false, learned);
     }
 
-    /** A failure that may pass by itself, such as a cut line. */
+    /** A failure that may be transient, such as a lost connection. */
     static Outcome disturbed(Failure failure) {
         return new Failed(failure, true, new Done(Map.of(), Map.of()));
     }

@@ -14,14 +14,14 @@ import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.TransactionSystemException;
 
 /**
- * Tells trouble of the database that passes (somebody was faster, a lock, a connection that broke, a full disk) from what
- * would come again. The engine wraps such trouble in exceptions of its own, so the causes count too.
+ * Recognizes transient database errors: a lost race, a lock, a broken connection or a full disk. Searches the causes
+ * too, because the engine wraps such errors in its own exceptions.
  */
 public final class Passing {
 
     private static final int DEEPEST = 20;
 
-    /** Class 40; the standard's state for a foreign key, and H2's for a reference to what is not there; a lock not got. */
+    /** SQLSTATEs: rollback (class 40), foreign key (23503, and H2's 23506), lock not acquired (HYT00, 55P03). */
     private static final Pattern RACE = Pattern.compile("40...|23503|23506|HYT00|55P03");
 
     private Passing() {}
@@ -51,9 +51,9 @@ public final class Passing {
     }
 
     /**
-     * Whether somebody else was faster, so that it may be done again at once: the engine said so, the database rolled it back
-     * for the sake of another, or what this wanted to remove, or to refer to, was made or removed in the same moment. Two
-     * tokens of one scope that move at once are told by nothing but a foreign key.
+     * Whether the transaction lost a race and can be retried at once. That covers optimistic locking, a rollback in
+     * favour of another transaction, lock timeouts and foreign key violations. When two tokens of one scope move at the
+     * same time, a foreign key violation is the only symptom.
      */
     public static boolean isRace(Throwable problem) {
         @Nullable Throwable cause = problem;
@@ -68,12 +68,12 @@ public final class Passing {
         return false;
     }
 
-    /** What the pool says, without a state, to who goes on using a connection that broke. */
+    /** The pool throws this error, without an SQLSTATE, when a caller keeps using a broken connection. */
     private static boolean isClosed(SQLException problem) {
         return problem.getSQLState() == null && "Connection is closed".equals(problem.getMessage());
     }
 
-    /** Classes 08 and 57P: the connection or the server is gone; class 40: rolled back for the sake of another. */
+    /** SQLSTATE 08 and 57P: the connection or server is gone. 40: rolled back in favour of another transaction. */
     private static boolean passes(@Nullable String state) {
         return state != null && (state.startsWith("08") || state.startsWith("40") || state.startsWith("57P"));
     }

@@ -24,13 +24,13 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.stereotype.Component;
 
 /**
- * This engine among those that share the database. Thread-safe.
+ * Registers this engine among those that share the database. Thread-safe.
  *
- * <p>It enters under its name before anything else reads or writes the database, says at each heartbeat that it lives, and
- * leaves at its end. Each start is another incarnation; only the one that entered last has a say under the name, so that one
- * which was cut off while another was started in its place can do nothing any more.
+ * <p>The engine registers before other components use the database, sends heartbeats, and deregisters at shutdown. Each
+ * start is a new incarnation, and only the latest may work under the name. This locks out an engine that was replaced
+ * while it was cut off.
  *
- * <p>A second living engine of one name is refused by a PostgreSQL ({@link NameGuard}). An H2 file is locked by H2.
+ * <p>On PostgreSQL, {@link NameGuard} refuses a second running engine of the same name. H2 locks its file itself.
  */
 @Component
 public final class Presence implements DisposableBean {
@@ -40,7 +40,7 @@ public final class Presence implements DisposableBean {
     private static final int SIGNS_OF_LIFE = 3;
     private static final Duration LONGEST_START = Duration.ofMinutes(5);
 
-    /** How long a server may need, beyond the silence of an engine, to miss its session. */
+    /** How long PostgreSQL may need, beyond the takeover time, to notice that a session is dead. */
     private static final Duration LATE = Duration.ofSeconds(30);
 
     private final String name;
@@ -72,10 +72,10 @@ public final class Presence implements DisposableBean {
     }
 
     /**
-     * Enters, after the tables were brought up to date. Until the application is ready no other engine starts.
+     * Runs the migrations and registers this engine. No other engine can start until this application is ready.
      *
-     * @throws EngineNameTaken if a living engine has the name
-     * @throws SharedSessions if a pooler lends out sessions for one transaction only
+     * @throws EngineNameTaken if a running engine has the name
+     * @throws SharedSessions if a connection pooler runs in transaction mode
      */
     public void enter(Runnable tables) {
         if (guard != null) {
@@ -97,8 +97,8 @@ public final class Presence implements DisposableBean {
     }
 
     /**
-     * A lock alone may be that of a machine that is gone, a heartbeat alone the last of a process that was just killed; a
-     * heartbeat that goes on while the lock is held is life.
+     * Waits for the name until its holder proves to be alive: it holds the lock and its heartbeat advances. A lock
+     * alone may belong to a dead machine, and a single heartbeat to a process that was just killed.
      */
     private void takeName(NameGuard guard) {
         Set<Optional<Sign>> signs = new HashSet<>();
@@ -142,7 +142,7 @@ public final class Presence implements DisposableBean {
         return incarnation;
     }
 
-    /** Says that this engine lives; false if another one has its name by now. */
+    /** Sends a heartbeat. Returns false if another engine has taken the name. */
     boolean beat() {
         long sent = System.nanoTime();
         boolean ours = rows.beat(name, incarnation);
@@ -154,8 +154,8 @@ public final class Presence implements DisposableBean {
     }
 
     /**
-     * Whether the other engines must take this one for alive: three quarters of the time after which they take its work over
-     * are not over yet. Costs nothing.
+     * Whether other engines must still consider this one alive: its last heartbeat is younger than three quarters of
+     * the takeover time. Makes no database call.
      */
     boolean isHeard() {
         long heard = heardNanos;
@@ -163,8 +163,8 @@ public final class Presence implements DisposableBean {
     }
 
     /**
-     * Whether what this engine is about to do on a host is still its own to do. One that was silent for long learns within a
-     * moment of its first sign of life what others have taken over. Costs nothing.
+     * Whether this engine may act on hosts. After a gap in its heartbeats, it waits briefly to learn which work other
+     * engines have taken over. Makes no database call.
      */
     public boolean mayAct() {
         long back = backNanos;
@@ -172,15 +172,15 @@ public final class Presence implements DisposableBean {
     }
 
     /**
-     * Whether this engine may take another for dead that was not heard for long. When it was not heard itself, the database
-     * was away, perhaps for all: whoever lives needs some time to say so.
+     * Whether this engine may declare a silent engine dead. After a gap in its own heartbeats, it waits for the
+     * takeover time. The database may have been down for all engines, and they need time to report again.
      */
     boolean mayJudge() {
         long back = backNanos;
         return isHeard() && (back == 0 || System.nanoTime() - back > takeOver.toNanos());
     }
 
-    /** Sees to it that the name stays guarded, also after the database was away. */
+    /** Restores the lock on the name if it was lost, for example in a database outage. */
     void keepName() {
         if (guard != null) {
             guard.keep();

@@ -1,6 +1,6 @@
 package io.quiesce.work;
 
-/** A pooler before the database lends out sessions for one transaction only. The message is for who starts the engine. */
+/** A connection pooler runs in transaction mode. The message is for the person who starts the engine. */
 public final class SharedSessions extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

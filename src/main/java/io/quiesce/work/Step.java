@@ -1,11 +1,11 @@
 package io.quiesce.work;
 
 /**
- * What a service task does: one verb from an assignment to an outcome. The bean's name is what the diagram writes as
+ * The work of a service task: turns an assignment into an outcome. A diagram refers to a step by its bean name, as
  * {@code camunda:delegateExpression="${name}"}.
  *
- * <p>A step may be run again after a crash, with the same assignment: it looks before it acts. It holds no transaction
- * while it runs, and may be interrupted when its run is aborted.
+ * <p>After a crash a step may run again with the same assignment, so it must probe before it acts. It holds no
+ * transaction, and may be interrupted when its run is aborted.
  */
 @FunctionalInterface
 public interface Step {
@@ -13,13 +13,13 @@ public interface Step {
     /**
      * Does the work.
      *
-     * @throws RuntimeException if the step is broken; what a host did or said is never thrown but returned
+     * @throws RuntimeException if the step itself is broken; a host's failure is returned, never thrown
      */
     Outcome run(Assignment assignment);
 
     /**
-     * Whether the step itself ends what steps before it, which were overtaken, may still be doing on hosts; for any other that
-     * is ended before it is run.
+     * Whether this step itself stops the acts that cancelled steps left running on hosts. If false, {@link Work} stops
+     * them before it runs the step.
      */
     default boolean endsOvertaken() {
         return false;

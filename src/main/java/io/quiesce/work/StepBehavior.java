@@ -13,8 +13,8 @@ import org.camunda.spin.plugin.variable.SpinValues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine's side of a step: writes down what is to be done and waits; when the outcome comes, sets the variables and
- * moves on, or raises {@code StepFailed}. Stateless.
+ * The Camunda side of a step: queues the work and waits. When the outcome arrives, sets the variables and leaves the
+ * task or raises {@code StepFailed}. Stateless.
  */
 public final class StepBehavior extends AbstractBpmnActivityBehavior {
 
@@ -27,8 +27,8 @@ public final class StepBehavior extends AbstractBpmnActivityBehavior {
     private final ObjectMapper json;
 
     /**
-     * @param own inputs that only the task itself gives: a process variable of such a name could be anybody's
-     * @param ofCall inputs that stand in the call of the process, unless the task itself gives them
+     * @param own inputs read only from the task, because users can write a process variable of the same name
+     * @param ofCall inputs read from the call activity, unless the task itself supplies them
      */
     StepBehavior(String bean, Set<String> own, Set<String> ofCall, Work work, ObjectMapper json) {
         this.bean = bean;

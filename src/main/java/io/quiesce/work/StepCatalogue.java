@@ -13,9 +13,7 @@ import org.springframework.context.annotation.ClassPathScanningCandidateComponen
 import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.util.ClassUtils;
 
-/**
- * The steps that a diagram may name, told from their classes alone: neither bean nor engine is made for it. Immutable.
- */
+/** The steps that a diagram may name. Built from their classes, without beans or an engine. Immutable. */
 public final class StepCatalogue {
 
     private final SortedMap<String, StepDescription> steps;
@@ -51,7 +49,7 @@ public final class StepCatalogue {
         return Optional.ofNullable(steps.get(bean));
     }
 
-    /** The inputs of a step that nothing but its task gives, as they stand in the diagram; none for a step that is not known. */
+    /** Returns the inputs that must be literals on the task itself; none for an unknown step. */
     Set<String> literals(String bean) {
         return find(bean).stream()
                 .flatMap(step -> step.inputs().stream())
@@ -60,7 +58,7 @@ public final class StepCatalogue {
                 .collect(Collectors.toSet());
     }
 
-    /** The inputs of a step that stand in the call of its phase; none for a step that is not known. */
+    /** Returns the inputs that the call of the step's phase may supply; none for an unknown step. */
     Set<String> ofCall(String bean) {
         return find(bean).stream()
                 .flatMap(step -> step.inputs().stream())

@@ -11,19 +11,19 @@ import java.util.Set;
 import org.springframework.beans.BeanUtils;
 
 /**
- * What is said of one step.
+ * The description of one step, read from {@link Described}.
  *
- * @param bean the name that a diagram calls it by
- * @param version the number of its element template, from 1
+ * @param bean the name that a diagram calls the step by
+ * @param version the version of its element template, from 1
  * @param name its label: verb and object
- * @param text what it does
- * @param inputs what it reads, in the order in which an editor is asked
- * @param check what it asks of its inputs together
- * @param sets the variables that it may set, each with what it means
+ * @param text its description for editors
+ * @param inputs its inputs, in the order in which the editor sees them
+ * @param check validates the inputs in combination
+ * @param sets the variables that it may set, each with its meaning
  * @param destructive whether it acts on hosts, so that the run must hold the lease of the cluster
  * @param raisesStepFailed whether it may raise the BPMN error {@code StepFailed}
- * @param refusesOnly whether it does so only by refusing a plan that is not the approved one, which nothing has to catch
- * @param order what it asks of the steps around it
+ * @param refusesOnly whether it fails only by refusing an unapproved plan, which needs no boundary event
+ * @param order its constraints on the steps before and after it
  */
 public record StepDescription(
         String bean,
@@ -100,7 +100,7 @@ public record StepDescription(
         return "io.quiesce.steps." + bean;
     }
 
-    /** Whether it sends a command line that stands in the diagram. */
+    /** Whether the step sends a command line written in the diagram. */
     public boolean sendsCommand() {
         return input("command").isPresent();
     }

@@ -8,15 +8,14 @@ import java.util.regex.Pattern;
  * One input of a step, as an editor gives it.
  *
  * @param name the input parameter or process variable
- * @param group under which heading of the Modeler's panel it is asked for
- * @param required whether the step cannot do without it
- * @param variable whether it is a variable that the run or a step before sets, for which the template has no field; any
- *     other input is a parameter of the task itself
- * @param pattern what a literal value matches as a whole, or empty for anything
- * @param message what is said of a value that does not match
- * @param defaultValue what the template writes at first, or empty
- * @param choices the values of a choice, else empty
- * @param ofCall whether it stands in the call of the phase that the step is in, where the task does not give it
+ * @param group the heading under which the Modeler's panel shows the input
+ * @param variable true for a variable that the run or an earlier step sets, which has no template field; false for a
+ *     parameter of the task
+ * @param pattern the regex that a literal value must match in full; empty allows anything
+ * @param message the error message for a value that does not match
+ * @param defaultValue the template's initial value, or empty
+ * @param choices the allowed values of a choice; empty for other kinds
+ * @param ofCall whether the call of the step's phase supplies the input if the task does not
  */
 public record StepInput(
         String name,
@@ -47,7 +46,7 @@ public record StepInput(
         }
     }
 
-    /** An input that does not stand in a call. */
+    /** Creates an input that a call activity cannot supply. */
     public StepInput(
             String name,
             String label,
@@ -79,12 +78,12 @@ public record StepInput(
                 input.ofCall());
     }
 
-    /** Whether an expression may stand in its place: the engine computes it when the task is reached. */
+    /** Whether the value may be an expression, which the engine evaluates when it reaches the task. */
     public boolean mayBeExpression() {
         return kind.mayBeExpression();
     }
 
-    /** Why a value, as it stands in a diagram, is refused: a sentence that names value and input; empty if it is fine. */
+    /** Returns why a diagram's value is invalid, in a sentence that names value and input; empty if it is valid. */
     public Optional<String> refusal(String value) {
         if (value.isBlank()) {
             return required ? Optional.of("'%s' must not be empty".formatted(name)) : Optional.empty();

@@ -7,15 +7,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a step asks of the steps around it.
+ * A step's constraints on the steps before and after it.
  *
- * @param plan whether it works on an approved plan
- * @param force the choice of one person that another one confirms before the step; empty if the step forces nothing
- * @param needs what comes before it; each is one step, or several of which one is enough
- * @param owes steps of which one comes after it, before the run ends; empty if it leaves nothing open
- * @param undoes steps whose work is worth nothing any more when this one comes after them
- * @param inOrder the input whose choices are taken one after the other, in their order; empty if there is none
- * @param doneWhen the variable that is true when its work is done, or false after an exclamation mark; empty if it is done whenever the step ends
+ * @param plan whether the step needs an approved plan
+ * @param force the choice that one person must make and another confirm first; empty if the step forces nothing
+ * @param needs the required predecessors; one step of each set is enough
+ * @param owes one of these steps must follow before the run ends; empty if none has to
+ * @param undoes the steps that must be repeated if this step follows them
+ * @param inOrder the input whose choices must be gone through in their declared order; empty if there is none
+ * @param doneWhen the variable that signals completion, see {@link Described#doneWhen}; empty if there is none
  */
 public record StepOrder(
         boolean plan,
@@ -26,10 +26,10 @@ public record StepOrder(
         String inOrder,
         String doneWhen) {
 
-    /** Of a step that may stand anywhere. */
+    /** No constraints: the step may appear anywhere. */
     public static final StepOrder ANY = new StepOrder(false, "", List.of(), Set.of(), Set.of(), "", "");
 
-    /** Stands before the choice of a person that is as good as a step. */
+    /** The prefix of an entry in {@link #needs} that names a confirmed choice instead of a step. */
     public static final String FORCE = "force:";
 
     public StepOrder {
@@ -51,14 +51,14 @@ public record StepOrder(
                 described.doneWhen());
     }
 
-    /** The variable that tells whether its work is done, with its value. */
+    /** Returns the {@link #doneWhen} variable with the value that it has in the given case. */
     public Map<String, String> done(boolean done) {
         return doneWhen.startsWith("!")
                 ? Map.of(doneWhen.substring(1), String.valueOf(!done))
                 : Map.of(doneWhen, String.valueOf(done));
     }
 
-    /** The steps that it names. */
+    /** Returns all steps that these constraints name. */
     Set<String> steps() {
         Set<String> steps = new TreeSet<>();
         needs.stream()

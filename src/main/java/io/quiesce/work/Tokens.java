@@ -17,11 +17,11 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Moves the token of a step whose outcome is kept: outcome, token and row change in one transaction.
+ * Moves the token of a step whose outcome is stored. Variables, token and row change in one transaction.
  *
- * <p>The waiting execution is looked up in that transaction, by the activity instance: a token may have moved to another
- * execution since the step was begun. An optimistic lock is tried again; whatever else goes wrong becomes an incident,
- * since the engine makes none for signals from our threads.
+ * <p>That transaction finds the waiting execution by its activity instance, because the token may have changed
+ * executions. Lost races and transient database errors are retried. This class turns any other error into an incident,
+ * since Camunda creates none for signals from outside threads.
  */
 @Component
 final class Tokens {
@@ -58,7 +58,7 @@ final class Tokens {
                     .ifPresent(this::signal));
         } catch (RuntimeException e) {
             if (Passing.is(e)) {
-                // the outcome is kept; the alarm comes back to it
+                // the outcome is stored, and Work's next poll tries again
                 log.warn(
                         "the token of work {} could not be moved yet: {}",
                         id,
@@ -70,7 +70,7 @@ final class Tokens {
         }
     }
 
-    /** Does something in a transaction; when somebody else was faster, again. */
+    /** Runs the action in a transaction, and retries after a lost race or a transient error. */
     private void untilNobodyIsFaster(Runnable action) {
         for (int tried = 1; ; tried++) {
             try {
@@ -102,7 +102,7 @@ final class Tokens {
         runtime.getObject().signal(execution.get(), null, KeptOutcome.read(json, outcome), null);
     }
 
-    /** A step threw: nothing is known of its outcome. False if the step is another engine's by now. */
+    /** Marks a step that threw as stuck, without an outcome. Returns false if this engine no longer runs the step. */
     boolean broken(WorkItem item, Throwable problem) {
         return stuck(item, State.RUNNING, problem);
     }
@@ -121,7 +121,7 @@ final class Tokens {
         return stuck.get();
     }
 
-    /** Takes the incident of a stuck row away, so that it can go on where it stood; false if it is not stuck. */
+    /** Resolves the incident of a stuck row so that the work can resume. Returns false if the row is not stuck. */
     boolean unstick(String id) {
         return Boolean.TRUE.equals(transaction.execute(status -> {
             if (!rows.unstick(id)) {

@@ -46,12 +46,12 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Does steps outside of the engine: no transaction, no connection, no job lock and no engine thread is held while a host
+ * Runs steps outside Camunda. No transaction, database connection, job lock or engine thread is held while a host
  * works. Thread-safe.
  *
- * <p>Life of a piece of work: {@link #begin} writes it down in the engine's transaction; after the commit a thread of
- * ours claims and does it; the outcome is kept first, and then {@link Tokens} moves the token. What a dead engine left
- * is taken over after {@link WorkSettings#takeOver}, what this engine left before a restart at once.
+ * <p>{@link #begin} inserts a row in Camunda's transaction. After the commit, a worker thread claims the row, runs the
+ * step and stores the outcome. Then {@link Tokens} moves the token. A dead engine's work is taken over after {@link
+ * WorkSettings#takeOver}. This engine resumes its own work at once after a restart.
  */
 @Component
 public final class Work implements SmartLifecycle {
@@ -59,11 +59,11 @@ public final class Work implements SmartLifecycle {
     private static final Logger log = LoggerFactory.getLogger(Work.class);
     private static final Duration LOOK = Duration.ofMillis(500);
     private static final int DUE_AT_ONCE = 200;
-    /** Nobody needs to hear of a shorter wait for a place. */
+    /** A shorter wait for a free thread is not reported. */
     private static final Duration UNNOTICED = Duration.ofSeconds(2);
-    /** How long an engine that ends waits for its threads, which were told so. */
+    /** How long a stopping engine waits for its interrupted threads. */
     private static final Duration FAREWELL = Duration.ofSeconds(3);
-    /** How old what a host keeps of a step that is over may get: its engine removes it far sooner, if it lives. */
+    /** The age at which a finished step's files are swept from hosts. A live engine removes its own far sooner. */
     private static final Duration REMOVED_BY_THEN = Duration.ofMinutes(3);
 
     private final WorkRows rows;
@@ -90,7 +90,7 @@ public final class Work implements SmartLifecycle {
     private volatile boolean ready;
     private volatile boolean stopping;
     private volatile @Nullable Instant away;
-    /** What was said last of the database, by each of those who ask it often; gone once it has answered them again. */
+    /** The last database error of each periodic task. An entry is removed when its task succeeds again. */
     private final Map<Asker, String> databaseTroubles = new ConcurrentHashMap<>();
 
     Work(
@@ -127,7 +127,7 @@ public final class Work implements SmartLifecycle {
         this.guard = guard;
         this.events = events;
         this.threads = Executors.newFixedThreadPool(settings.steps(), named("work-"));
-        // one for the heartbeat, which must not wait for anything else, and one for the guard, which may wait long
+        // a thread each for the heartbeat, which must never wait, the name guard, which may block, and the poll
         this.alarm = Executors.newScheduledThreadPool(3, named("work-alarm-"));
     }
 
@@ -140,21 +140,21 @@ public final class Work implements SmartLifecycle {
         };
     }
 
-    /** What stands behind a service task whose delegate is the step of this name. */
+    /** Returns the Camunda behaviour for a service task whose delegate is the named step. */
     public StepBehavior behavior(String bean) {
         return new StepBehavior(bean, catalogue.literals(bean), catalogue.ofCall(bean), this, json);
     }
 
-    /** Writes a piece of work down in the engine's transaction; it is begun after the commit. */
+    /** Queues a piece of work in Camunda's transaction. The work starts after the commit. */
     void begin(ActivityExecution execution, String bean, Map<String, String> inputs) {
         begin((ExecutionEntity) execution, execution.getActivityInstanceId(), bean, inputs);
     }
 
     /**
-     * Writes down work that goes on beside an open question of a run and moves no token. It has to find out itself when somebody
-     * has answered.
+     * Queues work that runs while a user task is open, and moves no token. The work must check for itself whether the
+     * task has been answered.
      *
-     * @param question where the run waits for the answer
+     * @param question the execution that waits at the user task
      */
     public void beginBeside(ExecutionEntity question, String bean, Map<String, String> inputs) {
         begin(question, null, bean, inputs);
@@ -183,8 +183,8 @@ public final class Work implements SmartLifecycle {
     }
 
     /**
-     * Writes down work that belongs to a run but to no step of its diagram, such as cleaning up after its deletion; at
-     * most one of a kind per run is open.
+     * Queues work that belongs to a run but not to its diagram, such as the clean-up after a deletion. Does nothing if
+     * the run already has such work open for this bean.
      *
      * @param bean the step to run
      */
@@ -213,7 +213,7 @@ public final class Work implements SmartLifecycle {
         }
     }
 
-    /** Nobody waits for the answer any more: what went on beside the question is ended, after the commit. */
+    /** Cancels the work that ran alongside a user task. Its thread is interrupted after the commit. */
     public void endBeside(ExecutionEntity question, String bean) {
         rows.openBeside(question.getProcessInstanceId(), question.getActivityId(), bean)
                 .forEach(this::callOff);
@@ -224,29 +224,29 @@ public final class Work implements SmartLifecycle {
         afterCommit(() -> cancel(id));
     }
 
-    /** Why no run goes on at present, in words; empty if the database can be used, as far as this engine knows. */
+    /** Returns the database problem that holds up all runs; empty if this engine knows of none. */
     public Optional<String> trouble() {
         return databaseTroubles.values().stream().findFirst();
     }
 
-    /** Whether a step of a run has been due for a while, and has no place since this engine does as many as it may. */
+    /** Whether a step of the run is overdue because all worker threads of this engine are busy. */
     public boolean waitsForTurn(String rootId) {
         return flights.size() > settings.steps() && rows.isDueFor(rootId, UNNOTICED);
     }
 
-    /** Whether work beside the diagram of this kind is still open for a run. */
+    /** Whether the run has unfinished work for this bean outside its diagram. */
     public boolean isOpenBeside(String rootId, String bean) {
         return rows.openForRun(rootId, bean);
     }
 
-    /** A step is being left: what it was still doing is ended, after the commit. */
+    /** Cancels the unfinished work of a task that the token is leaving. Its thread is interrupted after the commit. */
     public void left(String activityInstanceId) {
         rows.openOf(activityInstanceId).ifPresent(this::callOff);
     }
 
     /**
-     * Moves a token again that could not be moved, or does a broken step again; false if it is not stuck. Whether the
-     * person may do this was asked before: the engine's own checks are about signals and incidents, which nobody may send.
+     * Retries a stuck token or a broken step; returns false if the work is not stuck. The caller must check the user's
+     * permission. Camunda's own checks are off meanwhile, because no user has rights to signals and incidents.
      */
     boolean retry(String workId) {
         Authentication person = identity.getObject().getCurrentAuthentication();
@@ -265,7 +265,7 @@ public final class Work implements SmartLifecycle {
         }
     }
 
-    /** Whether anything of a run waits for a person since it broke, be it a step or cleaning up after its deletion. */
+    /** Whether broken work of the run waits for a person: a step, or the clean-up after a deletion. */
     public boolean isStuck(String rootId) {
         return !rows.stuckOf(rootId).isEmpty();
     }
@@ -275,7 +275,7 @@ public final class Work implements SmartLifecycle {
         rows.stuckOf(rootId).forEach(this::retry);
     }
 
-    /** Gives up work beside the diagram of a run that is stuck: a person has done it; false if there is none. */
+    /** Cancels a run's stuck work outside the diagram, once a person has done it by hand. False if there is none. */
     public boolean giveUpBeside(String rootId) {
         return rows.cancelStuckBeside(rootId);
     }
@@ -287,7 +287,7 @@ public final class Work implements SmartLifecycle {
     }
 
     private static String person(String rootId) {
-        // found also in the very transaction in which the run begins, and whatever the current person may read
+        // this lookup also works in the run's first transaction, and ignores the current user's permissions
         HistoricProcessInstanceEntity root =
                 Context.getCommandContext().getHistoricProcessInstanceManager().findHistoricProcessInstance(rootId);
         return root == null || root.getStartUserId() == null ? "" : root.getStartUserId();
@@ -318,13 +318,13 @@ public final class Work implements SmartLifecycle {
     private void work(Flight flight) {
         String id = flight.id();
         try {
-            // what it begins while it may not act would only fail; the alarm comes back
+            // work begun while this engine may not act would only fail; the next poll tries again
             if (!presence.mayAct() || mustWait(id) || !rows.claim(id, settings.engine())) {
                 return;
             }
             rows.find(id).ifPresent(item -> run(flight, item));
         } catch (RuntimeException e) {
-            // the row stays as it is, and the alarm finds it again
+            // the row is unchanged, and the next poll finds it again
             log.warn("work {} was interrupted by the database and is tried again: {}", id, said(e));
         } finally {
             flights.remove(id);
@@ -334,7 +334,7 @@ public final class Work implements SmartLifecycle {
         }
     }
 
-    /** What waited until this work had ended need not wait for the alarm. */
+    /** Polls at once, so that work which waited for a cancelled step starts without delay. */
     private void lookAtOnce() {
         try {
             alarm.execute(guarded(Asker.LOOK, this::look));
@@ -344,9 +344,9 @@ public final class Work implements SmartLifecycle {
     }
 
     /**
-     * Whether something of the run is still in flight, here or on another engine, that must have ended before: for
-     * cleaning up after it any step, for a step one that was cancelled. Their threads have been told, and may need a moment;
-     * the alarm comes back.
+     * Whether other work of the run, on any engine, must end first. A step waits for cancelled work, whose thread may
+     * need a moment to stop. Work outside the diagram, such as a clean-up, waits for all running work. The next poll
+     * checks again.
      */
     private boolean mustWait(String id) {
         return rows.find(id)
@@ -362,7 +362,7 @@ public final class Work implements SmartLifecycle {
 
     private void run(Flight flight, WorkItem item) {
         if (known.meet(item.rootId())) {
-            // what hosts keep of steps that another process ended
+            // remove from the hosts the files of steps that another JVM finished
             forget(transcript.forgettable(item.rootId()));
             known.forgetWhatIsOver(rows::goingOn);
         }
@@ -397,13 +397,13 @@ public final class Work implements SmartLifecycle {
             }
             return;
         }
-        // cancelled: its row says so; stopping: its row is given back when this thread has ended
+        // store no outcome if the row is cancelled, or if the engine is stopping and will requeue it
         if (!stopping && !flight.isCancelled() && settle(item, outcome)) {
             runner.settled();
         }
     }
 
-    /** A person decides while the host still works at the last sample: what is done next must not meet that. */
+    /** Ends what a cancelled step, such as a drain's last sample, still runs on hosts. It could disturb this step. */
     private void endOvertaken(WorkItem item, Recorded runner) {
         for (Target node : runner.endOvertaken(known.tried(item.rootId()), everywhere)) {
             transcript.note(
@@ -422,7 +422,7 @@ public final class Work implements SmartLifecycle {
 
     private void threw(WorkItem item, Throwable problem) {
         if (DatabaseTrouble.of(problem).isPresent()) {
-            // no fault of the step's: however long it lasts, nobody has to decide anything
+            // an outage is not the step's fault: retry without limit, and ask no person
             log.warn("step {} of run {} is tried again: {}", item.step(), item.rootId(), said(problem));
             putOff(item, settings.heartbeat(), item.tries());
             return;
@@ -434,14 +434,14 @@ public final class Work implements SmartLifecycle {
         }
         log.error("step {} of run {} is broken", item.step(), item.rootId(), problem);
         if (tokens.broken(item, problem) && item.activityInstanceId() == null) {
-            // there is no step in the diagram that could show it
+            // this work has no task in the diagram that could show an incident
             transcript.note(
                     item.rootId(),
                     "%s is broken and waits for a person (work %s): %s".formatted(item.step(), item.id(), problem));
         }
     }
 
-    /** Keeps what came out; true if the piece of work is over, so that its acts need no guard any more. */
+    /** Stores the outcome or postpones the work. Returns true if it is over, so that hosts may forget its acts. */
     private boolean settle(WorkItem item, Outcome outcome) {
         if (outcome instanceof Outcome.Again again) {
             return putOff(item, again.after(), 0);
@@ -485,15 +485,14 @@ public final class Work implements SmartLifecycle {
         alarm.scheduleWithFixedDelay(guarded(Asker.BEAT, this::beat), 0, beat, TimeUnit.MILLISECONDS);
         alarm.scheduleWithFixedDelay(guarded(Asker.NAME, presence::keepName), beat, beat, TimeUnit.MILLISECONDS);
         alarm.scheduleWithFixedDelay(guarded(Asker.LOOK, this::look), 0, LOOK.toMillis(), TimeUnit.MILLISECONDS);
-        // before this start nobody but an engine that lives can have meant to remove it, and removing twice does no
-        // harm
+        // no minimum age at startup: a live engine may remove the same files, but that does no harm
         alarm.execute(guarded(Asker.LOOK, () -> removeFromHosts(Duration.ZERO)));
         long later = REMOVED_BY_THEN.toMillis();
         alarm.scheduleWithFixedDelay(
                 guarded(Asker.LOOK, () -> removeFromHosts(REMOVED_BY_THEN)), later, later, TimeUnit.MILLISECONDS);
     }
 
-    /** What hosts still keep of steps that were over so long ago: the engine that was to remove it was killed. */
+    /** Removes from hosts the files of steps that ended at least this long ago. Killed engines leave them behind. */
     private void removeFromHosts(Duration age) {
         forget(transcript.forgettable(Instant.now(clock).minus(age)));
     }
@@ -510,7 +509,7 @@ public final class Work implements SmartLifecycle {
         }
     }
 
-    /** Another engine has our name: whatever is ours in the rows is its. */
+    /** Stops all work. Another engine has taken this engine's name, and with it all rows under that name. */
     private void giveUp() {
         stopping = true;
         flights.values().forEach(Flight::cancel);
@@ -518,7 +517,7 @@ public final class Work implements SmartLifecycle {
                 .formatted(settings.engine())));
     }
 
-    /** After the database was away: what the engine's threads held then cannot be given back by them. */
+    /** Unlocks the jobs that Camunda's threads held during a database outage and could not release. */
     private void goOn() {
         Instant since = away;
         if (since != null) {
@@ -556,7 +555,7 @@ public final class Work implements SmartLifecycle {
         }
     }
 
-    /** Who asks the database so often that an answer soon tells whether it can be used again. */
+    /** The periodic tasks. They query the database often enough to notice quickly when an outage ends. */
     private enum Asker {
         BEAT,
         NAME,
@@ -602,7 +601,9 @@ public final class Work implements SmartLifecycle {
         stopping = false;
     }
 
-    /** What this engine was at is free for another as soon as its thread has left it; an act goes on by itself. */
+    /**
+     * Requeues each piece of work whose thread has stopped, for any engine to claim. Acts keep running on the hosts.
+     */
     @Override
     public void stop() {
         stopping = true;
@@ -622,7 +623,7 @@ public final class Work implements SmartLifecycle {
 
     private int giveBack() {
         int back = 0;
-        // the rows first, then who is at them: a flight is entered before its row is claimed and removed after it ended
+        // read the rows before the flights: a flight exists from before its row is claimed until after it ends
         for (Turn left : rows.runningOf(settings.engine())) {
             if (!flights.containsKey(left.id()) && rows.takeBack(left, settings.engine())) {
                 back++;

@@ -5,13 +5,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One piece of work as it is kept.
+ * One row of the work table.
  *
- * @param id its own id, stable when it is taken over or repeated
- * @param activityInstanceId the waiting step; null for work that belongs to no step, such as cleaning up after a deletion
- * @param round how often it was put off
- * @param tries how often in a row it was put off because something disturbed it
- * @param outcome the outcome as JSON, null until it ended
+ * @param id stays the same when the work is taken over or repeated
+ * @param activityInstanceId the waiting task; null for work outside the diagram, such as the clean-up after a deletion
+ * @param round how often the work was postponed
+ * @param tries how often in a row it was postponed because of a transient failure
+ * @param outcome the outcome as JSON; null until the work has ended
  */
 record WorkItem(
         String id,
@@ -30,9 +30,9 @@ record WorkItem(
         @Nullable String outcome) {
 
     enum State {
-        /** Waits for a thread or its time. */
+        /** Waits for a free thread or for its due time. */
         QUEUED,
-        /** A thread is at it. */
+        /** A thread is running the step. */
         RUNNING,
         /** Its outcome is kept; the token has not moved yet. */
         ENDED,
@@ -40,7 +40,7 @@ record WorkItem(
         CLOSED,
         /** Its step is gone: aborted, deleted, or overtaken by an event. */
         CANCELLED,
-        /** Its token could not be moved: an incident waits for a person. */
+        /** The step threw, or its token could not be moved. A person has to intervene. */
         STUCK
     }
 }

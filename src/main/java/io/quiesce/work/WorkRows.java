@@ -26,7 +26,7 @@ final class WorkRows {
 
     private static final String OPEN = "('QUEUED', 'RUNNING', 'ENDED', 'STUCK')";
     private static final int LONGEST_PROBLEM = 4000;
-    /** An engine that was replaced by another of its name has no say any more. */
+    /** Locks out an engine that another engine of the same name has replaced. */
     private static final String STILL_US =
             " and exists (select 1 from engine where engine.name = ? and engine.incarnation = ?)";
 
@@ -64,7 +64,7 @@ final class WorkRows {
                 .update();
     }
 
-    /** Makes a queued row ours; false if somebody else was faster or it is gone. */
+    /** Claims a queued row. Returns false if it is no longer queued or this engine has been replaced. */
     boolean claim(String id, String owner) {
         return jdbc.sql("update work set state = 'RUNNING', owner = ?, heartbeat = current_timestamp"
                                 + " where id = ? and state = 'QUEUED'" + STILL_US)
@@ -73,7 +73,7 @@ final class WorkRows {
                 == 1;
     }
 
-    /** Whether it is ours: what is not must send nothing any more. */
+    /** Whether the owner is still running this work. If not, it must send no more commands. */
     boolean isAt(String id, String owner) {
         return jdbc.sql("select count(*) from work where id = ? and state = 'RUNNING' and owner = ?" + STILL_US)
                         .params(id, owner, owner, presence.incarnation())
@@ -82,7 +82,7 @@ final class WorkRows {
                 > 0;
     }
 
-    /** Whether it has not become another engine's; one that was cancelled may still say what it has done. */
+    /** Whether the work is still this owner's. Cancelled work counts, since it may still record what it did. */
     boolean isOurs(String id, String owner) {
         return jdbc.sql("select count(*) from work where id = ? and state in ('RUNNING', 'CANCELLED') and owner = ?"
                                 + STILL_US)
@@ -92,7 +92,7 @@ final class WorkRows {
                 > 0;
     }
 
-    /** Keeps the outcome; false if the work was cancelled meanwhile, or is somebody else's by now. */
+    /** Stores the outcome. Returns false if the work was cancelled or taken over meanwhile. */
     boolean end(String id, String owner, String outcome) {
         return jdbc.sql("update work set state = 'ENDED', outcome = ?, ended_at = ?, heartbeat = current_timestamp"
                                 + " where id = ? and state = 'RUNNING' and owner = ?" + STILL_US)
@@ -102,9 +102,9 @@ final class WorkRows {
     }
 
     /**
-     * Queues it for later; false if the work was cancelled meanwhile, or is somebody else's by now.
+     * Requeues the work for later. Returns false if it was cancelled or taken over meanwhile.
      *
-     * @param tries how often in a row it was disturbed by now
+     * @param tries the number of consecutive transient failures so far
      */
     boolean putOff(String id, String owner, Duration after, int tries) {
         return jdbc.sql("update work set state = 'QUEUED', owner = null, due_at = ?, round = round + 1, tries = ?"
@@ -120,7 +120,7 @@ final class WorkRows {
                 == 1;
     }
 
-    /** The token is about to move; false if somebody else is doing this. */
+    /** Closes the row just before its token moves. Returns false if another thread got there first. */
     boolean close(String id) {
         return jdbc.sql("update work set state = 'CLOSED' where id = ? and state = 'ENDED'")
                         .param(id)
@@ -128,7 +128,7 @@ final class WorkRows {
                 == 1;
     }
 
-    /** Waits for a person from now on; false if it is not in this state any more, or somebody else is at it by now. */
+    /** Marks the work as stuck. Returns false if it has left the given state or another engine runs it. */
     boolean stuck(String id, State from, String owner, String problem) {
         return jdbc.sql("update work set state = 'STUCK', problem = ? where id = ? and state = ?"
                                 + " and (state = 'ENDED' or owner = ?)")
@@ -137,13 +137,13 @@ final class WorkRows {
                 == 1;
     }
 
-    /** PostgreSQL keeps no zero byte in a text. */
+    /** Also replaces zero bytes, which PostgreSQL cannot store in text. */
     private static String cut(String problem) {
         String storable = problem.replace('\0', '\uFFFD');
         return storable.length() <= LONGEST_PROBLEM ? storable : storable.substring(0, LONGEST_PROBLEM);
     }
 
-    /** Takes a stuck row up again: for its token, or if there is no outcome for doing it; false if it is not stuck. */
+    /** Resets a stuck row to ENDED if it has an outcome, or else to QUEUED. Returns false if it is not stuck. */
     boolean unstick(String id) {
         return jdbc.sql("update work set state = case when outcome is null then 'QUEUED' else 'ENDED' end,"
                                 + " problem = null, owner = null, due_at = ?, heartbeat = current_timestamp"
@@ -160,7 +160,7 @@ final class WorkRows {
                 .list();
     }
 
-    /** Whether there was any. */
+    /** Returns whether any row was cancelled. */
     boolean cancelStuckBeside(String rootId) {
         return jdbc.sql("update work set state = 'CANCELLED', ended_at = ?"
                                 + " where root_id = ? and activity_instance_id is null and state = 'STUCK'")
@@ -183,7 +183,7 @@ final class WorkRows {
                 .optional();
     }
 
-    /** The unfinished work of this kind that goes on beside a question. */
+    /** Returns this bean's unfinished work that runs alongside a user task. */
     List<String> openBeside(String instanceId, String question, String bean) {
         return jdbc.sql("select id from work where instance_id = ? and step = ? and bean = ?"
                         + " and activity_instance_id is null and state in " + OPEN)
@@ -199,7 +199,7 @@ final class WorkRows {
                 .optional();
     }
 
-    /** Whether work beside the diagram is not over yet; one that waits for a person is not. */
+    /** Whether the run has unfinished work for this bean outside its diagram. Stuck work counts as unfinished. */
     boolean openForRun(String rootId, String bean) {
         return jdbc.sql("select count(*) from work where root_id = ? and bean = ? and activity_instance_id is null"
                                 + " and state in " + OPEN)
@@ -209,7 +209,7 @@ final class WorkRows {
                 > 0;
     }
 
-    /** Which of these runs go on: in the engine, or since work of theirs is not over, such as cleaning up after a deletion. */
+    /** Returns the runs that are active in Camunda or have unfinished work, such as the clean-up after a deletion. */
     Set<String> goingOn(Set<String> rootIds) {
         return Set.copyOf(
                 jdbc.sql("select ROOT_PROC_INST_ID_ from ACT_RU_EXECUTION where ROOT_PROC_INST_ID_ in (:roots)"
@@ -226,7 +226,7 @@ final class WorkRows {
                 .list();
     }
 
-    /** Whether anything of a run has been due for so long and was not begun. */
+    /** Whether the run has queued work that has been due for at least this long. */
     boolean isDueFor(String rootId, Duration time) {
         return jdbc.sql("select count(*) from work where root_id = ? and state = 'QUEUED' and due_at <= ?")
                         .params(rootId, Instant.now(clock).minus(time).atOffset(ZoneOffset.UTC))
@@ -235,7 +235,7 @@ final class WorkRows {
                 > 0;
     }
 
-    /** Outcomes that were kept so long ago, and whose token did not move. */
+    /** Returns the work that ended at least this long ago and whose token has not moved. */
     List<String> endedFor(Duration time) {
         return jdbc.sql("select id from work where state = 'ENDED' and heartbeat <= " + EngineRows.ago(time)
                         + " order by heartbeat")
@@ -249,7 +249,7 @@ final class WorkRows {
                 .update();
     }
 
-    /** Which of these are not the owner's any more: cancelled, or given to somebody else. */
+    /** Returns the ids that the owner has lost: cancelled, requeued or claimed by another engine. */
     List<String> lost(Collection<String> ids, String owner) {
         if (ids.isEmpty()) {
             return List.of();
@@ -262,7 +262,6 @@ final class WorkRows {
                 .list();
     }
 
-    /** What an owner is at, as the rows say. */
     List<Turn> runningOf(String owner) {
         return jdbc.sql("select id, round from work where owner = ? and state = 'RUNNING'")
                 .param(owner)
@@ -270,7 +269,7 @@ final class WorkRows {
                 .list();
     }
 
-    /** Puts a piece of work that its owner is not at back into the queue; false if that has changed. */
+    /** Requeues work that its owner has stopped running. Returns false if the row has changed meanwhile. */
     boolean takeBack(Turn turn, String owner) {
         return jdbc.sql("update work set state = 'QUEUED', owner = null, due_at = ?"
                                 + " where id = ? and round = ? and owner = ? and state = 'RUNNING'" + STILL_US)
@@ -279,7 +278,7 @@ final class WorkRows {
                 == 1;
     }
 
-    /** Puts back what other owners that have been silent for so long left running. */
+    /** Requeues the running work of other engines that have been silent for longer than the given time. */
     int takeOver(String owner, Duration silence) {
         return jdbc.sql("update work set state = 'QUEUED', owner = null, due_at = ?"
                         + " where state = 'RUNNING' and owner <> ? and heartbeat < " + EngineRows.ago(silence)
@@ -289,8 +288,8 @@ final class WorkRows {
     }
 
     /**
-     * Whether another engine that has not been silent for so long is still at something of the run that was cancelled, or
-     * for work that belongs to no step at anything of it. It will notice, and then {@link #leave}.
+     * Whether another live engine still holds cancelled work of the run. That engine calls {@link #leave} once it
+     * notices. For an item outside the diagram, running work counts too.
      */
     boolean isElsewhere(WorkItem item, String owner, Duration silence) {
         String states = item.activityInstanceId() == null ? "('RUNNING', 'CANCELLED')" : "('CANCELLED')";
@@ -304,7 +303,7 @@ final class WorkRows {
                 > 0;
     }
 
-    /** What was cancelled while this owner was at it, and of which it has not said yet that it has left it. */
+    /** Returns the cancelled work that this owner has not yet released with {@link #leave}. */
     List<String> cancelledOf(String owner) {
         return jdbc.sql("select id from work where owner = ? and state = 'CANCELLED'")
                 .param(owner)
@@ -312,7 +311,7 @@ final class WorkRows {
                 .list();
     }
 
-    /** Its owner is not at it any more. */
+    /** Records that the owner has stopped running this cancelled work. */
     void leave(String id, String owner) {
         jdbc.sql("update work set owner = null where id = ? and owner = ? and state = 'CANCELLED'")
                 .params(id, owner)

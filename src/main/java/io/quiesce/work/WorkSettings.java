@@ -5,16 +5,15 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How this engine works.
+ * The settings for running steps.
  *
- * @param engine this engine's name among those that share the database; the same after a restart, so that it takes its
- *     own work back at once. Each engine that shares a database has a name of its own; a second one of a name is
- *     refused
- * @param steps how many steps are at work at the same time
+ * @param engine this engine's name, unique among those that share the database; a duplicate is refused. It stays the
+ *     same across restarts, so that the engine resumes its own work at once
+ * @param steps how many steps run at the same time
  * @param nodes how many nodes one step talks to at the same time
- * @param heartbeat how often an engine says that it lives
- * @param takeOver after which silence an engine counts as dead and its work is taken over; several heartbeats
- * @param backOff pauses before a disturbed step is done again; as many tries as pauses
+ * @param heartbeat the interval between heartbeats
+ * @param takeOver how long an engine may be silent before others take over its work; at least three heartbeats
+ * @param backOff the pauses before the retries of a transient failure, one for each retry
  */
 @ConfigurationProperties("quiesce.work")
 public record WorkSettings(
