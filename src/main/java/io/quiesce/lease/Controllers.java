@@ -10,8 +10,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * What proves whose a management controller is. It is kept because the proof is needed when the node does not answer.
- * Thread-safe; works in the caller's transaction.
+ * Stores the evidence of which node a management controller belongs to. The evidence is needed when the node does not
+ * answer. Thread-safe; works in the caller's transaction.
  */
 @Component
 public final class Controllers {
@@ -37,8 +37,8 @@ public final class Controllers {
     /**
      * A controller whose power was seen to change with a node.
      *
-     * @param address where it is; empty if none was seen to
-     * @param uuid what it showed then; empty if it showed none
+     * @param address the controller's address; empty if no such change was seen
+     * @param uuid the UUID that the controller reported then; empty if it reported none
      */
     public record Changed(String address, String uuid) {
 
@@ -51,11 +51,11 @@ public final class Controllers {
     }
 
     /**
-     * What is known of one node.
+     * The stored facts about one node.
      *
-     * @param address where the node was reached; what answered at another address says nothing of it
-     * @param machineId what identified the machine when it answered last; empty if nothing did
-     * @param systemUuid the UUID that its system showed; empty if it showed none
+     * @param address where the node was reached; the facts hold only for this address
+     * @param machineId the machine's id when it last answered; empty if it had none
+     * @param systemUuid the UUID that the node reported; empty if it reported none
      */
     public record Known(
             String cluster, String node, String address, String machineId, String systemUuid, Changed changed) {
@@ -68,7 +68,6 @@ public final class Controllers {
         return text.substring(0, Math.min(text.length(), LONGEST));
     }
 
-    /** What is known of all nodes of all clusters. */
     public List<Known> all() {
         return jdbc.sql("select * from controller order by cluster, node")
                 .query(KNOWN)
@@ -76,10 +75,10 @@ public final class Controllers {
     }
 
     /**
-     * Keeps who answered as a node. Another machine than before loses what was proved of the controller.
+     * Records which machine answered as a node. A different machine id discards the proof of the controller.
      *
-     * @param address where it was reached
-     * @param systemUuid empty if its system shows none, or would not say; then an earlier one of this machine stays
+     * @param address where the node was reached
+     * @param systemUuid empty if the node reported none; an earlier UUID of the same machine is then kept
      */
     public void answered(String cluster, String node, String address, String machineId, String systemUuid) {
         Optional<Known> before =
@@ -96,7 +95,7 @@ public final class Controllers {
         }
     }
 
-    /** Keeps that the power at a controller changed with a node, or with {@link Changed#NONE} that this does not count any more. */
+    /** Records that a controller's power changed with a node. {@link Changed#NONE} revokes that proof. */
     public void changed(String cluster, String node, Changed changed) {
         of(cluster, node)
                 .map(known -> new Known(cluster, node, known.address(), known.machineId(), known.systemUuid(), changed))
@@ -127,7 +126,7 @@ public final class Controllers {
                 .update();
     }
 
-    /** Keeps the power of each node just before a run switches one of them, in place of an earlier look of this run. */
+    /** Stores each node's power state just before a run switches one, replacing the run's earlier snapshot. */
     public void keepBefore(String rootId, Map<String, String> power) {
         transcript.write(() -> {
             jdbc.sql("delete from power_before where root_id = ?").param(rootId).update();
@@ -137,7 +136,7 @@ public final class Controllers {
         });
     }
 
-    /** The power of each node as a run has kept it; empty if it has not, or has forgotten it. */
+    /** Returns the snapshot stored by {@link #keepBefore}; empty if there is none or it was cleared. */
     public Map<String, String> before(String rootId) {
         Map<String, String> power = new TreeMap<>();
         jdbc.sql("select node, power from power_before where root_id = ?")

@@ -2,7 +2,7 @@ package io.quiesce.lease;
 
 import io.quiesce.plan.Moments;
 
-/** Another run holds the cluster. The message is for the person who tried. */
+/** Another run holds the cluster. The message is for the person who tried to start a run. */
 public final class LeaseHeld extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -22,7 +22,7 @@ public final class LeaseHeld extends RuntimeException {
                         whatToDo));
     }
 
-    /** The run is gone, and what it asked for may still come true. */
+    /** For a holder that has ended, but whose commands may still take effect. */
     static LeaseHeld effectUnknown(Lease holder, String runbookName) {
         return new LeaseHeld(
                 holder,

@@ -84,7 +84,6 @@ public final class Leases {
                 .update();
     }
 
-    /** Who holds a cluster, if anybody does. */
     public Optional<Lease> of(String cluster) {
         return jdbc.sql("select * from lease where cluster = ?")
                 .param(cluster)
@@ -123,7 +122,7 @@ public final class Leases {
                 jdbc.sql("delete from lease where root_id = ?").param(rootId).update());
     }
 
-    /** Keeps the cluster while what a deleted run left behind is cleaned up. */
+    /** Keeps the lease of a deleted run during its clean-up. */
     public void keepForCleaning(String rootId) {
         jdbc.sql("update lease set state = 'cleaning' where root_id = ?")
                 .param(rootId)
@@ -131,8 +130,8 @@ public final class Leases {
     }
 
     /**
-     * Keeps the cluster although the run is gone: what it asked of the nodes last may still come true. Nothing but an
-     * administrator's {@link #free} ends that.
+     * Keeps the lease after the run has ended, because its last commands may still take effect. Only an administrator
+     * can release it, through {@link #free}.
      */
     public void keepAsEffectUnknown(String rootId) {
         transcript.write(() -> jdbc.sql("update lease set state = 'unknown' where root_id = ?")
@@ -140,7 +139,7 @@ public final class Leases {
                 .update());
     }
 
-    /** Whether a run is gone while what it asked for may still come true. */
+    /** Whether the run's lease is kept because its commands may still take effect. */
     public boolean isEffectUnknown(String rootId) {
         return isIn(rootId, "unknown");
     }

@@ -12,8 +12,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Which machine each node is. A run keeps what it saw, and a person agrees to it with the plan. Thread-safe; works in the
- * caller's transaction.
+ * Stores which machine answers as each node. A run records the machines it saw, and a person approves them with the
+ * plan. Thread-safe; works in the caller's transaction.
  */
 @Component
 public final class Machines {
@@ -37,8 +37,8 @@ public final class Machines {
      * The machine that answered at the address of a node.
      *
      * @param node the name in the inventory
-     * @param id what identifies the machine; empty if its stack has no such thing
-     * @param name what the machine calls itself; empty if it would not say
+     * @param id the machine's id; empty if its stack has none
+     * @param name the machine's own host name; empty if it reported none
      */
     public record Machine(String node, String id, String name) {
         public Machine {
@@ -47,7 +47,7 @@ public final class Machines {
         }
     }
 
-    /** Keeps what a run saw, in place of what it saw before. What a person has agreed to stands until the next agreement. */
+    /** Replaces the machines that a run saw. The approved machines stay in force until the next approval. */
     public void keep(String rootId, String cluster, Collection<Machine> seen) {
         transcript.write(() -> replace(rootId, cluster, seen));
     }
@@ -71,7 +71,7 @@ public final class Machines {
         }
     }
 
-    /** A person agreed to what a run saw last. */
+    /** Marks the machines that the run saw last as approved. */
     public void approve(String rootId) {
         transcript.write(() -> jdbc.sql(
                         """
@@ -83,7 +83,7 @@ public final class Machines {
                 .update());
     }
 
-    /** What a person has agreed to in this run, by node. */
+    /** Returns the machines approved in this run, by node. */
     public Map<String, Machine> of(String rootId) {
         return byNode(jdbc.sql("select * from machine where root_id = ? and approved_at is not null")
                 .param(rootId)
@@ -91,7 +91,7 @@ public final class Machines {
                 .list());
     }
 
-    /** What a person has agreed to last, in whichever run, by node. */
+    /** Returns the most recently approved machine of each node, across all runs. */
     public Map<String, Machine> known(String cluster) {
         return byNode(jdbc.sql("select * from machine m where cluster = ? and approved_at = (select max(approved_at)"
                         + " from machine where cluster = m.cluster and node = m.node)")

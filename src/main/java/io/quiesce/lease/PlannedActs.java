@@ -3,10 +3,10 @@ package io.quiesce.lease;
 import io.quiesce.plan.PlannedAct;
 import java.util.List;
 
-/** Tells what a plan does, whatever kind of plan it is. */
+/** Lists the acts of a plan of any type. */
 @FunctionalInterface
 public interface PlannedActs {
 
-    /** One row for each thing, in their order; none if an earlier release kept the plan. */
+    /** Returns the acts in order; none if an earlier release stored the plan. */
     List<PlannedAct> of(Plans.Kept plan);
 }

@@ -15,20 +15,20 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** What runs are going to do, and who agreed to exactly that. Thread-safe; works in the caller's transaction. */
+/** Stores the plan of each run and who approved it. Thread-safe; works in the caller's transaction. */
 @Component
 public final class Plans {
 
     /**
-     * A plan as it was kept.
+     * A stored plan.
      *
      * @param rootId the run
-     * @param hash the fingerprint of what the plan says
+     * @param hash the plan's fingerprint
      * @param body the plan, as JSON
      * @param madeAt when its survey ended
-     * @param survey the step that made it, by its bean; null if an earlier release kept it
-     * @param approvedBy who agreed, or null while nobody has
-     * @param before the plan that a person agreed to before this one was made; null if there is none
+     * @param survey the bean name of the step that made the plan; null if an earlier release stored it
+     * @param approvedBy the approver; null until the plan is approved
+     * @param before the last plan approved before this one was made; null if there is none
      */
     public record Kept(
             String rootId,
@@ -46,10 +46,10 @@ public final class Plans {
     }
 
     /**
-     * A plan that a person agreed to.
+     * An approved plan.
      *
      * @param body the plan, as JSON
-     * @param by who it was
+     * @param by the approver
      */
     public record Agreed(String body, String by) {}
 
@@ -64,10 +64,10 @@ public final class Plans {
     }
 
     /**
-     * Keeps the plan of a run, in place of an earlier one. An agreement to the earlier one does not count for this one; it is
-     * remembered, so that a person can be told what has changed.
+     * Stores the plan of a run, replacing any earlier one. An earlier approval does not carry over. The approved plan
+     * is remembered, so that a person can be shown the changes.
      *
-     * @param survey the step that made it, by its bean
+     * @param survey the bean name of the step that made the plan
      */
     public void keep(String rootId, String cluster, String hash, String body, String survey) {
         transcript.write(() -> replace(rootId, cluster, hash, body, survey));
@@ -100,7 +100,7 @@ public final class Plans {
                 .optional();
     }
 
-    /** Who agreed to the plan that these runs have now, by their ids; a run without an agreement is left out. */
+    /** Returns the approver of each run's current plan, by run id. Runs without an approval are omitted. */
     public Map<String, String> approvers(Collection<String> rootIds) {
         Map<String, String> approvers = new HashMap<>();
         if (!rootIds.isEmpty()) {

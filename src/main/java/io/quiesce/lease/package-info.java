@@ -6,7 +6,7 @@
  * <p>Steps take the cluster, the nodes and the plan from here, never from process variables. Everybody who may
  * complete a task can write those variables.
  *
- * <p>A run can be over while something that it began still goes on, on a host that does not answer. Then the run
+ * <p>A run can end while one of its acts is still running on a host that does not answer. Then the run
  * keeps its cluster until an administrator has looked and gives the cluster back.
  */
 @NullMarked
