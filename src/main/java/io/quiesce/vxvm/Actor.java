@@ -2,22 +2,20 @@ package io.quiesce.vxvm;
 
 import java.util.Collection;
 
-/** Who decides whether a node is a member of CVM, as the node itself shows it. */
+/** The software that controls a node's CVM membership, as detected on that node. */
 public enum Actor {
-    /** VCS runs on the node and has a group that holds a CVMCluster resource: it is asked to take CVM offline. */
+    /** VCS runs on the node and has a group with a CVMCluster resource. The run asks VCS to take CVM offline. */
     VCS,
-    /** No cluster monitor is installed: {@code vxclustadm} is called itself. */
+    /** No cluster monitor is installed. The run calls {@code vxclustadm} directly. */
     NONE,
     /** Serviceguard is installed: no runbook may touch CVM behind its back. */
     SERVICEGUARD,
-    /** VCS is installed but does not answer here, or does not control CVM: nobody may act before that is cleared up. */
+    /** VCS is installed, but does not answer or does not control CVM. No run may act until that is resolved. */
     UNCLEAR;
 
     /**
-     * Who is asked to let a node join: an engine of VCS that is only not started there is no riddle, if the members say that
-     * VCS controls CVM on that node.
-     *
-     * @param members the members of the cluster
+     * Returns the actor that the run asks to join the node. If VCS does not answer on the node, the result is still
+     * {@link #VCS}, provided that a member lists the node in the CVM group.
      */
     public static Actor forJoin(Member node, Collection<Member> members) {
         boolean vcsControlsIt = members.stream()

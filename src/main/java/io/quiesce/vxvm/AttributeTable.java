@@ -18,13 +18,10 @@ record AttributeTable(Printed printed, List<Row> rows) {
     private static final Pattern ROW = Pattern.compile(
             "([A-Za-z0-9][A-Za-z0-9._-]*)\\s+([A-Za-z]+)\\s+([A-Za-z0-9._-]+)(?:\\s+(\\S|\\S.*\\S))?\\s*");
 
-    /** A flag is a word in capitals; blanks in it became underscores. */
+    /** A flag is an upper-case word, with underscores in place of blanks. */
     private static final Pattern FLAG = Pattern.compile("[A-Z]+(?:_[A-Z]+)*");
 
-    /**
-     * What the administrator's guide says of groups and resources. Versions may say more: a flag that is not here is read as
-     * it is printed.
-     */
+    /** The group and resource flags in the administrator's guide. Any other flag is read as printed. */
     private static final Set<String> FLAGS = Set.of(
             "ONLINE",
             "OFFLINE",
@@ -46,7 +43,7 @@ record AttributeTable(Printed printed, List<Row> rows) {
         rows = List.copyOf(rows);
     }
 
-    /** One row; {@code system} is {@code global} for what does not differ by system. */
+    /** One row; {@code system} is {@code global} for an attribute that is the same on all systems. */
     record Row(String object, String attribute, String system, String value, String line) {}
 
     static AttributeTable read(String program, List<String> lines) {
@@ -108,9 +105,7 @@ record AttributeTable(Printed printed, List<Row> rows) {
         return FLAGS.contains(flag);
     }
 
-    /**
-     * One flag, or several with nothing but a blank between them: those that are known are told apart by their whole names.
-     */
+    /** Adds one flag, or several that only blanks separated. The longest known name decides where a flag ends. */
     private void addFlags(Set<String> flags, Row row, String words) {
         String left = words;
         do {

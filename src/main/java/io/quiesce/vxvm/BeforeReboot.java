@@ -5,20 +5,20 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What has to be closed on a node that has left before its host goes down; pure. While one of these ports of GAB is open,
- * I/O fencing cannot be stopped in order. The host then races for the coordinator disks as it goes down, and another node
- * may panic (Veritas article TECH191874).
+ * Finds the GAB ports that must be closed before a node that has left is shut down. While one is open, I/O fencing
+ * cannot stop cleanly. The host then races for the coordinator disks as it goes down, and another node may panic
+ * (Veritas article TECH191874).
  */
 public final class BeforeReboot {
 
-    /** CFS, the engine of VCS, and CVM. */
+    /** The ports of CFS, the VCS engine and CVM. */
     private static final Set<String> IN_THE_WAY = Set.of("f", "h", "u", "v", "w");
 
     private static final String FENCING = "b";
 
     private BeforeReboot() {}
 
-    /** A warning for whoever reboots the node next; empty if nothing is in the way, or if the node has no fencing. */
+    /** Returns a warning for the operator; empty if these ports are closed or the node has no fencing. */
     public static Optional<String> warning(Member node) {
         Set<String> open = new TreeSet<>(node.ports().members().keySet());
         boolean fenced = open.contains(FENCING);

@@ -8,13 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads {@code cfscluster status} in both layouts. A table has a row for each node, and where nothing is configured
- * V-35-41 stands beside it, or alone; else there is a block for each node with its mounts, which are passed over. Of a
- * node all three words are needed, in their order, and no other word for a state is known: half a word must not read as
- * CVM that does not run.
+ * Parses both layouts of {@code cfscluster status}: a table with a row per node, or a block per node, whose mounts are
+ * ignored. An unconfigured cluster prints V-35-41, with or without the table. Each node needs its name and both states,
+ * in order. Unknown states are rejected, because a truncated word must not read as "CVM is not running".
  *
- * <p>A node that was cut off at the end leaves a text that is whole. So whoever asks compares the nodes with those that it
- * knows from elsewhere.
+ * <p>Output that is cut off between two nodes looks complete. The caller must therefore compare the nodes with a list
+ * from another source.
  */
 final class CfsCluster {
 
@@ -44,7 +43,7 @@ final class CfsCluster {
         return Pattern.compile("\\s*" + name + "\\s+:\\s+" + value + "\\s*");
     }
 
-    /** @throws io.quiesce.command.Unreadable if it is not whole or not known; an empty answer is neither */
+    /** @throws io.quiesce.command.Unreadable if the output is empty, incomplete or in an unknown format */
     static CfsStatus read(List<String> lines) {
         Printed printed = Printed.ascii(PROGRAM, lines);
         List<String> nodes = new ArrayList<>(printed.filled());
@@ -64,7 +63,7 @@ final class CfsCluster {
         return new CfsStatus(configured, cluster.entries);
     }
 
-    /** Whether it says that nothing is configured: with which exit code is not known. */
+    /** Whether the output contains the error V-35-41. The exit code that comes with this error is not known. */
     static boolean saysNotConfigured(List<String> lines) {
         return lines.stream().anyMatch(CfsCluster::isRefusal);
     }

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Where cfscluster, which asks VCS, contradicts what CVM itself says on the same node about who is a member; pure. A node that
- * sees a reconfiguration is left out: the two views part for a moment then, and not being quiet blocks by itself.
+ * Reports where cfscluster, which asks VCS, and CVM on the same node disagree about the members. Skips a node that sees
+ * a reconfiguration: the two views differ briefly then, and the reconfiguration blocks the run anyway.
  */
 final class CfsFindings {
 
@@ -26,7 +26,7 @@ final class CfsFindings {
     private final boolean leaving;
     private final Map<String, Member> seen;
 
-    /** By host, the nodes that say so. */
+    /** This map and the next two hold, for each host, the nodes that report that contradiction about the host. */
     private final Map<String, Set<String>> denied = new TreeMap<>();
 
     private final Map<String, Set<String>> claimed = new TreeMap<>();

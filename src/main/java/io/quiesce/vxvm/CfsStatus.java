@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What {@code cfscluster status} says: VCS's view of where CVM runs. It comes a moment after that of the kernel. So
- * it may object to a leave or a join, and never proves one.
+ * The output of {@code cfscluster status}: where CVM runs according to VCS. This view lags behind the kernel's, so it
+ * can contradict a leave or a join but never prove one.
  *
- * @param configured whether the cluster is configured for data sharing; where it is not (V-35-41), a node on which CVM is
- *     said not to run is no contradiction to anything
- * @param entries one for each node that is listed; empty only where nothing is configured
+ * @param configured whether the cluster is configured for data sharing; if not (V-35-41), a report that CVM is not
+ *     running on a node is ignored
+ * @param entries one for each listed node; empty only if the cluster is not configured
  */
 public record CfsStatus(boolean configured, List<Entry> entries) {
 
@@ -30,12 +30,12 @@ public record CfsStatus(boolean configured, List<Entry> entries) {
         return entries.stream().filter(entry -> entry.host().equals(host)).findFirst();
     }
 
-    /** It says so; that it does not is no proof of the opposite. */
+    /** False does not prove that CVM is stopped on the host. */
     boolean showsCvmOn(String host) {
         return of(host).filter(Entry::cvm).isPresent();
     }
 
-    /** It says so, and it counts. */
+    /** Always false if the cluster is not configured for data sharing. */
     boolean showsNoCvmOn(String host) {
         return configured && of(host).filter(entry -> !entry.cvm()).isPresent();
     }

@@ -20,15 +20,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/**
- * What stands in the way of any reconfiguration of a cluster, whoever leaves or joins: members that cannot be seen or that
- * disagree, another reconfiguration, work on volumes; pure.
- */
+/** Finds obstacles to any leave or join: silent or disagreeing members, a reconfiguration, work on volumes. */
 final class ClusterFindings {
 
     private static final int NAMED = 5;
 
-    /** Enough members to bear out what became of a node. */
+    /** The number of members needed to confirm that a node has joined. */
     private static final int ENOUGH = 2;
 
     private final Cluster cluster;
@@ -40,8 +37,7 @@ final class ClusterFindings {
 
     /**
      * @param node the node that leaves or joins
-     * @param leaving whether it leaves
-     * @param looks what each node of the inventory says, that one too
+     * @param looks the probe result of each inventory node, including {@code node}
      */
     ClusterFindings(Cluster cluster, String node, boolean leaving, Map<String, Reading<Member>> looks) {
         this.cluster = cluster;
@@ -84,7 +80,7 @@ final class ClusterFindings {
                 .toList();
     }
 
-    /** Members by the word of others that were not seen themselves, and nodes that nobody counts. */
+    /** Reports the members that could not be probed, and the silent nodes that no member counts. */
     private void members() {
         Map<String, String> unseen = unseenHosts();
         Map<String, String> uncounted = new TreeMap<>(silent);
@@ -111,7 +107,7 @@ final class ClusterFindings {
                         : blocks(name, "The node could not be looked at: " + why + ". It may be a member.")));
     }
 
-    /** The hosts of member ids that no node which was seen has, with who counts them. */
+    /** Maps each member host that matches no probed node to the first node that counts that host. */
     private Map<String, String> unseenHosts() {
         Map<String, String> hosts = new TreeMap<>();
         TreeSet<Integer> own = new TreeSet<>();
@@ -179,7 +175,7 @@ final class ClusterFindings {
         });
     }
 
-    /** What others are asked about a node, they are asked by its name: it has to be the one that they know. */
+    /** Checks the node's host name against its node map. The node is looked up by that name on the other members. */
     private void ownName(Witness witness) {
         Member member = witness.says();
         List<Integer> id = member.membership().nodeId().stream().boxed().toList();
@@ -236,7 +232,7 @@ final class ClusterFindings {
         }
     }
 
-    /** One more fault, and nobody can tell a node that is gone from a link that is gone. */
+    /** In jeopardy, one more fault leaves the cluster unable to tell a dead node from a dead link. */
     private void jeopardy() {
         List<String> saying = joined().stream()
                 .filter(witness -> witness.says().ports().jeopardy())

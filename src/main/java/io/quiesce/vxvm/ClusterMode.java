@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
  * Reads {@code vxdctl -c mode} and {@code vxdctl protocolversion}. The Veritas Volume Manager Administrator's Guide
  * shows both outputs.
  *
- * <p>A vxconfigd that is disabled prints nothing of the cluster, perhaps nothing at all: that is a vxconfigd which knows
- * nothing, never a cluster that is not there. The words other than {@code enabled} are not confirmed.
+ * <p>A disabled vxconfigd prints nothing about the cluster, and perhaps nothing at all. This means that the cluster's
+ * state is unknown, not that there is no cluster. The modes other than {@code enabled} are unconfirmed.
  */
 final class ClusterMode {
 
@@ -72,7 +72,7 @@ final class ClusterMode {
         };
     }
 
-    /** The version of the cluster protocol; empty if the program knows no such word, or says nothing. */
+    /** Returns the cluster protocol version; empty if {@code vxdctl} fails or prints nothing. */
     static OptionalInt protocol(Section section) {
         Printed printed = Printed.ascii(PROTOCOL, section.lines());
         List<String> filled = printed.filled();

@@ -8,10 +8,10 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
  * @param volume {@code group/name}
  * @param checkpoint the storage checkpoint that is mounted; empty for the file system itself
  * @param lock whether the mount is locked with {@code mntlock}, so that a plain {@code umount} fails
- * @param lockKey the key of that lock; empty if it is not locked
- * @param primary the host that is the file system's CFS primary; empty if that could not be read or it is no cluster mount
- * @param options how it is mounted, without the lock: a mount is refused if its options differ from those on other nodes;
- *     empty in what an earlier release has kept
+ * @param lockKey the key of that lock; empty if the mount is not locked
+ * @param primary the host that is the CFS primary; empty if unreadable or if this is not a cluster mount
+ * @param options the mount options without the lock; empty in data stored by an earlier release. CFS refuses a mount
+ *     whose options differ from those on other nodes.
  */
 public record ClusterMount(
         String volume, String point, String checkpoint, boolean lock, String lockKey, String primary, String options) {

@@ -11,10 +11,10 @@ import io.quiesce.hosts.Asked;
 import java.time.Duration;
 
 /**
- * Leaves and joins CVM, and hands the master role on; acts, each started once and detached. Whether it came true, {@link
- * MemberLook} sees from both sides.
+ * Makes a node leave or join CVM, and transfers the master role. Each command is started once and runs detached. The
+ * caller checks the result with {@link MemberLook}, on the node and on the other members.
  *
- * <p>Each verb throws {@link IllegalArgumentException} for what cannot be a name, and for an actor who cannot be asked.
+ * <p>The methods throw {@link IllegalArgumentException} for an invalid name, or an actor other than VCS or NONE.
  */
 @Sends(value = "vxclustadm stopnode, startnode, setmaster", source = "Veritas InfoScale 7, vxclustadm(1M)")
 @Sends(value = "hastart, hasys, hagrp", source = "Veritas InfoScale 7, Cluster Server Administrator's Guide")
@@ -22,10 +22,10 @@ public final class Clustering {
 
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
-    /** Long enough to start it; how it ends is not waited for here. */
+    /** Long enough to start a leave or a join, not to wait for its end. */
     private static final Duration LAUNCH_DEADLINE = Duration.ofSeconds(20);
 
-    /** Every two seconds, for five minutes. */
+    /** The join script polls the VCS engine every two seconds, for five minutes. */
     private static final int TRIES = 150;
 
     private static final String LEAVE = "leave-cluster";
@@ -37,19 +37,19 @@ public final class Clustering {
         this.runner = runner;
     }
 
-    /** {@code vxclustadm setmaster HOST}, asked on the present master. */
+    /** Runs {@code vxclustadm setmaster HOST}. The target must be the current master. */
     public Reading<Asked> handMasterTo(Target on, String host) {
         String line = CommandLine.of("vxclustadm", "setmaster", VeritasNames.host(host));
         return act(on, Label.of("set-master", host), line, DEADLINE);
     }
 
     /**
-     * Leaves. Under VCS {@code hagrp -offline GROUP -sys SYSTEM}, which answers at once; without a monitor {@code
-     * vxclustadm stopnode}, which blocks until the last shared volume is closed, for hours if need be. No connection waits
-     * for that: it is accepted once it runs. Asking again starts nothing: it says whether the node has refused since, or
-     * that the program was killed, which takes nothing back.
+     * Asks the node to leave. Under VCS, runs {@code hagrp -offline GROUP -sys SYSTEM}, which returns at once. Without
+     * a monitor, runs {@code vxclustadm stopnode}, which blocks until the last shared volume is closed, possibly for
+     * hours. The request counts as accepted once that command runs. A repeated call starts nothing, but reports whether
+     * the node has since refused or the command was killed. Killing the command does not cancel the leave.
      *
-     * @param group the group that is CVM; empty without VCS
+     * @param group the CVM service group; empty without VCS
      */
     public Reading<Asked> leave(Target on, Actor actor, String group, String system) {
         Command leave =
@@ -73,12 +73,12 @@ public final class Clustering {
     }
 
     /**
-     * Joins. Under VCS {@code hagrp -online GROUP -sys SYSTEM}, unless VCS has begun to join by itself already. Where its engine
-     * does not run, that is started first: by {@code systemctl start vcs} where systemd manages it, which holds from InfoScale 7.3
-     * on, and else by {@code hastart}. That may take minutes, and no connection waits for it: as with {@link #leave}, asking
-     * again says whether it has failed since. Without a monitor {@code vxclustadm -m vcs -t gab startnode}.
+     * Asks the node to join. Under VCS, runs {@code hagrp -online GROUP -sys SYSTEM}, unless VCS is already joining. A
+     * stopped VCS engine is started first, with {@code systemctl start vcs} under systemd (InfoScale 7.3 and later),
+     * otherwise with {@code hastart}. This may take minutes, so the call does not wait; a repeated call reports a later
+     * failure. Without a monitor, runs {@code vxclustadm -m vcs -t gab startnode}.
      *
-     * @param actor who is asked, see {@link Actor#forJoin}
+     * @param actor the result of {@link Actor#forJoin}
      */
     public Reading<Asked> join(Target on, Actor actor, String group, String system) {
         return switch (actor) {
@@ -95,15 +95,15 @@ public final class Clustering {
         };
     }
 
-    /** The members did not admit the node, and time has changed that: the next {@link #join} is a new one. */
+    /** Makes the next {@link #join} send a new request, after the members rejected the node for a temporary reason. */
     public void forgetJoin(Target on) {
         runner.forget(on, JOIN);
     }
 
     /**
-     * An engine that starts may bring CVM online by itself (AutoStartList); asked again, VCS would refuse. The engine waits for
-     * I/O fencing, which tries for minutes. If it does not come up, the logs of both say why: only what was logged since then,
-     * and of fencing the last fault, which may be from the boot.
+     * A starting engine may bring CVM online by itself (AutoStartList), and would then refuse the request. The engine
+     * waits for I/O fencing, which retries for minutes. If the engine does not come up, the script prints the last VCS
+     * error since the start. It adds the last fencing error, which may date from the boot.
      */
     private static String joinUnderVcs(String group, String system) {
         String state = CommandLine.of("timeout", "-s", "KILL", "10", "hasys", "-state", system);

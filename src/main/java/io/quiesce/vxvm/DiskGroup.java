@@ -1,9 +1,9 @@
 package io.quiesce.vxvm;
 
 /**
- * One line of {@code vxdg list}: a disk group, whether it is shared, and whether it can be used here now.
+ * One line of {@code vxdg list}: a disk group, whether it is shared, and whether the node can use it.
  *
- * @param shared whether it is shared; so is one that is disabled and does not say: a shared group looks like that on a node
- *     whose vxconfigd has lost the master
+ * @param shared also true for every disabled group. A shared group shows only as "disabled" on a node whose vxconfigd
+ *     has lost the master.
  */
 public record DiskGroup(String name, boolean enabled, boolean shared) {}

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads {@code vxfenadm -d}: whether I/O fencing is settled, which it is when each of its members is {@code running}.
- * The layout is that of programs that read it in the field.
+ * Reads {@code vxfenadm -d}. I/O fencing is settled when each of its members is {@code running}. The layout is taken
+ * from other programs that parse this output in production.
  */
 final class FencingState {
 
@@ -22,7 +22,7 @@ final class FencingState {
 
     private FencingState() {}
 
-    /** Whether somebody is not in the settled state: being fenced out, or still coming up. */
+    /** Whether any member is not {@code running}, for example because it is being fenced out or is still starting. */
     static boolean isUnsettled(List<String> lines) {
         Printed printed = Printed.ascii(PROGRAM, lines);
         List<String> filled = printed.filled();

@@ -5,11 +5,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What {@code gabconfig -a} says: which ports are open, and for which nodes. Article 100034056 of InfoScale support
- * explains the letters of the ports.
+ * The output of {@code gabconfig -a}: which ports are open, and for which nodes. InfoScale support article 100034056
+ * explains the port letters.
  *
- * @param members per port letter the LLT ids of the nodes that are in it
- * @param jeopardy whether a node is in jeopardy: one link of its heartbeat is left
+ * @param members the LLT ids of the member nodes, by port letter
+ * @param jeopardy whether a node has only one heartbeat link left
  */
 public record GabPorts(Map<String, Set<Integer>> members, boolean jeopardy) {
 
@@ -17,8 +17,8 @@ public record GabPorts(Map<String, Set<Integer>> members, boolean jeopardy) {
     public static final GabPorts NONE = new GabPorts(Map.of(), false);
 
     /**
-     * The ports of CVM, which a node leaves with the cluster. Port f, that of CFS, proves nothing: it stays open until
-     * somebody calls {@code fsclustadm cfsdeinit}.
+     * The CVM ports, which close when a node leaves. The CFS port f proves nothing, because it stays open until {@code
+     * fsclustadm cfsdeinit} is run.
      */
     public static final Set<String> OF_CVM = Set.of("v", "w");
 

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads {@code hagrp -dep}: which group needs which. The layout, and what is printed where there are none, are those
- * that programs read in the field.
+ * Reads {@code hagrp -dep}: which group needs which. The layout and the "no dependencies" message are taken from other
+ * programs that parse this output in production.
  */
 final class GroupDependencies {
 
@@ -22,7 +22,7 @@ final class GroupDependencies {
 
     private GroupDependencies() {}
 
-    /** Per group its children: those that have to be online first. */
+    /** Maps each group to its children, the groups that must be online first. */
     static Map<String, Set<String>> read(List<String> lines) {
         Printed printed = Printed.ascii(PROGRAM, lines);
         List<String> filled = printed.filled();

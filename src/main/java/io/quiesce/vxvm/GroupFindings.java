@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What VCS has in store for a node that leaves: its groups, its own troubles, its attributes; pure. */
+/** Makes the VCS findings for a leave, from service groups, stuck resources and cluster attributes. */
 final class GroupFindings {
 
     private static final int NAMED = 5;
@@ -81,7 +81,7 @@ final class GroupFindings {
         besidesCvm(group);
     }
 
-    /** Clusters for Oracle RAC may keep their voting disk, a shared Oracle home and listeners in the group that is CVM. */
+    /** Oracle RAC clusters may keep their voting disk, a shared Oracle home and listeners in the CVM group. */
     private void besidesCvm(ServiceGroup group) {
         List<String> mounted = survey.openness().asOptional().stream()
                 .flatMap(openness -> openness.mounts().stream())

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads {@code vxdg list}. Versions have words of their own for a group's state, and those of a shared group do not
- * matter. Of a group that is not called shared an unknown word is refused: it may be what is left of "shared".
+ * Reads {@code vxdg list}. State words vary between versions, and unknown ones are ignored for a shared group. An
+ * enabled group that is not marked as shared must have no unknown word, because that could be a truncated "shared".
  */
 final class GroupList {
 
@@ -46,7 +46,7 @@ final class GroupList {
         return groups;
     }
 
-    /** The shared groups that can be read here, in the order of the list: the shell's loop goes over the same. */
+    /** Returns the enabled shared groups in list order. The shell loop in {@link Probes} visits the same groups. */
     static List<String> readable(List<DiskGroup> groups) {
         return groups.stream()
                 .filter(group -> group.enabled() && group.shared())

@@ -9,9 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The service groups that have to leave a node, in the order in which they are halted: parents before the children that they
- * require, first those that run programs, at last those that only mount file systems. Pure; the same groups give the same
- * order.
+ * Sorts the service groups of a leaving node into the order in which they are halted. Parents come before the children
+ * that they require. Groups that only mount file systems come last. The order is deterministic.
  */
 final class GroupOrder {
 
@@ -35,14 +34,14 @@ final class GroupOrder {
         return order;
     }
 
-    /** Whether it is halted only when nothing but mounts is left: it mounts and nothing else, or such a group requires it. */
+    /** Whether the group is halted after the drain: it only mounts file systems, or a late group requires it. */
     boolean isLate(ServiceGroup group) {
         return late.contains(group.name());
     }
 
     /**
-     * The system that can take a group over: the first of its list that runs, is a member, has not failed with it, and has
-     * everything online that the group requires. A group whose child moves as well has none: VCS would refuse it.
+     * Returns the first system in the group's list that can take the group over. That system must be a running member
+     * on which the group is not faulted and all its children are online. Empty if a child moves too: VCS would refuse.
      *
      * @param members the hosts of the members that stay
      */

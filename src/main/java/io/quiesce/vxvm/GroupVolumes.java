@@ -6,18 +6,16 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Puts the two listings of a disk group's volumes together. What one of them has and the other has not was cut off: no
- * volume may be missing from the question whether any is open.
+ * Merges the two listings of a disk group's volumes. Throws if the comparison shows that a listing was truncated,
+ * because a missing volume could be an open one.
  */
 final class GroupVolumes {
 
     private GroupVolumes() {}
 
     /**
-     * All volumes of a group.
-     *
-     * @param records what {@code vxprint -lv} printed
-     * @param table what {@code vxprint -ht} printed
+     * @param records the output of {@code vxprint -lv}
+     * @param table the output of {@code vxprint -ht}
      */
     static List<SharedVolume> read(String group, List<String> records, List<String> table) {
         List<SharedVolume> volumes = VolumeRecords.read(group, records);

@@ -1,22 +1,19 @@
 package io.quiesce.vxvm;
 
 /**
- * Who holds a shared volume open on a node: the operator's real question.
+ * A process, mount or other user that keeps a shared volume open on a node.
  *
- * @param kind what kind of thing it is
- * @param name how a person finds it: {@code pid 4242 (oracle, user oracle)}, a mount point, an exported path, a checkpoint,
- *     a swap device, a loop device; for {@link Kind#UNKNOWN} that nobody was found
+ * @param name identifies the holder for the operator: {@code pid 4242 (oracle, user oracle)}, a mount point, an
+ *     exported path, a checkpoint or a device. For {@link Kind#UNKNOWN}, a note that no holder was found.
  */
 public record Holder(Kind kind, String name) {
 
-    /** A mount holds what is mounted. */
     static Holder of(ClusterMount mount) {
         return mount.isCheckpoint()
                 ? new Holder(Kind.CHECKPOINT, mount.checkpoint() + " at " + mount.point())
                 : new Holder(Kind.MOUNT, mount.point());
     }
 
-    /** What can hold a volume open. */
     public enum Kind {
         /** A program that has files on the volume's file system open, or the device itself. */
         PROCESS,
@@ -25,10 +22,10 @@ public record Holder(Kind kind, String name) {
         CHECKPOINT,
         SWAP,
         LOOP,
-        /** The volume is open and nothing above holds it: an opener in the kernel. It is never waited away. */
+        /** The volume is open, but no holder was found: the opener is in the kernel. Waiting does not help. */
         UNKNOWN;
 
-        /** How people call it. */
+        /** Returns the name shown to the operator. */
         public String word() {
             return switch (this) {
                 case PROCESS -> "process";

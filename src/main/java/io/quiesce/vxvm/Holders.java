@@ -14,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Says who holds which shared volume; pure. What lies on a mounted file system holds its volume. A process whose files
- * cannot be told apart by their names holds every volume that it may hold: better one too many than none. So does one that
- * uses Oracle Disk Manager, whose driver hides the files.
+ * Works out the holders of each shared volume. Any user of a mounted file system holds the underlying volume. If a
+ * process has a file that matches no volume, the process counts as holding every volume in use, to be safe. This
+ * includes processes that use Oracle Disk Manager, whose driver hides the files.
  */
 final class Holders {
 
@@ -30,8 +30,7 @@ final class Holders {
 
     /**
      * @param mounts all mounts of the host
-     * @param volumes the keys of the volumes behind each device of the shared groups: a volume is behind its own, and several
-     *     are behind that of a volume set
+     * @param volumes the volume keys for each device of the shared groups: one for a volume, several for a volume set
      */
     Holders(MountTable mounts, Map<String, Set<String>> volumes) {
         this.mounts = mounts;
@@ -63,9 +62,7 @@ final class Holders {
         return this;
     }
 
-    /**
-     * @param open the keys of the volumes that are open; with the mounted ones these are what was asked about
-     */
+    /** @param open the keys of the open volumes; lsof was asked about these and about the mounted ones */
     Holders processes(List<Process> processes, Set<String> open) {
         Set<String> asked = new TreeSet<>(open);
         asked.addAll(found.keySet());
@@ -79,7 +76,7 @@ final class Holders {
         return this;
     }
 
-    /** By volume, and for each open one at least one: if nobody was found that is said. */
+    /** Returns the holders by volume key. An open volume without a known holder gets a {@link Kind#UNKNOWN} one. */
     Map<String, List<Holder>> byVolume(Set<String> open) {
         Map<String, List<Holder>> all = new LinkedHashMap<>();
         found.forEach((key, holders) -> all.put(key, List.copyOf(holders)));
@@ -92,7 +89,7 @@ final class Holders {
                 found.computeIfAbsent(key, volume -> new LinkedHashSet<>()).add(holder));
     }
 
-    /** The shared volumes that a path is, or on which it lies; none if it has to do with no shared volume. */
+    /** Returns the shared volumes behind a device path or a file path; empty if there are none. */
     private Set<String> volumesOf(String path) {
         Matcher device = DEVICE.matcher(path);
         return device.lookingAt()

@@ -5,10 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Reads what a Linux host uses files and devices for without a program that holds them: exports of NFS, swap, loop
- * devices.
- */
+/** Parses the NFS exports, swap areas and loop devices of a Linux host. These hold files without any process. */
 final class HostUses {
 
     private static final Pattern EXPORT = Pattern.compile("(/\\S*)\\s+(\\S.*\\(\\S+\\))");
@@ -22,7 +19,7 @@ final class HostUses {
     /**
      * An exported directory.
      *
-     * @param crossing whether what is mounted below it is exported with it
+     * @param crossing whether file systems mounted below the directory are exported too
      */
     record Export(String path, boolean crossing) {}
 

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads {@code vxclustadm nidmap}, of which the Veritas Volume Manager 5.1 SP1 Administrator's Guide has a sample. A
- * state that is not known is refused: half a word of it must not read as a node that has left.
+ * Reads {@code vxclustadm nidmap}. The Veritas Volume Manager 5.1 SP1 Administrator's Guide has a sample. Unknown
+ * states are rejected, because a truncated word must not read as "the node has left".
  */
 final class IdMap {
 

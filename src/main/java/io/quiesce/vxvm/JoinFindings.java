@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a person has to know before a node joins again; pure. */
+/** Makes the findings that the operator reads before a node rejoins. Has no side effects. */
 public final class JoinFindings {
 
     private final Cluster cluster;
@@ -29,11 +29,11 @@ public final class JoinFindings {
     }
 
     /**
-     * All findings, the gravest first.
+     * Returns all findings, the most severe first.
      *
-     * @param node the node that shall join
-     * @param members what every node of the inventory says, that one too
-     * @param somethingIsToBePutBack whether a leave of the node is on record that nobody has undone
+     * @param node the joining node
+     * @param members the probe result of each inventory node, including {@code node}
+     * @param somethingIsToBePutBack whether a recorded leave of the node has not been undone yet
      */
     public static List<Finding> of(
             Cluster cluster, String node, Map<String, Reading<Member>> members, boolean somethingIsToBePutBack) {
@@ -69,7 +69,7 @@ public final class JoinFindings {
     private void node(Member member) {
         Membership membership = member.membership();
         if (membership.isMember()) {
-            // VCS lets a node join by itself when it boots, and puts nothing back of what a run has taken from it
+            // VCS joins a node automatically at boot, but does not undo the other changes of the leave
             findings.add(
                     somethingIsToBePutBack
                             ? informs(

@@ -10,45 +10,44 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides from both sides whether a node has joined; pure. The list of reasons is the table "Node abort messages" in
- * the Veritas Volume Manager 5.1 SP1 Administrator's Guide.
+ * Decides whether a node has joined, from its own view and that of the other members. The reasons for a failed join are
+ * in the table "Node abort messages" of the Veritas Volume Manager 5.1 SP1 Administrator's Guide.
  */
 public final class JoinProof {
 
-    /** The one reason of the list that passes by itself. */
+    /** The only abort reason that goes away without intervention. */
     public static final String RECOVERY_IN_PROGRESS = "recovery in progress";
 
     private static final int NAMED = 5;
 
     private JoinProof() {}
 
-    /** What the two sides say together. */
     public sealed interface Verdict {
-        /** The node is a member by its own word and by that of the others. */
+        /** The node and the other members agree that the node is a member. */
         record Joined() implements Verdict {}
 
         /**
-         * It is not, and time alone may help: it is joining, or a recovery is in progress.
+         * The join is not complete, but waiting may help: the node is joining, or a recovery is in progress.
          *
-         * @param why for a person, such as "recovery in progress"
+         * @param why text for the operator, such as "recovery in progress"
          */
         record Waiting(String why) implements Verdict {}
 
-        /** It was refused, and a person has to decide: one of the other reasons of the list. */
+        /** The node reports any other abort reason, or the CVM group is faulted. A person has to decide. */
         record Refused(String why) implements Verdict {}
 
-        /** Somebody who is needed could not be read, two sides disagree, or the node has not begun to join. */
+        /** A required node could not be read, the nodes disagree, or the join has not begun. */
         record Unknown(String why) implements Verdict {}
     }
 
     /**
-     * Judges. Under VCS its own word about the group that is CVM comes before the reason, which may be an old one. A node that
-     * is still out and gives the reason that it gave before has not begun to join, as far as anybody can tell.
+     * Under VCS, the state of the CVM group takes precedence over the abort reason, which may be stale. A node that is
+     * still out with an unchanged reason counts as not having begun to join.
      *
-     * @param host the node's own name, by which the others know it
-     * @param node what the node says
-     * @param others what the other members say; two are needed, or one where there is only one
-     * @param reasonBefore the reason that nodestate gave before the node was asked to join: the same one proves nothing
+     * @param host the node's host name, by which the other members know it
+     * @param node the probe result of the joining node
+     * @param others the probe results of the other members; two are needed, or one if there is only one
+     * @param reasonBefore the reason that nodestate printed before the join request
      */
     public static Verdict of(
             String host, Reading<Member> node, Map<String, Reading<Member>> others, String reasonBefore) {
@@ -65,7 +64,7 @@ public final class JoinProof {
         };
     }
 
-    /** Whether the members did not admit the node for a reason that passes by itself: it has to be asked anew then. */
+    /** Whether the members rejected the node for a temporary reason. The caller must then request the join again. */
     public static boolean wasTurnedAway(Membership node) {
         return node.state() == State.OUT && node.reason().equals(RECOVERY_IN_PROGRESS);
     }
@@ -117,7 +116,7 @@ public final class JoinProof {
     private static Optional<String> unsettled(String host, Member says) {
         Optional<ServiceGroup> cvm = says.vcs().flatMap(Vcs::cvm).filter(group -> group.isMoving(host));
         if (cvm.isPresent()) {
-            // groups that stand on it are refused before it is online
+            // VCS refuses to start dependent groups until the CVM group is online
             return Optional.of("VCS is still at the group " + cvm.get().name());
         }
         Mode mode = says.mode();

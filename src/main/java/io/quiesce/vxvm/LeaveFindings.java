@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What a person has to know before a node leaves; pure. */
+/** Makes the findings that the operator reads before a node leaves. Has no side effects. */
 public final class LeaveFindings {
 
     private final Cluster cluster;

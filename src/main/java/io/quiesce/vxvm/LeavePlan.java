@@ -16,22 +16,21 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What a run does so that one node leaves its cluster. Made from live looks; two plans with the same hash do the same.
+ * The plan for taking one node out of its cluster, made from live probes.
  *
- * @param node the node, by its name in the inventory
- * @param host its own name, by which CVM and VCS know it
- * @param actor who is asked to leave
- * @param cvmGroup the group of VCS that is CVM; empty without VCS
- * @param moves service groups that run on the node, in the order in which they are halted: parents before children, those
- *     that mount file systems last
+ * @param node the node's name in the inventory
+ * @param host the node's host name, as CVM and VCS know it
+ * @param actor the software that receives the leave request
+ * @param cvmGroup the CVM service group; empty without VCS
+ * @param moves service groups that run on the node, in the order in which they are halted: parents before children,
+ *     those that mount file systems last
  * @param applications the inventory's applications that run on the node, in the order in which they are halted
- * @param mounts what is unmounted by hand, checkpoints first; what VCS mounts goes with its group
- * @param primaries file systems whose CFS primary is the node, and which node takes it over
- * @param newMaster the node that takes the master role over, by its name in the inventory; empty if the node is not master,
- *     or if nobody can be given the role
+ * @param mounts the mounts that the run itself unmounts, checkpoints first; VCS unmounts the others with their groups
+ * @param primaries file systems whose CFS primary is the node, each with its new primary
+ * @param newMaster the inventory name of the next master; empty if the node is not master or cannot hand the role on
  * @param survivors members that stay, by their names in the inventory
- * @param reasonBefore what {@code nodestate} gave as the reason of the last leave, before this one; may be stale
- * @param recovering volumes that needed resynchronisation before the leave already
+ * @param reasonBefore the reason that {@code nodestate} printed for the previous leave; may be stale
+ * @param recovering volumes that already needed resynchronisation before the leave
  */
 public record LeavePlan(
         String cluster,
@@ -51,9 +50,9 @@ public record LeavePlan(
     /**
      * A service group that leaves the node.
      *
-     * @param to the system that takes it over; empty if it is only taken offline here
-     * @param mounts whether it only mounts cluster file systems, or has to stay for one that does: it is taken offline after
-     *     the drain only. A group that mounts and holds programs too goes before, or the drain would wait for it
+     * @param to the system that takes the group over; empty if the group is only taken offline
+     * @param mounts whether the group is halted after the drain: it only mounts file systems, or such a group requires
+     *     it. Other groups with both mounts and programs are halted earlier, or the drain would wait for them.
      */
     public record GroupMove(String group, String to, boolean mounts) {}
 
@@ -80,14 +79,15 @@ public record LeavePlan(
     }
 
     /**
-     * Makes the plan from what was seen; where something could not be read the plan leaves it out, and {@link
-     * LeaveFindings} blocks. Deterministic: the same survey gives the same plan.
+     * Makes the plan from the survey, deterministically. The plan omits parts that could not be read, and {@link
+     * LeaveFindings} blocks the run in that case.
      *
-     * <p>The master role goes to the first survivor of the inventory whose vxconfigd is enabled. A CFS primary goes there
-     * too if the file system is mounted there, or else to the first survivor on which it is: where a group of VCS mounts it,
-     * that group tells; where none does nobody can tell from here, and the node that is asked will say.
+     * <p>The master role goes to the first survivor in the inventory whose vxconfigd is enabled. A CFS primary goes to
+     * a survivor that has the file system mounted: the new master if possible, otherwise the first. The state of the
+     * VCS group shows where the file system is mounted. Without a group, the plan assumes that every survivor
+     * qualifies.
      *
-     * @param switchGroups whether groups go to another system where they can
+     * @param switchGroups whether to switch groups to another system where possible
      */
     public static LeavePlan of(Cluster cluster, LeaveSurvey survey, boolean switchGroups) {
         Map<String, Member> survivors = survivors(cluster, survey);
@@ -133,7 +133,7 @@ public record LeavePlan(
         return member.isMaster() && protocolOf(member) >= MASTER_PROTOCOL;
     }
 
-    /** A protocol that is not said, or said as 0, is no reason against it: the command will say. */
+    /** Treats a missing or zero version as sufficient. If it is not, {@code setmaster} will report the error. */
     private static int protocolOf(Member member) {
         int said = member.protocol().orElse(0);
         return said == 0 ? MASTER_PROTOCOL : said;
@@ -157,7 +157,7 @@ public record LeavePlan(
                 .toList();
     }
 
-    /** What no group that runs on the node mounts; checkpoints first, then what is mounted deeper before what holds it. */
+    /** Returns the mounts that no running group manages: checkpoints first, then the deepest mount points first. */
     private static List<ClusterMount> byHand(List<ClusterMount> mounts, Optional<Vcs> vcs, String host) {
         return mounts.stream()
                 .filter(mount -> mountedBy(mount.point(), vcs, host).isEmpty())

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides from both sides whether a node has left, and whether cleanly; pure. */
+/** Decides whether a node has left cleanly, from its own view and the survivors'. Has no side effects. */
 public final class LeaveProof {
 
     private static final int NAMED = 5;
@@ -28,33 +28,28 @@ public final class LeaveProof {
         this.witnesses = Witnesses.of(survivors);
     }
 
-    /** What the two sides say together. */
     public sealed interface Verdict {
         /** The node and every survivor that is needed agree, and no resynchronisation began. */
         record LeftCleanly() implements Verdict {}
 
-        /**
-         * The node is out of the cluster, but it was no clean leave.
-         *
-         * @param why in a sentence
-         */
+        /** The node is out of the cluster, but did not leave cleanly; {@code why} is a sentence for the operator. */
         record LeftUncleanly(String why) implements Verdict {}
 
-        /** The node is still a member by somebody's word, or is leaving just now. */
+        /** At least one source still shows the node in the cluster, or the leave is in progress. */
         record NotLeft(String why) implements Verdict {}
 
-        /** Somebody who is needed could not be read, or two sides disagree: nobody knows. */
+        /** A required node could not be read, or the answers contradict each other. */
         record Unknown(String why) implements Verdict {}
     }
 
     /**
-     * Judges. Every survivor that can be heard has to agree, however many are needed.
+     * Every survivor with a usable answer must agree, even if fewer would be enough.
      *
-     * <p>The reason "user initiated stop" may be that of an earlier leave; it proves nothing without the survivors, so it is
-     * never asked for alone.
+     * <p>The reason "user initiated stop" may be left over from an earlier leave. It counts only if the survivors
+     * confirm the leave.
      *
-     * @param node what the node says of itself after the leave
-     * @param survivors what the survivors say; two are needed, or one where the plan has only one
+     * @param node the probe result of the node after the leave
+     * @param survivors the probe results of the survivors; two are needed, or one if the plan has only one
      */
     public static Verdict of(LeavePlan plan, Reading<Member> node, Map<String, Reading<Member>> survivors) {
         LeaveProof proof = new LeaveProof(plan, survivors);
@@ -112,7 +107,7 @@ public final class LeaveProof {
         return witnesses.suffice(plan.survivors().size());
     }
 
-    /** Both sides say "out"; what else they say must fit, or the reconfiguration is not over. */
+    /** Node and survivors both report "out". Checks their other answers for an unfinished reconfiguration. */
     private Optional<Verdict> notSettled(Member says) {
         if (!says.mode().configd()) {
             return unknown("vxconfigd is disabled on the node: what it has left of the cluster cannot be seen");
@@ -148,7 +143,7 @@ public final class LeaveProof {
                         .map(what -> new Verdict.Unknown("The survivors disagree about who is a member: " + what)));
     }
 
-    /** Ports of CVM and CFS that belong to nobody who is joined, on the node and on the survivors. */
+    /** Describes the CVM ports, on the node and on the survivors, that still list a node that is not joined. */
     private Optional<String> openPorts(Member node) {
         Set<Integer> joined = witnesses.fit().stream()
                 .flatMap(witness -> witness.monitorIds().stream())
@@ -176,7 +171,7 @@ public final class LeaveProof {
         }
     }
 
-    /** VCS, whom cfscluster asks, hears of a leave a moment after the kernel: until then it is not over. */
+    /** The leave is not over while cfscluster shows CVM on the node. It asks VCS, which lags behind the kernel. */
     private Optional<String> running(List<Witness> besides) {
         List<String> saying = Stream.concat(besides.stream(), witnesses.fit().stream())
                 .filter(witness -> witness.showsCvmOn(plan.host()))
@@ -226,17 +221,14 @@ public final class LeaveProof {
         return Optional.of(new Verdict.Unknown(why));
     }
 
-    /**
-     * Whether the node itself says that it is out of the cluster; empty if it could not be read. What holds a leave up is
-     * said by {@link #waitsFor}.
-     */
+    /** Whether the node reports that it is out; empty if unreadable. {@link #waitsFor} explains a delay. */
     public static Optional<Boolean> isOut(Reading<Membership> node) {
         return node.asOptional().map(seen -> seen.state() == Membership.State.OUT);
     }
 
     /**
-     * Why a leave that was asked for is not through yet, for a person: volumes that are open with who holds them, another
-     * reconfiguration, a resource that VCS gave up on, a node that does not answer.
+     * Tells the operator why a requested leave has not finished. Names open volumes and their holders, another
+     * reconfiguration, resources that VCS gave up on, or a node that does not answer.
      */
     public static String waitsFor(
             LeavePlan plan, Reading<Member> node, Reading<Openness> openness, Map<String, Reading<Member>> survivors) {

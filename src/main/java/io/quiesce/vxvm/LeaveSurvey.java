@@ -6,16 +6,15 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Everything that is known before a node leaves.
+ * The probe results that are collected before a node leaves.
  *
- * @param cluster the cluster's name
- * @param node the node that shall leave, by its name in the inventory
- * @param leaving what it says itself
- * @param openness which shared volumes are open on it
- * @param others what the other nodes of the inventory say, by name
- * @param later per node its membership a moment after the look: the second sample of a quiet cluster
- * @param running the inventory's applications that run on the node now
- * @param unknown applications of which the node could not say whether they run, with the reason
+ * @param node the inventory name of the leaving node
+ * @param leaving the probe result of that node
+ * @param openness the shared volumes that are open on that node
+ * @param others the probe results of the other inventory nodes, by name
+ * @param later each node's membership a moment later; this second sample shows whether the cluster is quiet
+ * @param running the inventory's applications that run on the node
+ * @param unknown the applications whose status could not be read, each with the reason
  */
 public record LeaveSurvey(
         String cluster,

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Says what a leave waits for; pure. */
+/** Tells the operator why a leave has not finished. */
 final class LeaveWait {
 
     private static final int NAMED = 5;
@@ -43,7 +43,7 @@ final class LeaveWait {
                 : "The leave waits: " + String.join("; ", reasons) + ".";
     }
 
-    /** Each open volume with who holds it, such as {@code dg1/vol1 is open (process pid 42 (dd, user root))}. */
+    /** Adds each open volume and its holders, as in {@code dg1/vol1 is open (process pid 42 (dd, user root))}. */
     private static void volumes(Reading<Openness> openness, Set<String> reasons) {
         if (openness instanceof NotRead<Openness> failed) {
             reasons.add("which shared volumes are open on the node cannot be read: " + failed.why());
@@ -75,7 +75,7 @@ final class LeaveWait {
         return task.object().isBlank() ? words : words + " (" + task.object() + ")";
     }
 
-    /** What is going on besides this leave. */
+    /** Describes a reconfiguration other than this leave, if the witness sees one. */
     private static Optional<String> reconfiguration(LeavePlan plan, Witness witness) {
         boolean onlyThisLeave = witness.seesLeaving(plan.host())
                 && witness.says().membership().leavers().size() == 1

@@ -6,21 +6,19 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * One node, as it sees itself and the cluster; taken by {@link MemberLook} in one command.
+ * One node's view of itself and the cluster. {@link MemberLook} reads it with one command.
  *
- * @param node its name in the inventory
- * @param host its own name, by which CVM and VCS know it
- * @param fencing whether it says that a node is being fenced out now, or that fencing is not settled
- * @param protocol the cluster protocol version; empty if it is not said
- * @param groups its disk groups
- * @param volumes the volumes of all its shared disk groups, as seen here
- * @param tasks the tasks that run here
- * @param recoveryBlocks per shared volume ({@code group/name}) how many blocks its resynchronisation has read and written
- *     so far, by {@code vxstat -f b}: the second source of progress; empty where it does not say
- * @param ports the ports of GAB
- * @param vcs VCS; empty where it is not installed or does not answer, see {@link #actor}
- * @param cfs where CVM runs by {@code cfscluster}; empty where VCS does not answer or the program is not installed, which
- *     proves nothing
+ * @param node the node's name in the inventory
+ * @param host the node's host name, as CVM and VCS know it
+ * @param fencing whether a node is being fenced out, or fencing is otherwise unsettled
+ * @param protocol the cluster protocol version; empty if not reported
+ * @param volumes the volumes of all shared disk groups, as this node sees them
+ * @param tasks the tasks that run on this node
+ * @param recoveryBlocks the blocks read and written for resynchronisation, by volume ({@code group/name}); empty if not
+ *     reported. They come from {@code vxstat -f b}, the second source of progress.
+ * @param vcs empty if VCS is not installed or does not answer, see {@link #actor}
+ * @param cfs where CVM runs according to {@code cfscluster}; empty if VCS does not answer or the program is not
+ *     installed, which proves nothing about CVM
  */
 public record Member(
         String node,
@@ -46,7 +44,7 @@ public record Member(
         recoveryBlocks = Map.copyOf(recoveryBlocks);
     }
 
-    /** By its own word and by its role; a node whose vxconfigd is disabled is no master that anybody can rely on. */
+    /** Whether nodestate reports a member and vxdctl the master role. A disabled vxconfigd reports no role. */
     public boolean isMaster() {
         return membership.isMember() && mode.role() == Mode.Role.MASTER;
     }

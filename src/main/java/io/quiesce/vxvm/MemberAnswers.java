@@ -16,14 +16,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Makes a {@link Member} of the answers to {@link MemberLook}. Where vxconfigd is not enabled nothing of disk groups,
- * volumes and tasks is read: the mode says so, and an empty list there is not "none".
+ * Builds a {@link Member} from the output of {@link MemberLook}. Disk groups, volumes and tasks are read only if
+ * vxconfigd is enabled, see {@link Mode#configd}. Otherwise their empty lists mean "unknown", not "none".
  */
 final class MemberAnswers {
 
     private static final String WHAT = "the look at a member";
 
-    /** The states of a system that has an engine, whatever else it is about to do. */
+    /** The system states in which the VCS engine is running. */
     private static final Set<String> RUN_VCS = Set.of("RUNNING", "LEAVING");
 
     private final Sections sections;
@@ -39,7 +39,7 @@ final class MemberAnswers {
         requireAllMembersToHaveNames();
     }
 
-    /** Both come from the same program a moment apart, so while nothing moves the map has a row for each bit. */
+    /** Member mask and node map come from vxclustadm a moment apart. In a quiet cluster, each bit must have a row. */
     private void requireAllMembersToHaveNames() {
         Set<Integer> named =
                 ids.entries().stream().filter(Entry::isJoined).map(Entry::cvmId).collect(Collectors.toSet());
@@ -49,7 +49,7 @@ final class MemberAnswers {
         }
     }
 
-    /** The parts whose programs must have ended with 0, as far as the others tell. */
+    /** Returns the sections that must have exit code 0, given the state that the other sections show. */
     Set<String> needed() {
         Set<String> needed = new HashSet<>();
         if (mode.configd()) {
@@ -71,7 +71,7 @@ final class MemberAnswers {
         return needed;
     }
 
-    /** Where the node is no member, or says that fencing is off, its program may fail as it likes. */
+    /** A failure of vxfenadm is ignored if the node is not a member or reports that fencing is off. */
     private boolean hasFencing() {
         Section fencing = part("fencing");
         return !fencing.notInstalled()
@@ -110,7 +110,7 @@ final class MemberAnswers {
                 cfs(vcs));
     }
 
-    /** The node's name as CVM and VCS write it: with or without a domain, as they do. */
+    /** Returns the host name with or without its domain, whichever form CVM and VCS use. */
     private String host(Optional<Vcs> vcs) {
         String name = part("hostname").firstLine();
         if (name.isEmpty()) {
@@ -148,7 +148,7 @@ final class MemberAnswers {
         return Optional.of(status);
     }
 
-    /** A node that was cut off would be one on which CVM does not run, and a name that nobody knows is damage to one. */
+    /** Rejects a missing node, which would read as "CVM is not running", and an unknown name, which may be garbled. */
     private void requireItsNodes(CfsStatus status, Vcs vcs) {
         Set<String> listed =
                 status.entries().stream().map(CfsStatus.Entry::host).collect(Collectors.toSet());

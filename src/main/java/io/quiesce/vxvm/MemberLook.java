@@ -58,7 +58,7 @@ public final class MemberLook {
                 .eachGroup()
                 .ask("records", "vxprint -g \"$g\" -ht")
                 .ask("volumes", "vxprint -g \"$g\" -lv")
-                // how much was recovered is asked only where something is
+                // run vxstat only if a volume of the group needs recovery
                 .shell("case $out in *state=NEEDSYNC*|*state=SYNC*|*state=REPLAY*)\n")
                 .ask("recovery", "vxstat -g \"$g\" -f b")
                 .shell(";; esac\n")
@@ -66,7 +66,7 @@ public final class MemberLook {
     }
 
     /**
-     * Looks at a node. Every read has a deadline of its own; what was not answered is not read, never "nothing".
+     * Probes a node. Each program has its own timeout. A missing answer yields "not read", never an empty result.
      *
      * @throws io.quiesce.command.Unreadable if an answer has a form that is not known
      */
@@ -98,9 +98,9 @@ public final class MemberLook {
     }
 
     /**
-     * Asks only for the service groups, on a node where VCS runs: a quarter of the whole look.
+     * Probes only the service groups, on a node where VCS runs. This costs a quarter of a full {@link #look}.
      *
-     * @return not read where VCS does not answer, too
+     * @return "not read" if the node or VCS does not answer
      * @throws io.quiesce.command.Unreadable if an answer has a form that is not known
      */
     public Reading<Vcs> groups(Target target) {

@@ -4,17 +4,16 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * What {@code vxclustadm -v nodestate} says of the node on which it is asked.
+ * The output of {@code vxclustadm -v nodestate} on one node.
  *
- * @param state whether the node is a member
- * @param reason why it left last, as the program words it; empty if it says none. It stays until the next leave, so by
- *     itself it proves nothing about this one
- * @param nodeId the node's own CVM id; empty when it is no member
- * @param masterId the CVM id of the master; empty when it is no member
+ * @param reason why the node last left, as printed; empty if none is printed. The reason stays until the next leave, so
+ *     alone it proves nothing about the current one.
+ * @param nodeId the node's own CVM id; empty if the node is out of the cluster
+ * @param masterId the CVM id of the master; empty if the node is out of the cluster
  * @param members CVM ids of the members
  * @param joiners CVM ids of nodes that are joining
  * @param leavers CVM ids of nodes that are leaving
- * @param sequence the number of the last reconfiguration, as printed ({@code 0x…}); empty when it is no member
+ * @param sequence the number of the last reconfiguration, as printed ({@code 0x…}); empty if the node is out
  * @param switchingMaster whether the master role is being handed on
  */
 public record Membership(
@@ -28,7 +27,7 @@ public record Membership(
         String sequence,
         boolean switchingMaster) {
 
-    /** The reason that proves an orderly leave, once it is known to be that of the last one. */
+    /** The reason printed after a clean leave. It may be left over from an earlier leave. */
     public static final String USER_INITIATED_STOP = "user initiated stop";
 
     /** The states of the manual page. */
@@ -49,7 +48,7 @@ public record Membership(
         return state == State.MEMBER;
     }
 
-    /** Nobody joins, nobody leaves, nobody hands the master role on; one sample only. */
+    /** Whether this one sample shows no join, no leave and no transfer of the master role. */
     public boolean isQuiet() {
         return joiners.isEmpty() && leavers.isEmpty() && !switchingMaster;
     }

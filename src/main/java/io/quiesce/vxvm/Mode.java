@@ -1,12 +1,11 @@
 package io.quiesce.vxvm;
 
 /**
- * What {@code vxdctl -c mode} says.
+ * The output of {@code vxdctl -c mode}.
  *
- * @param configd whether vxconfigd is enabled; a node on which it is not knows nothing of the cluster
- * @param role the node's role in the cluster
- * @param master the master's host name; empty if none is said
- * @param state what is going on, such as {@code joining}; empty if nothing is
+ * @param configd whether vxconfigd is enabled; if not, the node cannot report on the cluster
+ * @param master the master's host name; empty if none is printed
+ * @param state the current activity, such as {@code joining}; empty if there is none
  */
 public record Mode(boolean configd, Role role, String master, String state) {
 
@@ -14,7 +13,7 @@ public record Mode(boolean configd, Role role, String master, String state) {
     public enum Role {
         MASTER,
         SLAVE,
-        /** In the cluster, and its role is not settled. */
+        /** The node is in the cluster, but has no role yet. */
         NOT_SET,
         /** The cluster is not active on this node. */
         OUT

@@ -47,7 +47,7 @@ record MountTable(List<Row> rows) {
             return List.of(options.split(",")).contains("cluster");
         }
 
-        /** As they can be given to {@code mount} again; SELinux shows a word that is no option. */
+        /** Returns options fit for {@code mount}: without the lock, and without SELinux's marker {@code seclabel}. */
         private String withoutLock() {
             return NO_OPTION.matcher(options).replaceAll("").replaceFirst("^,", "");
         }
@@ -112,7 +112,7 @@ record MountTable(List<Row> rows) {
         return at + 3 <= field.length() && field.substring(at, at + 3).matches("[0-7]{3}");
     }
 
-    /** The mount on which a file lies: that with the longest mount point above it, the last of several. */
+    /** Returns the mount that contains the path. The longest mount point wins; on a tie, the last mount does. */
     Optional<Row> above(String path) {
         Row best = null;
         for (Row row : rows) {

@@ -11,9 +11,9 @@ import io.quiesce.hosts.Asked;
 import java.time.Duration;
 
 /**
- * Unmounts cluster file systems and moves their primaries; acts, each started once. Never by force.
+ * Mounts and unmounts cluster file systems and moves their primaries. Starts each command once, never with force.
  *
- * <p>Each verb throws {@link IllegalArgumentException} for what is no absolute path.
+ * <p>The commands throw {@link IllegalArgumentException} if the mount point is not an absolute path.
  */
 @Sends(value = "fsclustadm setprimary", source = "Veritas InfoScale 7, fsclustadm(1M)")
 @Sends(
@@ -30,7 +30,7 @@ public final class Mounts {
         this.runner = runner;
     }
 
-    /** Makes the node that is asked the CFS primary of a mount point: {@code fsclustadm -v setprimary POINT}. */
+    /** Makes the target node the CFS primary of a mount point: {@code fsclustadm -v setprimary POINT}. */
     public Reading<Asked> makePrimary(Target on, String point) {
         String line = CommandLine.of("fsclustadm", "-v", "setprimary", VeritasNames.mountPoint(point));
         return act(on, "make-primary", point, line);
@@ -51,9 +51,9 @@ public final class Mounts {
     }
 
     /**
-     * Unmounts what VCS does not manage: {@code umount POINT}, or {@code vxumount -o mntunlock=KEY POINT} if it is locked.
+     * Unmounts a file system outside VCS: {@code umount POINT}, or {@code vxumount -o mntunlock=KEY POINT} if locked.
      *
-     * @throws IllegalArgumentException if the mount is locked and {@link #canUnmount} does not hold
+     * @throws IllegalArgumentException if {@link #canUnmount} returns false
      */
     public Reading<Asked> unmount(Target on, ClusterMount mount) {
         String point = VeritasNames.mountPoint(mount.point());
@@ -64,8 +64,8 @@ public final class Mounts {
     }
 
     /**
-     * Mounts again what was unmounted by hand, with the options that it had: {@code mount -t vxfs -o OPTIONS DEVICE POINT}. It is
-     * mounted without a lock, whatever it had before.
+     * Reverses {@link #unmount}, using the previous options: {@code mount -t vxfs -o OPTIONS DEVICE POINT}. A previous
+     * lock is not restored.
      */
     public Reading<Asked> mount(Target on, ClusterMount mount) {
         String device = "/dev/vx/dsk/" + mount.volume() + (mount.isCheckpoint() ? ":" + mount.checkpoint() : "");
@@ -82,7 +82,7 @@ public final class Mounts {
         return act(on, "mount", mount.point(), line);
     }
 
-    /** Whether it is not locked, or by a key that holds nothing {@code vxumount} would take for another option. */
+    /** Whether the mount is unlocked, or has a key that {@code vxumount} cannot mistake for further options. */
     public static boolean canUnmount(ClusterMount mount) {
         return !mount.lock() || VeritasNames.isLockKey(mount.lockKey());
     }

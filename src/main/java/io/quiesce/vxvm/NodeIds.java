@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What {@code vxclustadm nidmap} says: the nodes that this node knows, with their ids.
+ * The output of {@code vxclustadm nidmap}: the nodes that this node knows, with their ids.
  *
  * @param entries one for each line; empty when the node is out of the cluster and has no mapping
  */

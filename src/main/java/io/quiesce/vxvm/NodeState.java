@@ -12,16 +12,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads {@code vxclustadm -v nodestate} in both layouts. The one with an index is in the Veritas Volume Manager 5.1 SP1
+ * Reads {@code vxclustadm -v nodestate} in both layouts. The indexed layout is in the Veritas Volume Manager 5.1 SP1
  * Administrator's Guide.
  *
- * <p>The first {@code state:} is the node's. A second one says that the master role is being handed on; a member that names
- * a reconfiguration without it is taken for one that is not quiet either. Of a member every mask is needed, and what comes
- * after them: an answer that was cut must not read as quiet. So the short form without {@code -v} is read for a node that
- * is no member only.
+ * <p>The first {@code state:} line is the node's state. A second one means that the master role is being handed on. A
+ * member with a {@code reconfig:} line does not count as quiet either. A member must print every mask and the fields
+ * after them, so that truncated output cannot read as quiet. The short form without {@code -v} is therefore accepted
+ * only from a non-member.
  *
- * <p>Bit n of a mask is the node with the CVM id n; in the layout with an index each mask holds 32 nodes, so bit n of mask
- * i is the node 32 i + n. That is inferred: no document says it.
+ * <p>Bit n of a mask is the node with the CVM id n. In the indexed layout each mask holds 32 nodes, so bit n of mask i
+ * is the node 32 i + n. This is inferred, not documented.
  */
 final class NodeState {
 
@@ -45,14 +45,13 @@ final class NodeState {
         this.printed = printed;
     }
 
-    /** @throws io.quiesce.command.Unreadable if it is not whole or not known */
+    /** @throws io.quiesce.command.Unreadable if the output is incomplete or in an unknown format */
     static Membership read(List<String> lines) {
         NodeState state = new NodeState(Printed.ascii(PROGRAM, lines));
         state.printed.filled().forEach(state::take);
         return state.membership();
     }
 
-    /** Whether it says that I/O fencing is off. */
     static boolean saysFencingIsOff(List<String> lines) {
         return lines.stream().anyMatch(line -> line.strip().equals("vxfen=off"));
     }
@@ -167,7 +166,7 @@ final class NodeState {
         return ids;
     }
 
-    /** How many masks of each kind there must be; one if there is none, so that it is missed. */
+    /** Returns the expected number of masks of each kind. It is at least one, so that a missing mask is reported. */
     private int masks() {
         return 1
                 + fields.keySet().stream()

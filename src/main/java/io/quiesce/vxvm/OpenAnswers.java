@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Makes an {@link Openness} of the answers to {@link OpenVolumes}. A volume is open if its flags say so, and also if
- * somebody was found who holds it, whatever its flags say.
+ * Builds an {@link Openness} from the output of {@link OpenVolumes}. A volume counts as open if it has the flag {@code
+ * open} or if a holder was found.
  */
 final class OpenAnswers {
 
@@ -39,7 +39,7 @@ final class OpenAnswers {
         this.groups = part("dgs").ok() ? GroupList.read(part("dgs").lines()) : List.of();
     }
 
-    /** Why what this node lists is not all there is, as a sentence. */
+    /** Explains why the node's list of volumes may be incomplete; empty if the list can be trusted. */
     Optional<String> doubt() {
         List<String> shared =
                 groups.stream().filter(DiskGroup::shared).map(DiskGroup::name).toList();
@@ -71,7 +71,7 @@ final class OpenAnswers {
                 : Optional.empty();
     }
 
-    /** Parts whose program must be there; who is primary may be answered with an error. */
+    /** Returns the sections whose program must be runnable. The query for the CFS primary may still fail. */
     Set<String> mustRun() {
         Set<String> run = new HashSet<>();
         if (mounts.rows().stream().anyMatch(MountTable.Row::isCluster)) {
@@ -84,9 +84,9 @@ final class OpenAnswers {
     }
 
     /**
-     * Parts whose program must have ended with 0. What only names holders is needed where there is something to hold. Without
-     * a table of exports there is none, and without its directory there is no Oracle Disk Manager. lsof ends with 1 when it
-     * found nobody.
+     * Returns the sections that must have exit code 0. The sections that name holders count only if a volume is open or
+     * mounted. A missing export table means no exports, and a missing {@code /dev/odm} means no Oracle Disk Manager.
+     * lsof exits with 1 when it finds no process.
      */
     Set<String> needed() {
         Set<String> needed = new HashSet<>();
@@ -146,7 +146,7 @@ final class OpenAnswers {
 
     private Map<String, List<Holder>> holders(Map<String, Set<String>> devices, Set<String> open) {
         Holders holders = new Holders(mounts, devices);
-        // those that are needed were found to be ok
+        // failed sections can be skipped: the caller has checked the required ones
         lines("swaps").ifPresent(lines -> holders.swaps(HostUses.swaps(lines)));
         lines("loops").ifPresent(lines -> holders.loops(HostUses.loops(lines)));
         lines("exports").ifPresent(lines -> holders.exports(HostUses.exports(lines)));
@@ -163,7 +163,7 @@ final class OpenAnswers {
                 .toList();
     }
 
-    /** Mounts of every group that is not known to be private: what an abort has left behind has no group any more. */
+    /** Returns the mounts of all groups not known to be private. After an abort, a mount can outlast its group. */
     private List<MountTable.Row> sharedOrUnknown() {
         Set<String> ofThisHost = groups.stream()
                 .filter(group -> !group.shared())
@@ -194,7 +194,7 @@ final class OpenAnswers {
         }
     }
 
-    /** The host's name; empty where the program ends with an error, as it does for what is no cluster file system. */
+    /** Returns the primary's host name; empty if fsclustadm fails, as it does for a non-cluster file system. */
     static String primary(Section section) {
         if (!section.ok()) {
             return "";

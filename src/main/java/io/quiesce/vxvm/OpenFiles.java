@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads {@code lsof -w -F pcLn}, whose output lsof(8) describes. Each field has a line, and its first character says
- * which field it is. A process begins with {@code p}. Devices that are not there are complained about and passed over.
+ * which field it is. A process begins with {@code p}. Error lines about missing devices are ignored.
  */
 final class OpenFiles {
 
@@ -29,8 +29,8 @@ final class OpenFiles {
     /**
      * A process with the files it holds.
      *
-     * @param user its login name; empty if it has none
-     * @param files as lsof names them; a process in another root directory may have names that are no paths here
+     * @param user the login name; empty if lsof prints none
+     * @param files the names that lsof prints; for a process in a chroot they may not be valid paths on the host
      */
     record Process(String pid, String command, String user, List<String> files) {
         Process {

@@ -24,7 +24,7 @@ public final class OpenVolumes {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final String WHAT = "the look at open volumes";
 
-    /** The devices of a group's open volumes, raw and not, become arguments of lsof. */
+    /** Adds the block and raw devices of a group's open volumes to the arguments of lsof. */
     private static final String OPEN_DEVICES =
             """
             for v in $(printf '%s\\n' "$out" | awk '$1 == "Volume:" {v = $2} $1 == "flags:" && $2 == "open" {print v}'); do
@@ -33,8 +33,8 @@ public final class OpenVolumes {
             """;
 
     /**
-     * The mount points of a group's volumes. The kernel's octal escapes are those of printf's format; what else it would
-     * read there, a percent sign, is doubled.
+     * Loops over the mount points of a group's volumes. Each is used as a printf format, which decodes the kernel's
+     * octal escapes. Percent signs are therefore doubled first.
      */
     private static final String EACH_MOUNT =
             """
@@ -45,10 +45,7 @@ public final class OpenVolumes {
               section point printf '%s\\n' "$e"
             """;
 
-    /**
-     * Oracle Disk Manager opens the files of a database in the kernel. Of the process lsof shows only the device of that
-     * driver.
-     */
+    /** Oracle Disk Manager opens database files in the kernel. For its users, lsof shows only the driver's device. */
     private static final String ODM_DEVICES =
             """
             if [ "$rc" = 0 ]; then
@@ -91,9 +88,9 @@ public final class OpenVolumes {
     }
 
     /**
-     * Looks at a node. If one disk group, one volume or the mount table cannot be read the whole answer is not read: what
-     * is unreadable is not closed. Nothing is open on a node only if it says itself that it is out of the cluster, or if
-     * its vxconfigd is enabled and every volume of at least one shared group was read.
+     * Probes a node. If any disk group, volume or the mount table is unreadable, the result is "not read", never
+     * "closed". The result can be "nothing is open" in two cases only. Either the node reports that it is out, or
+     * vxconfigd is enabled and lists at least one shared group, with every volume read.
      *
      * @throws io.quiesce.command.Unreadable if an answer has a form that is not known
      */

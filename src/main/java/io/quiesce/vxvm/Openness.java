@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which shared volumes are open on one node, and who holds each; taken by {@link OpenVolumes}.
+ * The open shared volumes of one node and their holders, as read by {@link OpenVolumes}.
  *
- * @param groups how many shared disk groups were read, each volume by volume
+ * @param groups the number of shared disk groups whose volumes were read
  * @param volumes every volume of every shared disk group
- * @param mounts what is mounted from them
- * @param holders per open volume ({@code group/name}) who holds it; never empty for an open one
+ * @param mounts the file systems mounted from these volumes
+ * @param holders the holders by volume ({@code group/name}); each open volume has at least one
  */
 public record Openness(
         int groups, List<SharedVolume> volumes, List<ClusterMount> mounts, Map<String, List<Holder>> holders) {

@@ -9,10 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads {@code gabconfig -a}. A membership is positional: in place n stands the last digit of n if the node with the
- * LLT id n is a member, and else a blank; every tenth place shows a semicolon instead of a blank. That semicolon, and
- * what stands there from the tenth node on, is not confirmed. Of the lines beside the memberships only those count that
- * speak of a jeopardy; not who is in it, since their places are not confirmed.
+ * Reads {@code gabconfig -a}. In a membership, column n shows the last digit of n if the node with LLT id n is a
+ * member. Otherwise the column is blank, or a semicolon in every tenth column. The semicolon and the layout from the
+ * tenth node on are unconfirmed. Of the other lines, only jeopardy lines are used. Their nodes are not parsed, because
+ * their columns are unconfirmed.
  */
 final class PortTable {
 

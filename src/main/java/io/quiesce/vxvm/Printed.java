@@ -4,9 +4,9 @@ import io.quiesce.command.Unreadable;
 import java.util.List;
 
 /**
- * What a program printed, read line by line; says which program it was when a line is refused.
+ * The output lines of a program. Creates parse errors that name the program.
  *
- * @param program the command line as people know it, such as {@code vxdg list}
+ * @param program the command line to show in errors, such as {@code vxdg list}
  */
 record Printed(String program, List<String> lines) {
 
@@ -15,7 +15,7 @@ record Printed(String program, List<String> lines) {
     }
 
     /**
-     * What a program printed that prints nothing but ASCII under {@code LC_ALL=C}: anything else is damage.
+     * Wraps the output of a program that prints only ASCII under {@code LC_ALL=C}. Other characters mean corruption.
      *
      * @throws Unreadable if a character is neither printable ASCII nor a tab
      */
@@ -38,7 +38,7 @@ record Printed(String program, List<String> lines) {
         return new Unreadable(program, line, expected);
     }
 
-    /** Something is missing from the whole. */
+    /** Returns the error for a missing part. The error refers to the whole output instead of one line. */
     Unreadable lacks(String expected) {
         return new Unreadable(program, String.join("\n", lines), expected);
     }

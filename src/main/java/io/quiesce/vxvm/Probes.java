@@ -13,25 +13,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Many reads in one command line. Each has 15 seconds, since vxconfigd can hang in a reconfiguration. A hung program
- * must not take the others' time, so the first one that does not answer ends the look.
+ * Builds one shell script from many probes. Each has a timeout of 15 seconds, because vxconfigd can hang during a
+ * reconfiguration. The first timeout ends the script, so that hung programs do not use up the overall deadline.
  *
- * <p>Not safe for use by several threads while it is built.
+ * <p>Not thread-safe while it is being built.
  */
 final class Probes {
 
     private static final int NOT_EXECUTABLE = 126;
 
     /**
-     * VxVM's programs end with it where there is no record of the kind that was asked for, such as no volume in a disk group.
-     * They do so too where the disk group itself is not there. vxintro(1M) lists the codes.
+     * The exit code of VxVM programs when no matching record exists, for example in a disk group without volumes. A
+     * missing disk group gives the same code. vxintro(1M) lists the codes.
      */
     static final int NO_RECORD = 11;
 
-    /**
-     * A login over SSH has no directory of Veritas on its PATH; that of Serviceguard is there so that it is seen where it
-     * is installed.
-     */
+    /** An SSH login lacks the Veritas directories on its PATH. Serviceguard's is added to detect that product. */
     private static final String BEGIN = "PATH=\"$PATH:" + VeritasPath.DIRECTORIES
             + ":/usr/local/cmcluster/bin\"; export PATH\n"
             + """
@@ -43,7 +40,7 @@ final class Probes {
             }
             """;
 
-    /** The groups that {@link GroupList#readable} names, from the list that was just asked for. */
+    /** Loops over the groups that {@link GroupList#readable} returns, using the preceding {@code vxdg list}. */
     private static final String EACH_GROUP =
             """
             for g in $(printf '%s\\n' "$out" | awk '$2 ~ /^enabled,/ && $2 ~ /,shared(,|$)/ {print $1}'); do
@@ -53,14 +50,14 @@ final class Probes {
     private final StringBuilder script = new StringBuilder(Sections.PRELUDE).append(BEGIN);
     private final Map<String, String> programs = new LinkedHashMap<>();
 
-    /** Asks a program; its words are the shell's, so that what varies is {@code "$g"}. */
+    /** Adds a probe. {@code program} is not quoted, so it may use shell variables such as {@code "$g"}. */
     Probes ask(String part, String program) {
         programs.put(part, program);
         script.append("ask ").append(part).append(' ').append(program).append('\n');
         return this;
     }
 
-    /** Asks VCS for its systems, groups and resources, and goes on where it answers; {@link #endVcs} ends that. */
+    /** Adds the VCS probes. Probes added before the next {@link #endVcs} run only if VCS answers. */
     Probes vcs() {
         return ask("summary", "hastatus -sum")
                 .shell("if [ \"$rc\" = 0 ]; then\n")
@@ -75,13 +72,13 @@ final class Probes {
         return shell("fi\n");
     }
 
-    /** A piece of shell as it is. */
+    /** Appends shell code verbatim. */
     Probes shell(String text) {
         script.append(text);
         return this;
     }
 
-    /** Asks for the disk groups and goes over the shared ones; {@link #endEach} ends it. */
+    /** Lists the disk groups and opens a loop over the shared ones; {@link #endEach} closes the loop. */
     Probes eachGroup() {
         return ask("dgs", "vxdg list").shell(EACH_GROUP);
     }
@@ -95,10 +92,10 @@ final class Probes {
     }
 
     /**
-     * Why a look is not read, as a sentence; empty if everything that is needed was answered.
+     * Describes the first probe that timed out, or was required and failed; empty if there is none.
      *
-     * @param run parts whose program must have run, whatever its exit code
-     * @param succeed parts whose program must have ended with 0
+     * @param run the sections whose program must have run, with any exit code
+     * @param succeed the sections whose program must have exited with 0
      */
     Optional<String> silent(Sections sections, Set<String> run, Set<String> succeed) {
         String group = "";
@@ -124,7 +121,7 @@ final class Probes {
         return new Reading.NotRead<>(why, exited);
     }
 
-    /** The part of this name; two of one name are damage, and the first of them may be an empty one. */
+    /** Returns the only section with this name. A duplicate means corrupt output, and the first copy may be empty. */
     static Section only(Sections sections, String what, String part) {
         List<Section> found = sections.every(part);
         if (found.size() != 1) {
@@ -134,8 +131,8 @@ final class Probes {
     }
 
     /**
-     * The same answers, with an empty list of volumes for each disk group that has none. Its exit code says so, and the table
-     * of all records has to bear it out.
+     * Replaces the failed volume listing of each empty disk group with an empty list. A group counts as empty if the
+     * exit code is {@link #NO_RECORD} and the record table confirms it.
      */
     static Sections withEmptyGroups(Sections sections) {
         List<Section> all = new ArrayList<>();
@@ -155,10 +152,10 @@ final class Probes {
     }
 
     /**
-     * What was answered for each shared disk group.
+     * Splits the sections by shared disk group.
      *
-     * @param expected the groups that the list of groups names
-     * @throws Unreadable if the shell went over others
+     * @param expected the readable groups according to {@code vxdg list}
+     * @throws Unreadable if the script looped over different groups
      */
     static List<Group> groups(Sections sections, List<String> expected) {
         List<Group> groups = new ArrayList<>();
@@ -184,7 +181,7 @@ final class Probes {
                     name, only("volumes").lines(), only("records").lines());
         }
 
-        /** Per volume set the volumes behind it. */
+        /** Maps each volume set to its volumes. */
         Map<String, Set<String>> sets() {
             return RecordTable.read(name, only("records").lines()).sets();
         }

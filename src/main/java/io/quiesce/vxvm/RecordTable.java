@@ -9,13 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What {@code vxprint -g DG -ht} says: one line for each record, with a header for each kind. The Veritas Volume
+ * The output of {@code vxprint -g DG -ht}: one line for each record, with a header for each kind. The Veritas Volume
  * Manager 4.1 Administrator's Guide has samples.
  *
- * @param named whether the record of the disk group itself is there: only then "no volumes" is said, and not just silence
+ * @param named whether the disk group's own record is present; only then does an empty list mean "no volumes"
  * @param volumes the names in the {@code v} records
- * @param logged the volumes that a {@code dc} record belongs to
- * @param sets per volume set ({@code vt} record) its volumes; a file system may lie on a set and is mounted by its name
+ * @param logged the volumes that have a {@code dc} record
+ * @param sets the volumes of each volume set ({@code vt} record); a file system on a set is mounted by the set's name
  */
 record RecordTable(boolean named, Set<String> volumes, Set<String> logged, Map<String, Set<String>> sets) {
 
@@ -39,14 +39,13 @@ record RecordTable(boolean named, Set<String> volumes, Set<String> logged, Map<S
         return named && volumes.isEmpty();
     }
 
-    /** Takes one line after the other. */
     private static final class Reader {
 
         private final String group;
         private final Printed printed;
         private final Set<String> logged = new TreeSet<>();
 
-        /** Per volume what it belongs to: a volume set, a replicated group, a cache or nothing. */
+        /** Maps each volume to its owner, if any: a volume set, a replicated group or a cache. */
         private final Map<String, String> owners = new TreeMap<>();
 
         private final Map<String, Integer> sizesOfSets = new TreeMap<>();

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Reads on one node how many blocks were read and written back for recovery so far, disk group by disk group. A count
- * that grows betrays a resynchronisation that was over before anybody looked. One command.
+ * Reads, with one command, how many blocks a node has read and written back for recovery in each disk group. A higher
+ * count reveals a resynchronisation that began and ended between two probes.
  */
 @Sends(value = "vxstat -g … -f b", source = "Veritas InfoScale 7, vxstat(1M)")
 public final class RecoveredBlocks {
@@ -66,7 +66,7 @@ public final class RecoveredBlocks {
         return new Reading.Read<>(blocks);
     }
 
-    /** A disk group that has no volumes has no counts, and says so by its exit code. */
+    /** Drops the sections of disk groups without volumes, for which vxstat exits with {@link Probes#NO_RECORD}. */
     private static Sections withoutEmptyGroups(Sections sections) {
         return new Sections(sections.all().stream()
                 .filter(section -> !section.name().equals("recovery") || section.code() != Probes.NO_RECORD)
@@ -74,9 +74,9 @@ public final class RecoveredBlocks {
     }
 
     /**
-     * The disk groups whose count has grown; one that was not counted before says nothing. Pure.
+     * Returns the disk groups whose count has grown. Groups without an earlier count are ignored.
      *
-     * @param except volumes, as {@code group/name}, that had to be recovered before anyhow: their groups say nothing
+     * @param except volumes ({@code group/name}) that already needed recovery; their groups are ignored too
      */
     public static List<String> grown(Map<String, Long> before, Map<String, Long> after, Collection<String> except) {
         return new TreeMap<>(after)

@@ -11,11 +11,11 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /**
- * What is being resynchronised, or has to be, in a whole cluster; put together from what its members say. Pure.
+ * The running and pending resynchronisations of a cluster, merged from the reports of its members.
  *
- * @param volumes each volume once, by name
- * @param silent nodes that cannot tell all, with the reason: they could not be read, are out of the cluster, have no vxconfigd
- *     that answers, or a disk group is disabled there. What they alone know is not known
+ * @param volumes each volume once, sorted by key
+ * @param silent the nodes with a missing or partial report, each with the reason: unreadable, not a member, disabled
+ *     vxconfigd or disabled disk group. Recoveries that only these nodes know of may be missing.
  */
 public record Recovery(List<Recovering> volumes, Map<String, String> silent) {
 
@@ -27,17 +27,17 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silent) {
     /**
      * A volume whose mirrors may differ.
      *
-     * @param key {@code group/name}; the words of a task that names no volume we know
+     * @param key {@code group/name}, or the task's text if the task names no known volume
      * @param state as printed, such as {@code NEEDSYNC}
-     * @param log what makes it short, if anything does
-     * @param percent how much is done, by the task list where it covers shared groups; empty if nobody says
-     * @param blocks how many blocks were read and written for it so far, by {@code vxstat -f b}; 0 if nobody says
-     * @param source where its progress comes from: the task list, the recovery I/O, or only the volume's state
+     * @param log the log that shortens the resynchronisation, if any
+     * @param percent the progress from the task list, if that covers shared groups; empty if no member reports it
+     * @param blocks the blocks read and written so far, from {@code vxstat -f b}; 0 if no member reports them
+     * @param source the source of the progress: the task list, the recovery I/O, or only the volume's state
      */
     public record Recovering(
             String key, String state, SharedVolume.Log log, OptionalDouble percent, long blocks, String source) {}
 
-    /** Puts together what members say. Of two states of one volume the one that says most is taken: SYNC, then REPLAY. */
+    /** Merges the members' reports. If they differ on a volume's state, SYNC wins, then REPLAY, then NEEDSYNC. */
     public static Recovery of(Map<String, Reading<Member>> members) {
         Map<String, String> silent = new TreeMap<>();
         Map<String, Recovering> volumes = new TreeMap<>();
@@ -64,7 +64,7 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silent) {
         });
     }
 
-    /** Nothing is said of the volumes of a disk group that is disabled, as after its storage was lost. */
+    /** A node reports no volumes for a disabled disk group, for example after the group's storage was lost. */
     private static Optional<String> disabled(Reading<Member> reading) {
         List<String> disabled = reading.asOptional().stream()
                 .flatMap(member -> member.groups().stream())
@@ -114,9 +114,9 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silent) {
     }
 
     /**
-     * Whether somebody answered and nobody who answered has anything to recover.
+     * Whether no volume needs recovery and at least one of the given nodes gave a full report.
      *
-     * @param ofNodes whose answers count, by their names in the inventory
+     * @param ofNodes node names from the inventory
      */
     public boolean isWhole(Collection<String> ofNodes) {
         return volumes.isEmpty() && ofNodes.stream().anyMatch(node -> !silent.containsKey(node));

@@ -7,10 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads {@code vxstat -g DG -f b}: how many blocks were read and written back for recovery, per volume since the
- * counters were reset. The manual page vxstat(1M) names three fields: operations, blocks and average time. The usual
- * layout has each of them for reading and for writing. Both are read, the first one also without its time; that {@code
- * -f b} uses one of them is not confirmed.
+ * Reads {@code vxstat -g DG -f b}: the blocks read and written back for recovery, per volume since the counters were
+ * reset. vxstat(1M) names three fields: operations, blocks and average time. The usual layout has each field twice, for
+ * reads and writes. The parser accepts both layouts, and the short one also without the time. Neither layout is
+ * confirmed for {@code -f b}.
  */
 final class RecoveryCount {
 

@@ -5,6 +5,6 @@ package io.quiesce.vxvm;
  *
  * @param type such as {@code RDWRBACK} or {@code ATCOPY}
  * @param percent how much is done, 0 to 100
- * @param object the row's words after its progress: what it works on
+ * @param object the text after the progress column, which names the task's target
  */
 public record RecoveryTask(String id, String type, boolean paused, double percent, String object) {}

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** What one member sees of the resynchronisation of shared volumes: their states, and the tasks that work on them; pure. */
+/** Derives the resynchronisation of shared volumes from one member's volume states and tasks. */
 final class Resync {
 
     /** The task that reads one mirror and writes the others. */
@@ -18,8 +18,8 @@ final class Resync {
     private Resync() {}
 
     /**
-     * Per volume that is resynchronised or has to be, its state as printed. A task that names no volume we know stands under
-     * its own words: work that cannot be placed is still work.
+     * Maps each volume with a running or pending resynchronisation to its printed state. A task that names no known
+     * volume still counts, and is listed under its own text.
      */
     static Map<String, String> of(Member member) {
         Map<String, String> states = new TreeMap<>();
@@ -40,7 +40,7 @@ final class Resync {
         return states;
     }
 
-    /** How far the tasks of a member are with a volume; empty if none names it, or names it beyond doubt. */
+    /** Returns the progress of the member's tasks on a volume; empty if no task names the volume unambiguously. */
     static OptionalDouble percent(Member member, String key) {
         return member.tasks().stream()
                 .filter(Resync::isOfMirrors)
@@ -59,8 +59,8 @@ final class Resync {
     }
 
     /**
-     * The volumes that a task may mean. Its words hold the volume's name and seldom the group's, so two groups may have it:
-     * then those that need recovery are meant, if any does.
+     * Returns the volumes that a task may refer to. A task seldom names the disk group, so volumes of several groups
+     * can match. In that case, volumes that need recovery are preferred.
      */
     private static List<SharedVolume> named(Member member, RecoveryTask task) {
         Set<String> words = new HashSet<>(List.of(task.object().strip().split("\\s+")));

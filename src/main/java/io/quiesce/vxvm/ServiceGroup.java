@@ -8,10 +8,10 @@ import java.util.TreeMap;
 /**
  * A service group of VCS.
  *
- * @param parallel whether it runs on several systems at once; such a group cannot be switched
- * @param frozen frozen for good or for now: every online and offline is refused
- * @param systems where it may run, in the order of its list
- * @param states per system its flags, such as {@code ONLINE}, {@code OFFLINE}, {@code PARTIAL}, {@code STOPPING}
+ * @param parallel whether the group runs on several systems at once; such a group cannot be switched
+ * @param frozen whether the group is frozen, persistently or temporarily; VCS then neither starts nor stops it
+ * @param systems the systems on which the group may run, in the order of its SystemList
+ * @param states the flags on each system, such as {@code ONLINE}, {@code OFFLINE}, {@code PARTIAL}, {@code STOPPING}
  * @param types the types of its resources, such as {@code CVMCluster}, {@code CFSMount}, {@code Application}
  * @param mountPoints the mount points of its {@code CFSMount} resources
  * @param requires groups that have to be online first: its children
@@ -38,53 +38,51 @@ public record ServiceGroup(
         requires = Set.copyOf(requires);
     }
 
-    /** The group that is CVM itself. */
     public boolean isCvm() {
         return types.contains("CVMCluster");
     }
 
-    /** Whether it mounts cluster file systems: taken offline, it unmounts them by force if it has to. */
+    /** Whether the group mounts cluster file systems. Taking it offline unmounts them, by force if necessary. */
     public boolean mounts() {
         return types.contains("CFSMount");
     }
 
     /**
-     * Whether it holds more than mounts and what they need: taken offline, VCS stops its programs and unmounts in one go, so
-     * that nobody can look in between.
+     * Whether the group has mounts and also resources other than CVM and CFS. VCS then stops the programs and unmounts
+     * in one operation, so the run cannot probe in between.
      */
     public boolean mixesProgramsAndMounts() {
         return mounts() && !types.stream().allMatch(type -> type.startsWith("CVM") || type.startsWith("CFS"));
     }
 
-    /** Whether a system is in its list, so that it may run there. */
     public boolean mayRunOn(String system) {
         return systems.contains(system) || states.containsKey(system);
     }
 
-    /** The flags of a system; none if nothing is known of it. */
+    /** Returns the group's flags on a system; empty if the system is unknown. */
     public Set<String> flags(String system) {
         return states.getOrDefault(system, Set.of());
     }
 
-    /** Whether nothing of it is online on a system; a state that is not known is no. */
+    /** Whether the group is fully offline on a system; false if the state is unknown. */
     public boolean isOffline(String system) {
         Set<String> flags = flags(system);
         return flags.contains("OFFLINE") && isSettled(flags);
     }
 
-    /** A flag that is not known may mean that it is on its way. */
+    /** An unknown flag counts as unsettled, because it may stand for a transition. */
     private static boolean isSettled(Set<String> flags) {
         return !flags.contains("PARTIAL")
                 && flags.stream().noneMatch(MOVING::contains)
                 && flags.stream().allMatch(AttributeTable::isKnownFlag);
     }
 
-    /** Whether VCS brings it online or takes it offline there just now. */
+    /** Whether the group is starting, stopping or migrating on a system. */
     public boolean isMoving(String system) {
         return flags(system).stream().anyMatch(MOVING::contains);
     }
 
-    /** Whether it is wholly online on a system. */
+    /** Whether the group is fully online on a system. */
     public boolean isOnline(String system) {
         Set<String> flags = flags(system);
         return flags.contains("ONLINE") && isSettled(flags);

@@ -11,10 +11,10 @@ import io.quiesce.hosts.Asked;
 import java.time.Duration;
 
 /**
- * Asks VCS to move or stop service groups; acts, each started once. What became of it, {@link MemberLook} sees: {@code
- * hagrp} answers when VCS has taken the request, not when it is done.
+ * Asks VCS to start, stop or move service groups. Each command is started once. {@code hagrp} returns as soon as VCS
+ * accepts the request, so the caller checks the result with {@link MemberLook}.
  *
- * <p>Each verb throws {@link IllegalArgumentException} for what cannot be the name of a group or of a system.
+ * <p>Each method throws {@link IllegalArgumentException} for an invalid group or system name.
  */
 @Sends(value = "hagrp -offline, -online, -switch", source = "Veritas InfoScale 7, hagrp(1M)")
 public final class ServiceGroups {

@@ -5,23 +5,22 @@ import java.util.Set;
 /**
  * One volume of a shared disk group, as one node sees it.
  *
- * @param open whether it is open on the node that was asked
+ * @param open whether the volume is open on that node
  * @param kernelState {@code ENABLED}, {@code DETACHED} or {@code DISABLED}, as printed
  * @param state {@code ACTIVE}, {@code NEEDSYNC}, {@code DETACH} and so on, as printed
- * @param log what makes a resynchronisation short
  */
 public record SharedVolume(String group, String name, boolean open, String kernelState, String state, Log log) {
 
     private static final Set<String> RECOVERING = Set.of("NEEDSYNC", "SYNC", "REPLAY");
     private static final Set<String> WHOLE = Set.of("ACTIVE", "CLEAN", "EMPTY", "INVALID");
 
-    /** What a volume has that makes its resynchronisation short. */
+    /** The kind of log that shortens a volume's resynchronisation. */
     public enum Log {
-        /** Dirty region logging: only the regions that were being written. */
+        /** Dirty region logging: only the regions that were being written are resynchronised. */
         DRL,
         /** A data change object: FastResync, and DRL where it is on. */
         FAST_RESYNC,
-        /** Nothing: the whole volume is read and written. */
+        /** No log: the whole volume is read and written. */
         NONE
     }
 
@@ -31,8 +30,8 @@ public record SharedVolume(String group, String name, boolean open, String kerne
     }
 
     /**
-     * Whether its mirrors may differ: it waits for resynchronisation, or is being resynchronised. A volume in a state that
-     * nobody knows may too, unless it is detached: then nothing resynchronises it.
+     * Whether the mirrors may differ, because a resynchronisation is pending or running. An unknown state counts too,
+     * unless the volume is detached: VxVM does not resynchronise a detached volume.
      */
     public boolean needsRecovery() {
         return RECOVERING.contains(state) || !isKnown(state) && !isDetached();
@@ -43,7 +42,7 @@ public record SharedVolume(String group, String name, boolean open, String kerne
         return RECOVERING.contains(state) || WHOLE.contains(state);
     }
 
-    /** Nobody can use it as it is. */
+    /** Whether the volume is unusable: detached or disabled in the kernel. */
     public boolean isDetached() {
         return !kernelState.equals("ENABLED");
     }

@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads {@code hastatus -sum}: the state of each system. Each row begins with a letter that names its table, {@code A}
- * for systems; the tables after it are passed over. A cluster in which nobody has configured a group has no table of
- * groups. Any state is read as it is printed.
+ * Reads the state of each system from {@code hastatus -sum}, and accepts any state as printed. Each row begins with a
+ * letter that names its table, {@code A} for systems. The later tables are ignored. A cluster without service groups
+ * prints no group table.
  */
 final class SystemSummary {
 

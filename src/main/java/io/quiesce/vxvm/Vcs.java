@@ -33,9 +33,9 @@ public record Vcs(
     }
 
     /**
-     * A resource that VCS has given up on, or says something of that nobody here knows.
+     * A resource that VCS has given up on, or that has a flag unknown to Quiesce.
      *
-     * @param state {@code ADMIN_WAIT}, {@code UNABLE_TO_OFFLINE}, or the flag that is not known
+     * @param state {@code ADMIN_WAIT}, {@code UNABLE_TO_OFFLINE}, or the unknown flag
      */
     public record Trouble(String resource, String system, String state) {
 
@@ -51,7 +51,7 @@ public record Vcs(
                                     .formatted(system, state));
         }
 
-        /** The same in a clause. */
+        /** Describes the trouble as a clause for a longer sentence. */
         String words() {
             return AttributeTable.isKnownFlag(state)
                     ? "VCS has given up on %s on %s (%s)".formatted(resource, system, state)
@@ -63,7 +63,7 @@ public record Vcs(
         return groups.stream().filter(group -> group.name().equals(name)).findFirst();
     }
 
-    /** The group that is CVM itself. */
+    /** Returns the service group that holds the CVMCluster resource. */
     public Optional<ServiceGroup> cvm() {
         return groups.stream().filter(ServiceGroup::isCvm).findFirst();
     }

@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Puts together what VCS answers about its systems, groups and resources. Each group needs a state for each of its systems
- * and each resource its flags for each system that it has a state on: an answer that was cut must not hide a trouble.
+ * Builds a {@link Vcs} from the output of the VCS probes. Each group needs a state on each of its systems, and each
+ * resource needs flags wherever it has a state. Otherwise truncated output could hide a problem.
  */
 final class VcsAnswers {
 
@@ -42,14 +42,14 @@ final class VcsAnswers {
         this.requires = GroupDependencies.read(dependencies);
     }
 
-    /** The parts that must have ended with 0, where VCS answers: without service groups only some have something to say. */
+    /** Returns the sections that must have exit code 0 if VCS answers. A cluster without groups needs fewer. */
     static Set<String> needed(Section summary) {
         return SystemSummary.hasGroups(summary.lines())
                 ? Set.of("states", "attributes", "resources", "engine")
                 : Set.of("engine");
     }
 
-    /** VCS, by the parts of a look in which it answered. */
+    /** Parses the VCS sections. The caller must have checked that VCS answered. */
     static Vcs read(Sections sections, String what) {
         Function<String, List<String>> lines =
                 part -> Probes.only(sections, what, part).lines();

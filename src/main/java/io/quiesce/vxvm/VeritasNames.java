@@ -2,7 +2,7 @@ package io.quiesce.vxvm;
 
 import java.util.regex.Pattern;
 
-/** Refuses what cannot be a name, before it becomes an argument: quoted it would be harmless, but it would mean nothing. */
+/** Validates names before they become command arguments. Quoting makes an invalid name harmless, but not useful. */
 final class VeritasNames {
 
     private static final Pattern OF_VCS = Pattern.compile("[A-Za-z][A-Za-z0-9_.-]*");
@@ -11,22 +11,20 @@ final class VeritasNames {
 
     private static final Pattern MOUNT_OPTIONS = Pattern.compile("[^\\p{Cntrl}-][^\\p{Cntrl}]*");
 
-    /** Without the comma that would begin another option of a mount. */
+    /** Excludes the comma, which would begin another mount option. */
     private static final Pattern LOCK_KEY = Pattern.compile("[A-Za-z0-9_.:@+-]+");
 
     private VeritasNames() {}
 
-    /** A service group of VCS. */
     static String group(String name) {
         return require("service group", OF_VCS, name);
     }
 
-    /** A system of VCS. */
     static String system(String name) {
         return require("system of VCS", OF_VCS, name);
     }
 
-    /** A host, by the name that CVM has for it. */
+    /** Validates a host name as CVM knows it. */
     static String host(String name) {
         return require("host", OF_HOST, name);
     }
@@ -35,7 +33,7 @@ final class VeritasNames {
         return require("mount point", MOUNT_POINT, path);
     }
 
-    /** As the kernel shows them. */
+    /** Validates an option list from {@code /proc/mounts}. */
     static String mountOptions(String options) {
         return require("list of mount options", MOUNT_OPTIONS, options);
     }

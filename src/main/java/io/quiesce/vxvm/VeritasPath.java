@@ -1,16 +1,15 @@
 package io.quiesce.vxvm;
 
-/** Where the programs of VxVM, CFS and VCS are: a login without a terminal seldom has them on its path. */
+/** The directories of the VxVM, CFS and VCS programs. A login without a terminal seldom has them on its PATH. */
 final class VeritasPath {
 
-    /** As they are appended to a path. */
     static final String DIRECTORIES = "/etc/vx/bin:/opt/VRTS/bin:/opt/VRTSvcs/bin:/usr/lib/vxvm/bin";
 
     private static final String APPEND = "PATH=\"$PATH:" + DIRECTORIES + "\"; export PATH\n";
 
     private VeritasPath() {}
 
-    /** A script that finds these programs by their names. */
+    /** Prefixes the script with a line that appends these directories to the PATH. */
     static String with(String script) {
         return APPEND + script;
     }

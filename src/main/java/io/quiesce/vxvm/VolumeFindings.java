@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What is open on a node that leaves, who holds it, and what becomes of its mounts; pure. */
+/** Makes the findings about a leaving node's open volumes, their holders and its mounts. */
 final class VolumeFindings {
 
-    /** VCS locks what it mounts with a key of its own. */
+    /** The key with which VCS locks its own mounts. */
     private static final String KEY_OF_VCS = "VCS";
 
     private static final int NAMED = 5;
@@ -46,7 +46,7 @@ final class VolumeFindings {
         return findings;
     }
 
-    /** A program that prints nothing must not be taken for one that finds nothing. */
+    /** Blocks unless every shared disk group was read. Missing output must not count as "nothing is open". */
     private void everyGroup(Openness openness) {
         long listed = member.groups().stream().filter(DiskGroup::shared).count();
         if (listed != openness.groups()) {
@@ -83,8 +83,8 @@ final class VolumeFindings {
     }
 
     /**
-     * Nobody can tell which programs VCS or the inventory manages. One that neither does keeps the node in the cluster after
-     * its service groups have moved. Programs come and go, so an agreement is about the volume.
+     * The run cannot tell which processes VCS or the inventory manages. An unmanaged process keeps the node in the
+     * cluster after the service groups have moved. Processes come and go, so the consent applies to the volume.
      */
     private static Finding used(String volume, List<String> programs) {
         int count = programs.size();
@@ -99,7 +99,7 @@ final class VolumeFindings {
                 .ofKind("used by programs");
     }
 
-    /** What a person has to do where nothing of ours does it; empty where the run does it, or the drain waits for it. */
+    /** Tells the operator how to release a holder; empty if the run releases it or the drain waits for it. */
     private Optional<String> toDo(Holder holder) {
         return switch (holder.kind()) {
             case NFS_EXPORT -> Optional.of("unexport it while the run drains, or its file system cannot be unmounted.");

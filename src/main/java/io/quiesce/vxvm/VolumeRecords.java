@@ -12,15 +12,15 @@ import java.util.regex.Pattern;
 
 /**
  * Reads {@code vxprint -g DG -lv}: one record for each volume, a line for each group of its attributes. Each volume
- * needs its lines {@code state:} and {@code flags:}, and the first flag must be {@code open} or {@code closed}: what is
- * not said is not closed.
+ * needs the lines {@code state:} and {@code flags:}, and the first flag must be {@code open} or {@code closed}. A
+ * missing flag never reads as closed.
  *
  * <p>The Veritas Storage Foundation Cross-Platform Data Sharing 5.0 Administrator's Guide has a sample with {@code
- * closed}. {@code open} is its counterpart. That it is meant for the node that is asked, and not for the cluster, is
- * not confirmed. Lines of other attributes are passed over.
+ * closed}; {@code open} is its counterpart. The parser assumes, without confirmation, that the flag describes the
+ * probed node and not the cluster. Lines of other attributes are ignored.
  *
- * <p>The guide wraps long lines: what begins with a blank belongs to the line before it. Any state is read as it is
- * printed, since a volume whose disk has failed shows others than a healthy one.
+ * <p>The guide wraps long lines, so a line that begins with a blank continues the previous one. Any state is accepted
+ * as printed, because a volume with a failed disk shows different states from a healthy one.
  */
 final class VolumeRecords {
 
@@ -46,7 +46,7 @@ final class VolumeRecords {
         this.printed = printed;
     }
 
-    /** All volumes of a group, none if it has none; {@link Log#DRL} or {@link Log#NONE}, as far as these records tell. */
+    /** Returns the group's volumes, possibly none. These records reveal only {@link Log#DRL} or {@link Log#NONE}. */
     static List<SharedVolume> read(String group, List<String> lines) {
         String program = "vxprint -g " + group + " -lv";
         VolumeRecords records = new VolumeRecords(group, Printed.ascii(program, lines));

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The words of the inventory for clusters of VxVM. */
+/** The stack and the role that the inventory uses for VxVM clusters. */
 public final class Vxvm {
 
     public static final Role MEMBER = new Role("member");

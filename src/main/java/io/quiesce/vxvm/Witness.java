@@ -10,13 +10,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A node that says what it sees of its cluster and of another node, of which it speaks by its host name; pure.
+ * One node's view of the cluster and of the other nodes, which it identifies by host name.
  *
- * @param name its name in the inventory
+ * @param name the node's name in the inventory
  */
 record Witness(String name, Member says) {
 
-    /** Why its word about others counts for nothing; empty if it counts. */
+    /** Explains why this node's view of the others cannot be trusted; empty if it can. */
     Optional<String> unfit() {
         Membership membership = says.membership();
         if (!membership.isMember()) {
@@ -31,7 +31,7 @@ record Witness(String name, Member says) {
         return Optional.empty();
     }
 
-    /** How people call a state. */
+    /** Returns the state as it is worded in messages. */
     static String word(State state) {
         return switch (state) {
             case MEMBER -> "a member";
@@ -41,7 +41,7 @@ record Witness(String name, Member says) {
         };
     }
 
-    /** Whether the host is a member as this one sees it: by its node map, or by a bit in the mask that has no other owner. */
+    /** Whether this node sees the host as a member: joined in the node map, or still set in the member mask. */
     boolean counts(String host) {
         Optional<Entry> entry = says.ids().of(host);
         return entry.filter(Entry::isJoined).isPresent()
@@ -56,12 +56,12 @@ record Witness(String name, Member says) {
         return isIn(says.membership().joiners(), host);
     }
 
-    /** Whether it says by cfscluster that CVM runs on a host; never where that was not asked. */
+    /** Whether cfscluster on this node shows CVM running on the host; false if cfscluster was not run. */
     boolean showsCvmOn(String host) {
         return says.cfs().filter(cfs -> cfs.showsCvmOn(host)).isPresent();
     }
 
-    /** Whether it says by cfscluster that CVM does not run on a host; never where that was not asked. */
+    /** Whether cfscluster on this node shows CVM stopped on the host; false if cfscluster was not run. */
     boolean showsNoCvmOn(String host) {
         return says.cfs().filter(cfs -> cfs.showsNoCvmOn(host)).isPresent();
     }
@@ -70,7 +70,7 @@ record Witness(String name, Member says) {
         return says.ids().of(host).filter(entry -> mask.contains(entry.cvmId())).isPresent();
     }
 
-    /** Bits of the member mask that belong to no node that the node map calls joined. */
+    /** Returns the CVM ids that are in the member mask but are not joined according to the node map. */
     Set<Integer> strangers() {
         Set<Integer> ids = new TreeSet<>(says.membership().members());
         joined().forEach(entry -> ids.remove(entry.cvmId()));
@@ -81,12 +81,12 @@ record Witness(String name, Member says) {
         return says.ids().entries().stream().filter(Entry::isJoined).toList();
     }
 
-    /** The ids of the joined nodes in the cluster monitor, by which GAB calls them. */
+    /** Returns the cluster monitor ids of the joined nodes. GAB identifies nodes by these ids. */
     Set<Integer> monitorIds() {
         return joined().stream().map(Entry::monitorId).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The hosts of some CVM ids, or the ids themselves where the node map has none. */
+    /** Lists the host names for the CVM ids. An id that the node map lacks is shown as a number. */
     String hosts(Collection<Integer> ids) {
         return new TreeSet<>(ids)
                 .stream()
@@ -98,7 +98,7 @@ record Witness(String name, Member says) {
                         .collect(Collectors.joining(", "));
     }
 
-    /** What is going on in the cluster, as this one sees it; empty if nothing is. */
+    /** Describes the reconfiguration that this node sees; empty if the cluster is quiet. */
     Optional<String> unrest() {
         Membership seen = says.membership();
         if (!seen.joiners().isEmpty()) {

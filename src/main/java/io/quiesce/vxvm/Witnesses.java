@@ -15,14 +15,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The members that can say what became of a node, and why the others cannot; pure.
+ * The members that can confirm a leave or a join, and the reasons why the other nodes cannot.
  *
- * @param fit those whose word counts, by name
- * @param mute a clause for each of the others
+ * @param fit the members whose view can be trusted, sorted by name
+ * @param mute the reason for each other node, as a clause
  */
 record Witnesses(List<Witness> fit, List<String> mute) {
 
-    /** So many have to agree, where there are so many. */
+    /** The number of members that must agree, unless the cluster has fewer. */
     private static final int NEEDED = 2;
 
     Witnesses {
@@ -48,7 +48,7 @@ record Witnesses(List<Witness> fit, List<String> mute) {
         return new Witnesses(fit, mute);
     }
 
-    /** Whether there are enough of them, where that many members stay. */
+    /** Whether there are enough fit witnesses, given the number of other members. */
     boolean suffice(int members) {
         return fit.size() >= needed(members);
     }
@@ -57,13 +57,13 @@ record Witnesses(List<Witness> fit, List<String> mute) {
         return Math.max(1, Math.min(NEEDED, members));
     }
 
-    /** How many of those that are needed there are, and what keeps the others from saying anything. */
+    /** Describes how many of the required witnesses are fit, and why the others are not. */
     String tooFew(int members) {
         String heard = "%d of the %d members that are needed can bear it out".formatted(fit.size(), needed(members));
         return mute.isEmpty() ? heard : heard + ": " + String.join("; ", mute);
     }
 
-    /** Those of whom something is true, as the subject of a sentence with its verb; empty if there is none. */
+    /** Returns the names of the matching witnesses, then the singular or plural verb; empty if none matches. */
     Optional<String> who(Predicate<Witness> is, String ofOne, String ofMany) {
         List<String> names = fit.stream().filter(is).map(Witness::name).toList();
         return names.isEmpty()
@@ -75,14 +75,14 @@ record Witnesses(List<Witness> fit, List<String> mute) {
         return fit.stream().map(Witness::name).collect(Collectors.joining(", "));
     }
 
-    /** What the first of them sees going on; empty if all is at rest. */
+    /** Describes the first reconfiguration that a witness sees; empty if the cluster is quiet. */
     Optional<String> unrest() {
         return fit.stream()
                 .flatMap(witness -> witness.unrest().map(what -> witness.name() + " says that " + what).stream())
                 .findFirst();
     }
 
-    /** In which point they contradict each other, or one of them itself; empty if they agree about who is a member. */
+    /** Describes how the witnesses contradict each other or themselves about the members; empty if they agree. */
     Optional<String> disagreement() {
         return disagreement(fit);
     }

@@ -1,8 +1,8 @@
 /**
- * What an operator asks of VxVM, CVM and VCS. Which nodes are members? Which shared volumes are open, and who holds
+ * Probes and controls VxVM, CVM and VCS. Which nodes are members? Which shared volumes are open, and who holds
  * them? How does a node leave and join? What has to be resynchronised?
  *
- * <p>The package has the words, the parsers and the decisions. The service tasks are in {@code io.quiesce.vxvm.steps}.
+ * <p>The package has the model, the parsers and the decisions. The service tasks are in {@code io.quiesce.vxvm.steps}.
  * The package may know {@code command}, {@code inventory}, {@code plan} and Jackson, and neither the engine nor the
  * database.
  *
@@ -59,7 +59,7 @@
  * </tbody>
  * </table>
  *
- * <h2>What holds for the whole package</h2>
+ * <h2>Rules for the whole package</h2>
  *
  * <ul>
  * <li>An answer in an unknown form is {@link io.quiesce.command.Unreadable}, and the message shows the line. The
