@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
- * Whom two people agreed to cut off: exactly those that the last sample of the drain showed when they were asked. Whoever
- * came later was not agreed to.
+ * Limits a forced leave to the holders that two people agreed to cut off. These are the holders in the last drain
+ * sample before the decision. The consent does not cover holders that appeared later.
  */
 @Component
 final class AgreedUse {
@@ -26,7 +26,7 @@ final class AgreedUse {
         this.json = json;
     }
 
-    /** Of those who use shared volumes now, those whom nobody agreed to cut off. */
+    /** Returns the current holders that the consent does not cover; all of them if the leave is not forced. */
     List<Drains.Row> beyond(String rootId, LeaveRecord record, List<Drains.Row> now) {
         if (!record.isForced()) {
             return now;
@@ -40,10 +40,10 @@ final class AgreedUse {
     }
 
     /**
-     * A sample names a hundred. Where there were more, people agreed to their number.
+     * A sample lists at most 100 holders. For the rest, the consent covers only their number.
      *
-     * @param count how many there were
-     * @param agreed those of them that were named
+     * @param count the total number of holders in the sample
+     * @param agreed the holders that the sample lists
      */
     static List<Drains.Row> beyond(long count, List<Drains.Row> agreed, List<Drains.Row> now) {
         List<Drains.Row> unnamed = beyond(agreed, now);

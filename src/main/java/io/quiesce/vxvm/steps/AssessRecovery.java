@@ -18,11 +18,10 @@ import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 /**
- * <i>Assess recovery</i>: asks every node which volumes need resynchronisation, and says which log makes it short. Where no
- * member answers, nobody knows, and the watch that follows asks a person.
+ * If no member answers, the step assumes that recovery is needed. The watch that follows then asks the operator.
  *
- * <p>A run with nothing to assess ends after this step. Its start cannot be refused, since a start is answered before
- * any host is asked.
+ * <p>A run with nothing to assess ends after this step. Its start cannot be refused, because the start request returns
+ * before any host is probed.
  */
 @Described(
         name = "Assess recovery",

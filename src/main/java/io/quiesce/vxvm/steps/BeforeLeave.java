@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the hosts say, and what people agreed to, just before a node is asked to leave its cluster.
+ * The probe results and the consent just before a node is asked to leave its cluster.
  *
- * @param own what the node says of itself; where it says nothing, nothing else was asked
- * @param staying what the members that stay say, by name
- * @param groups the service groups, where VCS is asked for the leave
+ * @param own the node's own membership; if that could not be read, the other probes were skipped
+ * @param staying the membership that each survivor reports, by name
+ * @param groups the service groups; present only if the node leaves through VCS
  * @param openness which shared volumes are open on the node
- * @param forced whether two people agreed to cut off whoever uses them
- * @param notAgreed who uses them although nobody agreed to cut him off
+ * @param forced whether two people agreed to cut off the holders
+ * @param notAgreed the holders that no consent covers
  */
 record BeforeLeave(
         Reading<Membership> own,

@@ -17,10 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Bring groups back</i>: switches back, or brings online, the groups that ran on the node, and starts the other
- * applications, in the reverse order. What runs already is left alone.
- */
+/** Restores the groups, then the applications, each in the reverse of the order in which they were halted. */
 @Described(
         name = "Bring groups back",
         version = 2,

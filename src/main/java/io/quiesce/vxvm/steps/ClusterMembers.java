@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.springframework.stereotype.Component;
 
-/** Looks at the nodes of a VxVM cluster, several at the same time; an answer that cannot be understood is not read. */
+/** Probes the nodes of a VxVM cluster in parallel. Unparseable output yields "not read" instead of an exception. */
 @Component
 final class ClusterMembers {
 
@@ -40,12 +40,11 @@ final class ClusterMembers {
                 runner);
     }
 
-    /** Some nodes, by name; none may be asked for. */
+    /** Probes the given nodes and returns the results by name. An empty collection is allowed. */
     Map<String, Reading<Member>> these(String cluster, Collection<String> nodes, CommandRunner runner) {
         return over(cluster, nodes, (look, target) -> look.look(target), runner);
     }
 
-    /** Only who is a member, as some nodes say, by name. */
     Map<String, Reading<Membership>> memberships(String cluster, Collection<String> nodes, CommandRunner runner) {
         return over(cluster, nodes, MemberLook::membership, runner);
     }
@@ -58,7 +57,7 @@ final class ClusterMembers {
         return Reading.readable(() -> new MemberLook(runner).membership(target));
     }
 
-    /** The service groups, where VCS runs. */
+    /** Probes the service groups. VCS must be running on the target. */
     Reading<Vcs> groups(Target target, CommandRunner runner) {
         return Reading.readable(() -> new MemberLook(runner).groups(target));
     }
@@ -67,10 +66,7 @@ final class ClusterMembers {
         return Reading.readable(() -> new OpenVolumes(runner).look(target));
     }
 
-    /**
-     * How many blocks were recovered so far, by disk group, as each of these nodes counts them; one that cannot be read is
-     * not there.
-     */
+    /** Returns the number of recovered blocks by node and disk group. Omits nodes that cannot be read. */
     Map<String, Map<String, Long>> recovered(String cluster, Collection<String> nodes, CommandRunner runner) {
         Map<String, Map<String, Long>> counts = new TreeMap<>();
         over(cluster, nodes, (look, target) -> new RecoveredBlocks(runner).look(target), runner)
@@ -78,7 +74,7 @@ final class ClusterMembers {
         return counts;
     }
 
-    /** On which of these nodes a cluster file system is mounted, as each says; by name. */
+    /** Asks each node whether it has a cluster file system mounted at {@code point}. */
     Map<String, Reading<Boolean>> mounted(
             String cluster, Collection<String> nodes, String point, CommandRunner runner) {
         return over(cluster, nodes, (look, target) -> new Mounts(runner).isMounted(target, point), runner);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/** Brings service groups back to a node, one after the other, the last that was taken first. */
+/** Brings service groups back to a node one at a time, in the reverse of the order in which they were halted. */
 @Component
 final class GroupsBack {
 
@@ -27,7 +27,7 @@ final class GroupsBack {
         this.steps = steps;
     }
 
-    /** Asks for the next group that is not online there yet; empty when all are. */
+    /** Asks VCS for the next group that is not yet online on the node; returns empty when all are online. */
     Optional<Outcome> bring(Assignment assignment, String step, Taken back, List<Halted> groups, String skipping) {
         if (groups.isEmpty()) {
             return Optional.empty();
@@ -85,13 +85,13 @@ final class GroupsBack {
                 : steps.againOrFailed(assignment, step, back.node(), still, skipping);
     }
 
-    /** A group that runs on one system only may be on its way from any. */
+    /** For a failover group, a transition on any system counts: the group may be moving from there. */
     private static boolean isMoving(ServiceGroup group, String host) {
         return group.isMoving(host)
                 || !group.parallel() && group.states().keySet().stream().anyMatch(group::isMoving);
     }
 
-    /** Wherever it was switched to: somebody may have moved it on since. */
+    /** Checks all other systems, because an administrator may have moved the group again since the leave. */
     private static boolean runsElsewhere(ServiceGroup group, String host) {
         return !group.parallel()
                 && group.states().entrySet().stream()

@@ -15,10 +15,7 @@ import io.quiesce.work.Step;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Halt other applications</i>: halts, one after the other in the order of the inventory, what VCS does not manage. One
- * that does not run is left alone.
- */
+/** Skips applications that are not running. */
 @Described(
         name = "Halt other applications",
         version = 2,

@@ -17,10 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Halt service groups</i>: has VCS switch, or take offline, each group of the plan that mounts nothing, one after the
- * other in the plan's order. One that is offline on the node already is left alone.
- */
+/** Halts one group at a time, and skips groups that are already offline on the node. */
 @Described(
         name = "Halt service groups",
         version = 2,
@@ -104,7 +101,7 @@ final class HaltServiceGroups implements Step {
                 SKIPPING);
     }
 
-    /** Whether VCS knows a group that is offline on a system; one that is not known is not. */
+    /** Returns false for a group that VCS does not know. */
     static boolean isOffline(Vcs vcs, String name, String host) {
         return vcs.group(name).map(group -> group.isOffline(host)).orElse(false);
     }

@@ -14,10 +14,6 @@ import io.quiesce.work.Step;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Hand over master role</i>: has the node, if it is the master, hand the role to the member that the plan names, while
- * nothing else goes on in the cluster, and waits until the node and the new master agree.
- */
 @Described(
         name = "Hand over master role",
         version = 2,

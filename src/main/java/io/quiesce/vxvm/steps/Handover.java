@@ -6,20 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How far the master role is on its way from the node that leaves. Pure. */
+/** The state of the master role's transfer away from the leaving node. */
 sealed interface Handover {
 
-    /** The node is not the master, and nobody takes it for the master. */
+    /** The node is not the master. The planned successor, if any, confirms this. */
     record Over() implements Handover {}
 
-    /** The node has become the master, and the plan names nobody to whom it could hand the role. */
+    /** The node is the master, but the plan names no successor. */
     record Nobody() implements Handover {}
 
-    /**
-     * Something has to settle by itself.
-     *
-     * @param node where it was seen
-     */
+    /** The cluster has to settle first; {@code node} is the node to name if the wait fails. */
     record Wait(String node, String why) implements Handover {}
 
     /** The node may hand the role on now. */
@@ -32,7 +28,7 @@ sealed interface Handover {
         }
         Member other = next.get();
         if (!leaving.isMaster()) {
-            // another hand may have made somebody else the master; what matters is that it is not the node
+            // an administrator may have chosen another master; any master but the leaving node will do
             return other.membership().isQuiet() && !other.mode().master().equals(plan.host())
                     ? new Over()
                     : new Wait(

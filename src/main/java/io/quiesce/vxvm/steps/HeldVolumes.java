@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Who uses shared volumes of a node, as rows of a drain. Pure. */
+/** Turns the holders of a node's shared volumes into drain rows. */
 final class HeldVolumes {
 
     private HeldVolumes() {}
 
-    /** What has to let go before a run may unmount: everything but the mounts, which it takes away itself. */
+    /** Returns the holders that prevent unmounting. Omits mounts and checkpoints, which the run unmounts itself. */
     static List<Drains.Row> users(String node, Openness openness) {
         return rows(node, openness, false);
     }
@@ -42,7 +42,7 @@ final class HeldVolumes {
         return rows;
     }
 
-    /** A few of them, in a sentence. */
+    /** Lists the first five holders for a message, and counts the rest. */
     static String words(List<Drains.Row> rows) {
         String few = String.join(
                 "; ",

@@ -30,10 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Join cluster</i>: asks the node to join, once for this piece of work, and waits until it and the other members agree
- * that it has. Waits as long as the reason is one that time mends; any other is a person's decision.
- */
+/** The step waits out a temporary refusal. Any other refusal fails the step, so that the operator decides. */
 @Described(
         name = "Join cluster",
         version = 3,
@@ -146,7 +143,7 @@ final class JoinCluster implements Step {
     }
 
     private Outcome refused(Assignment assignment, RejoinPlan plan, Target node, String refusal) {
-        // without a monitor the program itself is told why; under VCS the reason may be an old one
+        // without a monitor, startnode itself was refused, so the reason is current; under VCS it may be stale
         if (plan.actor() == Actor.NONE
                 && members.membership(node, assignment.runner())
                         .asOptional()
@@ -162,26 +159,26 @@ final class JoinCluster implements Step {
                 "");
     }
 
-    /** Time alone may help. */
+    /** Records a sample and schedules the next probe, without a time limit. */
     private Outcome waits(Assignment assignment, RejoinPlan plan, String why, List<Drains.Row> recovering) {
         keep(assignment, plan, why, recovering);
         return steps.again(assignment);
     }
 
-    /** A sample has the reason, and a row more for each volume that is recovered. */
+    /** Records a sample with one row for the reason and one for each volume in recovery. */
     private void keep(Assignment assignment, RejoinPlan plan, String why, List<Drains.Row> recovering) {
         List<Drains.Row> rows = new ArrayList<>(List.of(new Drains.Row(why, plan.node(), "waits", "")));
         rows.addAll(recovering);
         drains.keep(assignment, DRAIN, "reasons", rows);
     }
 
-    /** For how long no volume has been recovered, as far as this piece of work has seen. */
+    /** Returns how long this attempt at the step has seen no volume in recovery. */
     private Duration quietFor(Assignment assignment) {
         Instant since = quietSince(assignment.since(), transcript.samples(assignment.rootId(), DRAIN));
         return Duration.between(since, Instant.now(clock));
     }
 
-    /** The last sample in which a volume was recovered, or the beginning of the work. Pure. */
+    /** Returns the time of the last sample with a volume in recovery, or {@code begun} if there is no later one. */
     static Instant quietSince(Instant begun, List<Sample> samples) {
         return samples.stream()
                 .filter(sample -> sample.at().isAfter(begun) && sample.left() > 1)

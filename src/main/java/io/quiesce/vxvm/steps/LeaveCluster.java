@@ -25,12 +25,11 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
- * <i>Leave cluster</i>: looks whether the cluster is quiet and every shared volume is closed, asks the node to leave, and
- * waits until it is out.
+ * The request is one act, which the node starts once per attempt, even if the connection or the engine fails. If the
+ * answer is lost, the step sends the same act again to learn its result.
  *
- * <p>What is asked is one act, started once for this piece of work whatever happens to the line or to the engine; where its
- * answer is lost the same act is asked after, never another. From the moment before it is sent the record says that there is
- * no way back. The wait has no limit: each look is a sample, with what holds the node up.
+ * <p>The step records the point of no return before it sends the request. While it waits, it stores each probe as a
+ * sample with the reasons for the delay.
  */
 @Described(
         name = "Leave cluster",
@@ -108,9 +107,9 @@ final class LeaveCluster implements Step {
     }
 
     /**
-     * Whether the same act may be sent once more. If it is not known to have arrived this may start it, which is not done
-     * while a volume is open; if it has arrived it starts nothing, and says whether the node has refused since. VCS has
-     * given its answer with the first.
+     * Whether to send the same request again. An unconfirmed request may start the leave, so the volumes must be closed
+     * unless the leave is forced. An accepted request starts nothing, and only reveals a later refusal. Under VCS that
+     * is unnecessary, because the first answer is final.
      */
     private static boolean mayAskAfter(LeavePlan plan, LeaveRecord record, Reading<Openness> openness) {
         return record.leave() == Leave.ACCEPTED
@@ -119,13 +118,13 @@ final class LeaveCluster implements Step {
                         || openness.asOptional().filter(Openness::allClosed).isPresent();
     }
 
-    /** Nothing has been sent. What came in the way since the last look may be over in a moment. */
+    /** Reports obstacles as temporary. The request has not been sent, and a new obstacle may clear in a moment. */
     private Outcome heldUp(Assignment assignment, LeavePlan plan, Target node, List<String> seen) {
         steps.waitsFor(assignment, plan, seen);
         return steps.disturbed(assignment, STEP, node, LeaveSteps.notAsked(seen), SKIPPING);
     }
 
-    /** Asks; says how the step ends if the node will not leave. */
+    /** Sends the request. Returns an outcome only if the node refused or the request was certainly not sent. */
     private Optional<Outcome> ask(Assignment assignment, LeavePlan plan, Target node, LeaveRecord record) {
         boolean first = !record.isPastReturn();
         if (first) {
@@ -167,12 +166,12 @@ final class LeaveCluster implements Step {
         return Optional.empty();
     }
 
-    /** A step that may send nothing any more may be another engine's, which has sent it: nothing is taken back then. */
+    /** Another engine may have taken over a cancelled step and sent the request. The record must then stay as it is. */
     private static boolean isOurs(CommandResult.NotStarted notStarted) {
         return notStarted.reason() != CommandResult.Reason.CANCELLED;
     }
 
-    /** Each member counts for the whole cluster; a second one is asked in case the first is gone afterwards. */
+    /** Picks two survivors to read the recovery counters. Each counts for the whole cluster; the second is a spare. */
     private static List<String> counting(LeavePlan plan) {
         return plan.survivors().stream().limit(2).toList();
     }

@@ -6,8 +6,8 @@ import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /**
- * A node that may be leaving cannot be kept by a decision, and one that has not been asked to leave has not left: the first
- * is not abandoned, the second not skipped.
+ * Refuses "abandon" once the node may be leaving, because no decision can stop a leave. A failed recovery sample is
+ * exempt. Also refuses to skip <i>Leave cluster</i> before the request was sent, because the node has not left.
  */
 @Component
 final class LeaveFailureRule implements DecisionRule {
@@ -36,7 +36,7 @@ final class LeaveFailureRule implements DecisionRule {
     public void answered(String rootId, String choice, String person) {
         LeaveRecord record = records.of(rootId);
         if (choice.equals("retry") && CLOSING.contains(record.failed())) {
-            // the drain comes round again: whoever uses a volume by then was not agreed to
+            // a retry repeats the drain, and the earlier consent does not cover the holders that it finds
             records.change(rootId, before -> before.withForce(""));
         }
         if (choice.equals("abandon")

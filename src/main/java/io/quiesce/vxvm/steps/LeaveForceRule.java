@@ -3,7 +3,7 @@ package io.quiesce.vxvm.steps;
 import io.quiesce.runbooks.DecisionRule;
 import org.springframework.stereotype.Component;
 
-/** Who confirms that a node leaves although volumes are in use is kept in the record of its leave. */
+/** Stores in the {@link LeaveRecord} who confirmed that the node leaves although volumes are in use. */
 @Component
 final class LeaveForceRule implements DecisionRule {
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/** Gathers what {@link LeaveObstacles} decides by. */
+/** Collects the input for {@link LeaveObstacles}. */
 @Component
 final class LeaveLook {
 
@@ -28,7 +28,7 @@ final class LeaveLook {
         this.agreed = agreed;
     }
 
-    /** @param own what the node said of itself just now */
+    /** @param own the membership that the caller has just read from the node */
     BeforeLeave before(Assignment assignment, LeavePlan plan, Reading<Membership> own) {
         if (own instanceof NotRead<Membership> silent) {
             return new BeforeLeave(

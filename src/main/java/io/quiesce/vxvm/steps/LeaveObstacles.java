@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What speaks against asking a node to leave now. Pure. */
+/** Finds the reasons not to send the leave request yet. */
 final class LeaveObstacles {
 
     private LeaveObstacles() {}
@@ -49,7 +49,7 @@ final class LeaveObstacles {
         return obstacles;
     }
 
-    /** VCS accepts the request for a group that is frozen and does nothing, now or later. */
+    /** VCS accepts an offline request for a frozen group, but never carries it out. */
     private static Optional<String> frozen(Reading<Vcs> look) {
         if (look instanceof NotRead<Vcs> silent) {
             return Optional.of("VCS could not be asked: " + silent.why());

@@ -6,17 +6,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a run took from a node so that it could leave its cluster, and how far the leave is; the rejoin works from it.
+ * The changes that a run made for a leave, and the progress of that leave. The rejoin undoes these changes.
  *
  * @param node the node, by its name in the inventory
  * @param groups service groups that were asked to leave the node, in this order
  * @param applications the inventory's applications that were halted, in this order
- * @param mounts what was unmounted by hand, in this order
+ * @param mounts the mounts that the run unmounted without VCS, in this order
  * @param primaries mount points whose CFS primary was moved away from the node
- * @param force who agreed that the node leaves although volumes are in use; empty if nobody did
- * @param leave how far the leave itself is
- * @param failed the step that failed last, as a person knows it; empty if none did
- * @param recovered blocks that were recovered until just before the leave, by disk group, as each of these nodes counts them
+ * @param force the person who confirmed leaving with volumes in use; empty if the leave is not forced
+ * @param failed the display name of the step that failed last; empty if none did
+ * @param recovered the number of recovered blocks just before the leave, by survivor and disk group
  */
 record LeaveRecord(
         String node,
@@ -40,16 +39,16 @@ record LeaveRecord(
      */
     record Halted(String group, String to, boolean mounts) {}
 
-    /** How far the leave is. From {@link #ASKED} on there is no way back; {@link #BACK} is a rejoin's. */
+    /** The progress of the leave. {@link #ASKED} is the point of no return. */
     enum Leave {
         NOT_ASKED,
-        /** It is about to be sent, was sent, or may have been. */
+        /** The request is about to be sent, was sent, or may have been sent. */
         ASKED,
-        /** The node has taken the request. */
+        /** The node has accepted the request. */
         ACCEPTED,
-        /** The node is out of the cluster by its own word. */
+        /** The node reports that it is out of the cluster. */
         OUT,
-        /** This run brought the node back: what an earlier one took from it has been dealt with. */
+        /** This run rejoined the node, or restored it after an abandoned leave. Earlier leaves count as undone. */
         BACK
     }
 
@@ -107,7 +106,7 @@ record LeaveRecord(
         return !force.isEmpty();
     }
 
-    /** Whether the node may be leaving, or has left, by this run. */
+    /** Whether this run may have made the node leave. */
     boolean isPastReturn() {
         return leave != Leave.NOT_ASKED && leave != Leave.BACK;
     }

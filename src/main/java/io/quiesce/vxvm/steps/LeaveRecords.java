@@ -15,17 +15,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** The records of runs by which nodes left VxVM clusters, as {@link LeaveRecord}. */
+/** Stores and loads the {@link LeaveRecord} of each run. */
 @Component
 final class LeaveRecords {
 
-    /** A cluster has few leaves, and most runs that have a record got that far. */
+    /** How many recent records are searched. A cluster has few leaves, and most recorded runs reach the request. */
     private static final int LOOKED_AT = 200;
 
     private final RunRecords rows;
     private final RecordPerRun<LeaveRecord> records;
 
-    /** The record of a run, and when it was begun. */
+    /** A run's record and the time at which it was created. */
     record Kept(String run, Instant at, LeaveRecord record) {}
 
     LeaveRecords(RunRecords rows, Leases leases, ObjectMapper json) {
@@ -48,7 +48,7 @@ final class LeaveRecords {
                 .filter(kept -> kept.record().isPastReturn());
     }
 
-    /** The runs without whose records {@link #lastLeave} would answer something else, of all clusters. */
+    /** Returns the ids of the runs, across all clusters, whose records {@link #lastLeave} depends on. */
     Set<String> lastOfEachNode() {
         return rows.clusters(RunRecords.Kind.LEAVE).stream()
                 .flatMap(cluster -> lastByNode(latest(cluster)).values().stream())
@@ -63,9 +63,9 @@ final class LeaveRecords {
     }
 
     /**
-     * The last run that asked each node to leave, or brought it back.
+     * Maps each node to the last run that asked it to leave or brought it back.
      *
-     * @param all the latest first
+     * @param all the records, newest first
      */
     static Map<String, Kept> lastByNode(List<Kept> all) {
         Map<String, Kept> last = new HashMap<>();

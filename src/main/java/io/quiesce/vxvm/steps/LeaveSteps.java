@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/** What the steps on VxVM clusters have in common: how long they are patient, and how they say what went wrong. */
+/** The polling, timeouts and failure reports that the VxVM steps share. */
 @Component
 final class LeaveSteps {
 
@@ -44,12 +44,12 @@ final class LeaveSteps {
         this.clock = clock;
     }
 
-    /** After how long a person is asked; a diagram of an earlier release may not say it. */
+    /** Returns how long to wait before asking the operator. A diagram from an earlier release may lack this input. */
     static Duration drainLimit(Assignment assignment) {
         return Duration.parse(assignment.inputs().getOrDefault("drainLimit", "PT30M"));
     }
 
-    /** How long this piece of work has been at it. */
+    /** Returns the time since this attempt at the step began. */
     Duration waited(Assignment assignment) {
         return Duration.between(assignment.since(), Instant.now(clock));
     }
@@ -60,8 +60,8 @@ final class LeaveSteps {
     }
 
     /**
-     * Looks again, or gives up with this sentence once what was asked for has had its time. A piece of work may ask for one
-     * thing after the other: each has its time.
+     * Schedules another probe, or fails with {@code text} once {@link VxvmSettings#doneWithin} has passed. A step may
+     * send several requests in turn, and each one restarts the timeout.
      */
     Outcome againOrFailed(Assignment assignment, String step, Target where, String text, String skipping) {
         Instant since = transcript
@@ -78,7 +78,7 @@ final class LeaveSteps {
                         skipping);
     }
 
-    /** A sample of the wait for the leave: what it waits for, in words; empty if for nothing any more. */
+    /** Records a sample with the reasons why the leave is waiting. An empty list means that the wait is over. */
     void waitsFor(Assignment assignment, LeavePlan plan, List<String> reasons) {
         drains.keep(
                 assignment,
@@ -89,7 +89,7 @@ final class LeaveSteps {
                         .toList());
     }
 
-    /** Whether nobody answers at all; a look that a program broke off, or that cannot be read, says nothing about the host. */
+    /** Whether the probe could not even be started. A failed or unparseable probe does not mean the host is down. */
     static boolean isOffTheNetwork(Reading<?> look) {
         return look instanceof NotRead<?> silent && silent.result() instanceof CommandResult.NotStarted;
     }
@@ -98,28 +98,28 @@ final class LeaveSteps {
         return "The node has not been asked to leave: %s.".formatted(String.join("; ", obstacles));
     }
 
-    /** A person decides how to go on. */
+    /** Fails the step, so that the operator decides how to go on. */
     Outcome failed(Assignment assignment, String step, Target where, String text, String skipping) {
         return Outcome.failed(kept(assignment, step, where, text, skipping));
     }
 
-    /** A node did not answer, or said something that is not known; that may pass by itself. */
+    /** Reports a missing or unparseable answer as a temporary failure. */
     Outcome silent(Assignment assignment, String step, Target where, NotRead<?> reading, String skipping) {
         return disturbed(assignment, step, where, sentence(reading.why()), skipping);
     }
 
-    /** What went wrong may pass by itself; a person decides if it does not soon. */
+    /** Reports a failure that may be temporary. The operator decides if it does not clear soon. */
     Outcome disturbed(Assignment assignment, String step, Target where, String text, String skipping) {
         return Outcome.disturbed(kept(assignment, step, where, text, skipping));
     }
 
-    /** The record remembers which step failed: what a person may answer depends on it. */
+    /** Records which step failed. {@link LeaveFailureRule} restricts the operator's choices by that step. */
     private Failure kept(Assignment assignment, String step, Target where, String text, String skipping) {
         records.change(assignment.rootId(), record -> record.withFailed(step));
         return new Failure(step, where.node(), "", "", text, skipping, List.of(where.node()));
     }
 
-    /** A node says something, and the members that were heard with it. */
+    /** Returns a clause saying that the node and the members that answered agree. */
     static String bothSides(Map<String, Reading<Member>> others) {
         List<String> heard = new TreeMap<>(others)
                 .entrySet().stream()
@@ -137,8 +137,8 @@ final class LeaveSteps {
     }
 
     /**
-     * Why what was asked for will not happen: the program said no, or nothing was ever sent. A cut line or a time-out is no
-     * refusal: what came of it is looked at.
+     * Returns the reason if the program refused the request, or a permanent error prevented sending it. A lost
+     * connection or a timeout is not a refusal: the caller probes for the result.
      */
     static Optional<String> refusal(Reading<Asked> asked) {
         if (asked instanceof NotRead<Asked> lost) {

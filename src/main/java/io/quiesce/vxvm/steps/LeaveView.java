@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** The plan of a leave or of a rejoin as its form shows it: bounded, in plain words. */
+/** The plan of a leave or a rejoin as the approval form shows it. Long lists are truncated. */
 record LeaveView(
         String title,
         String reason,
@@ -105,12 +105,12 @@ record LeaveView(
         return held;
     }
 
-    /** What a leave does, in the words of its form. */
+    /** Returns the acts of a leave, worded as in the form. */
     static List<PlannedAct> acts(LeavePlan plan) {
         return acts(steps(plan));
     }
 
-    /** What a rejoin does, in the words of its form. */
+    /** Returns the acts of a rejoin, worded as in the form. */
     static List<PlannedAct> acts(RejoinPlan plan) {
         return acts(steps(plan));
     }
@@ -148,7 +148,7 @@ record LeaveView(
                 List.of());
     }
 
-    /** Steps with their numbers. */
+    /** Collects steps and numbers them from 1. */
     private static final class Steps {
         private final List<PlannedStep> steps = new ArrayList<>();
 

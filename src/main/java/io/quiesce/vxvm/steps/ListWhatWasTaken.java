@@ -12,7 +12,6 @@ import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.spin.plugin.variable.SpinValues;
 import org.springframework.stereotype.Component;
 
-/** <i>List what was taken</i>: what the run has taken from the node so far, for the person who says whether it goes back. */
 @Described(
         name = "List what was taken",
         text = "Lists, from the record of the run, what has been taken from the node so far. It asks no " + "node.",
@@ -31,7 +30,7 @@ final class ListWhatWasTaken implements JavaDelegate {
         this.json = json;
     }
 
-    /** One thing that was taken, and how. */
+    /** A group, application, primary or mount, and how the run changed it. */
     record Row(String what, String state) {}
 
     @Override
@@ -46,7 +45,7 @@ final class ListWhatWasTaken implements JavaDelegate {
                         .create());
     }
 
-    /** The node has not left, or nobody would be asked. */
+    /** This step runs only after an abandoned leave, so the node has not left. */
     private static String sentence(LeaveRecord record) {
         List<String> things = rows(record).stream()
                 .map(row -> "%s (%s)".formatted(row.what(), row.state()))

@@ -18,10 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Mount file systems</i>: brings the groups that mount online on the node again, and mounts what was mounted by hand, in
- * the reverse order. What is there already is left alone.
- */
+/** Restores the groups, then the other mounts, each in the reverse of the order in which they were removed. */
 @Described(
         name = "Mount file systems",
         version = 2,

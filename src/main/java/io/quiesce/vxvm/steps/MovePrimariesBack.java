@@ -16,10 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Move primaries back</i>: makes the node the CFS primary again of what it was the primary of, and says what is back by
- * then.
- */
+/** As the last step that restores the node, this one also closes the record and notes everything that is back. */
 @Described(
         name = "Move primaries back",
         text = "Makes the node the CFS primary again of the file systems whose primary it was, as the "
@@ -85,7 +82,7 @@ final class MovePrimariesBack implements Step {
         return Outcome.done();
     }
 
-    /** After a crash no record says what ran there; what VCS could run there and does not is at least named. */
+    /** After a crash, no record lists the node's groups. Names the groups that could run there but are offline. */
     private String offline(Assignment assignment, Taken back) {
         List<String> groups = members.groups(back.node(), assignment.runner())
                 .asOptional()

@@ -16,10 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Prove volumes closed</i>: reads every volume of every shared disk group on the node. What cannot be read is not closed;
- * what is open stops the run, unless two people agreed that the node leaves all the same.
- */
+/** An open volume fails the step, unless two people agreed to cut off its holders. */
 @Described(
         name = "Prove volumes closed",
         text = "Reads every volume of every shared disk group on the node. What cannot be read is not " + "closed.",

@@ -6,7 +6,7 @@ import io.quiesce.vxvm.SharedVolume.Log;
 import java.util.List;
 import java.util.Locale;
 
-/** What is being resynchronised, as rows of a drain. Pure. */
+/** Turns the volumes in recovery into drain rows. */
 final class RecoveryRows {
 
     private RecoveryRows() {}

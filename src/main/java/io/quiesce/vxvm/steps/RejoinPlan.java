@@ -5,16 +5,16 @@ import io.quiesce.vxvm.Actor;
 import java.util.List;
 
 /**
- * What a run does so that a node joins its cluster again.
+ * The plan for bringing a node back into its cluster.
  *
- * @param host the node's own name, by which CVM and VCS know it; empty if it did not say
- * @param actor who is asked to join
- * @param cvmGroup the group of VCS that is CVM; empty without VCS
- * @param members nodes that are members now, by their names in the inventory
- * @param reasonBefore what {@code nodestate} gave as the reason of the last leave
+ * @param host the node's host name, as CVM and VCS know it; empty if the node could not be read
+ * @param actor the software that receives the join request
+ * @param cvmGroup the CVM service group; empty without VCS
+ * @param members the other current members, by their names in the inventory
+ * @param reasonBefore the reason that {@code nodestate} printed for the last leave
  * @param leaveRun the run by which the node left; empty if there is no record of one
- * @param leftAt when that run began, for a person; empty without a record
- * @param back what is put back, one step each, in the order in which it is done; the record of the leave says it in full
+ * @param leftAt when that run's record was created, formatted for display; empty without a record
+ * @param back a description of each action that restores the node, in order; the {@link LeaveRecord} has the details
  */
 record RejoinPlan(
         String cluster,

@@ -4,7 +4,7 @@ import io.quiesce.transcript.NeededRuns;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** Keeps what tells how each node left its cluster last, or that it has come back since. */
+/** Protects each node's last leave or rejoin from deletion, because the next rejoin reads that run's record. */
 @Component
 final class RunsForRejoin implements NeededRuns {
 

@@ -12,10 +12,7 @@ import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Sample open volumes</i>: counts who still uses shared volumes of the node. What is only mounted does not count: it is
- * unmounted when nobody uses it.
- */
+/** Mounts do not count as holders here, because the run unmounts them after the drain. */
 @Described(
         name = "Sample open volumes",
         text = "Reads on the node which shared volumes are in use and who holds each. What is only "
@@ -25,7 +22,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class SampleOpenVolumes implements Step {
 
-    /** Under which name its samples are kept. */
+    /** The name under which the transcript stores this drain's samples. */
     static final String DRAIN = "volumes";
 
     static final String STEP = "Sample open volumes";

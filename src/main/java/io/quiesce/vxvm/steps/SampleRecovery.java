@@ -22,7 +22,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** <i>Sample recovery</i>: counts the volumes that are still to be resynchronised, by every member that answers. */
 @Described(
         name = "Sample recovery",
         text = "Asks every member which volumes are being resynchronised or have to be, and how far each " + "is.",
@@ -62,7 +61,7 @@ final class SampleRecovery implements Step {
         return known.isPresent() ? sample(assignment, known.get()) : gone(name);
     }
 
-    /** This step comes after the point of no return too, where nobody can abort the run: a person has to be able to go on. */
+    /** Fails instead of throwing, so that the operator can go on. A run past the point of no return cannot abort. */
     private static Outcome gone(String cluster) {
         return Outcome.failed(new Failure(
                 STEP,

@@ -24,10 +24,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Survey node and members</i>, before a rejoin: looks at all nodes without changing anything, and makes the plan from the
- * record of the last leave.
- */
 @Described(
         name = "Survey before a rejoin",
         text = "Looks at the node and at every member without changing anything, and makes the plan from "
@@ -116,7 +112,7 @@ final class SurveyBeforeRejoin implements PlanSurvey {
                 .orElse("");
     }
 
-    /** What the record says was taken, and how it comes back: the last first. */
+    /** Describes the actions that undo the recorded leave, in the order in which they run. */
     static List<String> back(LeaveRecord record) {
         List<String> back = new ArrayList<>();
         groups(record, true).forEach(back::add);

@@ -28,10 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Survey node and members</i>, before a leave: looks at the node and at every member, twice at who is a member, changes
- * nothing, and makes the plan.
- */
+/** Reads the membership twice, so that {@link LeaveFindings} can tell whether the cluster is quiet. */
 @Described(
         name = "Survey node and members",
         text = "Looks at the node that is to leave and at every member without changing anything, and "

@@ -6,12 +6,7 @@ import io.quiesce.steps.Surveyed;
 import io.quiesce.vxvm.LeavePlan;
 import java.util.List;
 
-/**
- * What the survey before a leave led to.
- *
- * @param plan what is going to be done
- * @param findings what a person should know before
- */
+/** The result of the survey before a leave. */
 record SurveyedLeave(LeavePlan plan, List<Finding> findings) implements Surveyed {
 
     SurveyedLeave {

@@ -13,10 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/**
- * Adds to the findings of a survey what is odd about the machines that answered, and what they lack for a run. VxVM knows them by
- * name alone.
- */
+/** Adds findings about each probed machine's identity and missing tools. VxVM identifies machines by name only. */
 @Component
 final class SurveyedMembers {
 

@@ -5,12 +5,7 @@ import io.quiesce.plan.PlannedAct;
 import io.quiesce.steps.Surveyed;
 import java.util.List;
 
-/**
- * What the survey before a rejoin led to.
- *
- * @param plan what is going to be done
- * @param findings what a person should know before
- */
+/** The result of the survey before a rejoin. */
 record SurveyedRejoin(RejoinPlan plan, List<Finding> findings) implements Surveyed {
 
     SurveyedRejoin {

@@ -9,7 +9,7 @@ import io.quiesce.work.Assignment;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/** What has to be put back on a node: by the run that took it, when the node stays, or by the one that brings it back. */
+/** Finds the record to undo: the run's own after an abandoned leave, or the earlier leave's during a rejoin. */
 @Component
 final class TakenFromNode {
 
@@ -24,9 +24,9 @@ final class TakenFromNode {
     }
 
     /**
-     * What was taken, and where it goes.
+     * The node to restore and the record of its leave.
      *
-     * @param host the node's own name; empty if it is not known
+     * @param host the node's host name; empty if unknown
      */
     record Taken(Target node, String host, LeaveRecord record) {}
 

@@ -25,12 +25,8 @@ import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /**
- * <i>Unmount file systems</i>: moves the CFS primaries to other members, unmounts storage checkpoints, has VCS take
- * the groups that mount offline on the node, and unmounts what else was mounted by hand.
- * {@link Unmounting} says why in this order.
- *
- * <p>VCS unmounts by force what is in use. So the step asks VCS only when nobody uses the file systems, unless two
- * people agreed to the cost.
+ * VCS unmounts a busy file system by force, so the step checks for holders before it asks VCS. {@link Unmounting}
+ * explains the order of the actions.
  */
 @Described(
         name = "Unmount file systems",
@@ -87,7 +83,7 @@ final class UnmountFileSystems implements Step {
                         plan, alone(assignment, plan, open), open, notAgreed, groups.flatMap(Reading::asOptional)));
     }
 
-    /** The file systems whose primary is the node, and that no member that stays has mounted. */
+    /** Returns the mount points whose primary is the node and that no survivor has mounted. */
     private Set<String> alone(Assignment assignment, LeavePlan plan, Openness open) {
         return plan.primaries().stream()
                 .map(Primary::point)

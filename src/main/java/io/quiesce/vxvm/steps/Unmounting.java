@@ -15,35 +15,34 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What comes next until nothing of a node's cluster file systems is mounted there. Pure.
+ * The next action in unmounting a node's cluster file systems.
  *
- * <p>This order is needed. A CFS primary cannot be unmounted while other nodes have the file system mounted. A mounted
- * checkpoint keeps its file system mounted. Neither yields to force.
+ * <p>Primaries move first, because a CFS primary cannot unmount while other nodes have the file system mounted.
+ * Checkpoints come next, because a mounted checkpoint keeps its file system mounted. Force overrides neither rule.
  */
 sealed interface Unmounting {
 
     /** Another member becomes the CFS primary of a file system. */
     record MovePrimary(Primary primary) implements Unmounting {}
 
-    /** Nothing may be unmounted, since programs use it whom nobody agreed to cut off. */
+    /** Nothing may be unmounted, because there are holders that no consent covers. */
     record InUse(List<Drains.Row> users) implements Unmounting {}
 
     /**
-     * VCS takes a group offline that mounts.
+     * VCS takes a group with mounts offline.
      *
-     * @param isMoving whether VCS is at it already
+     * @param isMoving whether the group is already in transition on the node
      */
     record TakeOffline(GroupMove move, boolean isMoving) implements Unmounting {}
 
     record Unmount(ClusterMount mount) implements Unmounting {}
 
-    /** Nothing is left. */
     record Done() implements Unmounting {}
 
     /**
-     * @param alone file systems that no other member has mounted: nobody can become their primary, and nobody has to
-     * @param openness what is open and mounted on the node
-     * @param notAgreed who uses it although nobody agreed to cut him off
+     * @param alone the mount points that no other member has mounted; their primary cannot and need not move
+     * @param openness the node's open volumes and mounts
+     * @param notAgreed the holders that no consent covers
      * @param vcs the service groups; empty if none of the plan's groups mounts anything
      */
     static Unmounting next(
@@ -74,7 +73,7 @@ sealed interface Unmounting {
                 .isPresent();
     }
 
-    /** Whether every other member says that it has not mounted a file system; one that does not answer may have. */
+    /** Whether every other member reports the file system as not mounted. No answer counts as mounted. */
     static boolean isAlone(Collection<Reading<Boolean>> mountedElsewhere) {
         return mountedElsewhere.stream()
                 .allMatch(reading -> !reading.asOptional().orElse(true));

@@ -29,11 +29,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Verify leave</i>: asks the node and the members that stay, and asks again a little later, since a resynchronisation
- * takes a moment to show. Only when both times all agree, and no member has recovered a block since before the leave, has
- * the node left cleanly.
- */
+/** The leave is clean only if both probes agree and the survivors' recovery counters have not grown. */
 @Described(
         name = "Verify leave",
         version = 2,
@@ -56,7 +52,7 @@ final class VerifyLeave implements Step {
     private static final String SKIPPING =
             "The run ends as if the node had left, but not cleanly: look at the cluster yourself.";
 
-    /** For how many times the time to settle a node may be silent before its silence counts. */
+    /** A node counts as crashed once it is silent after this many {@link VxvmSettings#settleFor} periods. */
     private static final int SILENCES = 3;
 
     private final ApprovedPlan plans;
@@ -113,7 +109,7 @@ final class VerifyLeave implements Step {
                 assignment, STEP, node, LeaveSteps.sentence(doubt(verdict).orElseThrow()), SKIPPING);
     }
 
-    /** Every look is a sample, with what is in doubt; the last ones, as long as nothing was, count. */
+    /** Records the verdict as a sample, which is empty for a clean leave. Returns the samples so far. */
     private List<Sample> keep(Assignment assignment, LeavePlan plan, Verdict verdict) {
         return drains.keep(
                 assignment,
@@ -134,7 +130,7 @@ final class VerifyLeave implements Step {
         return verdict instanceof Verdict.LeftUncleanly unclean ? Optional.of(unclean.why()) : Optional.empty();
     }
 
-    /** Since when all looks were clean; empty if the last one was not. Pure. */
+    /** Returns when the latest series of clean samples began; empty if the last sample is not clean. */
     static Optional<Instant> cleanSince(List<Sample> looks) {
         Optional<Instant> since = Optional.empty();
         for (int i = looks.size() - 1; i >= 0 && looks.get(i).left() == 0; i--) {
@@ -143,7 +139,7 @@ final class VerifyLeave implements Step {
         return since;
     }
 
-    /** A resynchronisation that was over before anybody looked has left its trace in the counters of those who stay. */
+    /** Checks the survivors' counters, which reveal a resynchronisation that ended before any probe saw it. */
     private Outcome leftUnlessRecovered(
             Assignment assignment,
             LeavePlan plan,
@@ -175,7 +171,7 @@ final class VerifyLeave implements Step {
             boolean cleanly,
             String sentence) {
         if (member.asOptional().isPresent()) {
-            // what asked the node to leave has nothing to do any more
+            // the leave command is no longer needed
             CommandResult ended = assignment.runner().stop(node, Origin.runPrefix(assignment.rootId()));
             if (!(ended instanceof Exited exited && exited.ok())) {
                 transcript.note(

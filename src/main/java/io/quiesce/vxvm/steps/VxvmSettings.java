@@ -5,11 +5,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How patient runs on VxVM clusters are.
+ * The timeouts of runs on VxVM clusters.
  *
- * @param doneWithin how long what was asked for (a group offline, a file system unmounted, the master role elsewhere) may
- *     take until it is seen to be so
- * @param settleFor how long after a leave a resynchronisation may take to show itself: both sides are looked at again then
+ * @param doneWithin how long a request may need to take effect, such as halting a group, unmounting or moving the
+ *     master role
+ * @param settleFor how long a resynchronisation may need to appear after a leave; the nodes are then probed again
  */
 @ConfigurationProperties("quiesce.vxvm")
 record VxvmSettings(@DefaultValue("10m") Duration doneWithin, @DefaultValue("10s") Duration settleFor) {

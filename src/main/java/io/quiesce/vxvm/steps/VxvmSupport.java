@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** What Veritas Volume Manager adds to the steps that all stacks share. */
+/** Adds the runbooks and checks of Veritas Volume Manager to the steps that all stacks share. */
 @Component
 public final class VxvmSupport implements StackSupport {
 
@@ -57,7 +57,7 @@ public final class VxvmSupport implements StackSupport {
         return RUNBOOKS;
     }
 
-    /** A member that goes off leaves volumes behind that others have to resynchronise. */
+    /** Refuses to power off a node that this run has not taken out. The others would have to resynchronise volumes. */
     @Override
     public Optional<Failure> owedBeforeOff(Assignment assignment, Collection<Target> going) {
         if (!inventory
@@ -86,7 +86,7 @@ public final class VxvmSupport implements StackSupport {
                 .map(leave -> leave.node() + " had been asked to leave the cluster, and may be leaving still");
     }
 
-    /** Who decides about the failure decides about no step of the leave. */
+    /** Overwrites the recorded step, so that {@link LeaveFailureRule} does not judge by an earlier failure. */
     @Override
     public void sharedStepFailed(String rootId, String step) {
         if (!records.getObject().of(rootId).failed().isEmpty()) {
@@ -94,7 +94,7 @@ public final class VxvmSupport implements StackSupport {
         }
     }
 
-    /** What a node that left had running is the matter of the run that brings it back. */
+    /** The run owes nothing once the node was asked to leave. Restoring the node is then the job of the rejoin. */
     @Override
     public List<Debt> owed(String rootId) {
         LeaveRecord record = records.getObject().of(rootId);

@@ -17,10 +17,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Wait for recovery</i>: waits while a member resynchronises, reconfigures or fences: a node is not admitted before. What
- * it waits for is a sample of the run.
- */
+/** Stores each probe as a sample with the reasons for the wait. */
 @Described(
         name = "Wait for recovery",
         text = "Waits while a member resynchronises, reconfigures or fences: a node is not admitted " + "before.",

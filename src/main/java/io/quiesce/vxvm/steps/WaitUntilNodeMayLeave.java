@@ -15,10 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Wait until node may leave</i>: looks until the cluster is quiet and every shared volume closed. Each look is a sample,
- * with what speaks against the leave; a person decides when that takes longer than the drain limit.
- */
+/** Waits for a quiet cluster and closed volumes, and stores the {@link LeaveObstacles} of each probe as a sample. */
 @Described(
         name = "Wait until node may leave",
         text = "Looks at the node and at the members that stay until nothing speaks against the leave. "

@@ -29,40 +29,40 @@
  * <h2>The point of no return</h2>
  *
  * <p>{@link LeaveCluster} first commits the record as "asked" and then sends the request. In the other order a killed
- * engine could come back to a node that is leaving, and to a run that people may still abort. The record goes back
+ * engine could come back to a node that is leaving, and to a run that people may still abort. The record is reset
  * only if the request was certainly not sent, or if the node refused.
  *
  * <p>A leave can be aborted only in the sub-process <i>Prepare leave</i>, before <i>Leave cluster</i>. So an abort
- * never races with the request. Long waits belong into {@link WaitUntilNodeMayLeave}, the last phase of {@code
+ * never races with the request. Long waits belong in {@link WaitUntilNodeMayLeave}, the last phase of {@code
  * prepare-leave}. {@link LeaveCluster} looks once more. If something is in the way then, a person can abandon the run but
  * not abort it.
  *
- * <h2>Asked once, and asked after</h2>
+ * <h2>The request is safe to repeat</h2>
  *
  * <p>The request to leave is one act with one id, and the node starts it once. If the answer is lost, the step sends
  * the same act again to learn its result. No document names a way to cancel a leave. So the run kills nothing on the
  * node before the node is out.
  *
- * <h2>The wait is no loop in the diagram</h2>
+ * <h2>The wait is not a loop in the diagram</h2>
  *
  * <p>A drain is a loop in the diagram, because a person decides in it. Nobody decides while a node leaves. So the
  * step ends each look with "again, in a while", and holds no thread, connection or job until the next look. Four
- * hours are some 500 looks. They make one row of history here, and several rows each in a loop.
+ * hours are some 500 looks. Together they make one history row; in a loop, each would make several.
  *
- * <h2>What people agreed to</h2>
+ * <h2>Consent to force</h2>
  *
- * <p>VCS unmounts by force what is in use, and programs may lose data. So a group that only mounts goes offline when
- * its file systems have no user. <i>Offline anyway</i> needs two people, and covers only the users whom they saw: see
+ * <p>VCS unmounts by force if necessary, and programs may lose data. So a group that only mounts goes offline when
+ * its file systems have no user. <i>Offline anyway</i> needs two people, and covers only the holders they saw: see
  * {@link AgreedUse}.
  *
  * <h2>A rejoin works from the record</h2>
  *
- * <p>A step writes each thing into the {@link LeaveRecord} before it asks for the change. So the record also has what
- * may have been taken. A rejoin uses the record of the last run by which the node left, or may have left. A
+ * <p>A step writes each change into the {@link LeaveRecord} before requesting it. So a recorded change
+ * may not have happened. A rejoin uses the record of the last run by which the node left, or may have left. A
  * successful rejoin closes that record. Without a record the node only joins.
  *
- * <p>After an abandoned leave a person decides whether things go back. That may fail too, and a node that needs
- * repair may be better without them. An abort asks nobody and puts nothing back.
+ * <p>After an abandoned leave a person decides whether to undo the changes. That may fail too, and a node that needs
+ * repair may be better left idle. An abort asks nobody and puts nothing back.
  */
 @NullMarked
 package io.quiesce.vxvm.steps;
