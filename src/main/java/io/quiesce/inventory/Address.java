@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** How people write the address of a machine. Nothing is looked up. Pure. */
+/** Validates and normalises host names and IP addresses, without any DNS lookup. */
 final class Address {
 
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,252})");
@@ -26,8 +26,8 @@ final class Address {
     }
 
     /**
-     * The same text for all ways to write an address; empty if it is none. Numbers with dots are an IP address or nothing, since
-     * no machine has such a name.
+     * Returns one spelling for all ways to write an address; empty if the text is invalid. Text made only of digits and
+     * dots must be an IPv4 address, because no host has such a name.
      */
     static Optional<String> canonical(String text) {
         if (text.contains(":")) {

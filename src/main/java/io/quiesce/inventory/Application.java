@@ -1,13 +1,13 @@
 package io.quiesce.inventory;
 
 /**
- * A program that uses shared volumes and that no cluster monitor manages: how a run sees, halts and starts it on a node.
- * The lines are run by a shell of the node as they are.
+ * A program that uses shared volumes and that no cluster monitor manages. A shell on the node runs its command lines
+ * verbatim.
  *
- * @param name its name, unique in the cluster
- * @param running a line that exits 0 while it runs there and 1 while it does not
- * @param halt a line that halts it
- * @param start a line that starts it
+ * @param name unique in the cluster
+ * @param running a command line that exits with 0 if the application runs on the node, and with 1 if not
+ * @param halt a command line that halts the application
+ * @param start a command line that starts the application
  */
 public record Application(String name, String running, String halt, String start) {
 

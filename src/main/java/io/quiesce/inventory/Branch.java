@@ -18,16 +18,16 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * One place in the file, with its path and line, that can say what is wrong with it.
+ * A YAML node with its path in the file and the shared list of faults.
  *
- * <p>Reading never stops at a fault: it is noted, and the reader goes on with nothing in its place. Scalars are read as
- * they are written, so that neither {@code 52:54:00:12:34:56} becomes a number nor {@code no} a truth value.
+ * <p>A fault never stops the reading: a method records the fault and returns an empty result. Scalars are read as text,
+ * so {@code 52:54:00:12:34:56} does not become a number, nor {@code no} a boolean.
  */
 record Branch(String path, Node node, List<Fault> faults) {
 
     private static final int SHOWN_CHARACTERS = 80;
 
-    /** Notes that what stands here is not what was expected. */
+    /** Records a fault that shows this value and the expected one. */
     void wrong(String expected) {
         wrong(shown(), expected);
     }
@@ -36,7 +36,7 @@ record Branch(String path, Node node, List<Fault> faults) {
         faults.add(fault(path, node, value, expected));
     }
 
-    /** The map that stands here; a fault for each key that is not known, and an empty map if it is none. */
+    /** Reads a map and records a fault for each unknown key. Any other value gives a fault and no fields. */
     Fields fields(String... known) {
         List<NodeTuple> tuples = List.of();
         if (node instanceof MappingNode mapping) {
@@ -47,7 +47,7 @@ record Branch(String path, Node node, List<Fault> faults) {
         return Fields.of(this, tuples, List.of(known));
     }
 
-    /** The map that stands here, whatever its keys are; a fault and no keys if it is none. */
+    /** Reads a map with arbitrary keys. Any other value gives a fault and an empty map. */
     Map<String, Branch> entries(String expected) {
         if (!(node instanceof MappingNode mapping)) {
             wrong(expected);
@@ -60,7 +60,7 @@ record Branch(String path, Node node, List<Fault> faults) {
         return entries;
     }
 
-    /** The members of the list that stands here; a fault and no members if it is none. */
+    /** Reads a list. Any other value gives a fault and an empty list. */
     List<Branch> items(String expected) {
         if (!(node instanceof SequenceNode sequence)) {
             wrong(expected);
@@ -73,12 +73,12 @@ record Branch(String path, Node node, List<Fault> faults) {
         return items;
     }
 
-    /** What is written here, if it is one word or text; otherwise a fault. */
+    /** Reads a non-blank scalar. Any other value gives a fault. */
     Optional<String> text(String expected) {
         return read(expected, Optional::of);
     }
 
-    /** What is written here, understood by the given grammar; a fault if it is no text or not understood. */
+    /** Parses a scalar with {@code grammar}. Records a fault if the value is not a scalar or does not parse. */
     <T> Optional<T> read(String expected, Function<String, Optional<T>> grammar) {
         Optional<T> understood = scalar().flatMap(grammar);
         if (understood.isEmpty()) {
@@ -87,7 +87,7 @@ record Branch(String path, Node node, List<Fault> faults) {
         return understood;
     }
 
-    /** A whole number within these bounds. */
+    /** Reads a whole number; both bounds are inclusive. */
     Optional<Integer> number(int least, int most) {
         return read("a whole number from " + least + " to " + most, text -> {
             if (!text.matches("[0-9]{1,9}")) {
@@ -137,7 +137,7 @@ record Branch(String path, Node node, List<Fault> faults) {
         return scalar().map(Branch::quoted).orElse("nothing");
     }
 
-    /** Printable, on one line and not too long. */
+    /** Quotes text for a fault message, replacing control characters and truncating long text. */
     static String quoted(String text) {
         String printable = text.replaceAll("\\p{Cntrl}", "?");
         return printable.length() <= SHOWN_CHARACTERS

@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A named set of nodes that runs one stack, in the order of the inventory.
+ * A named set of nodes that runs one stack. The nodes are in inventory order.
  *
  * @param vpools the vPools of an Open vStorage environment; empty for another stack
- * @param applications programs that use the storage and that no cluster monitor manages, in the order in which they are halted
- * @param facts what runbooks need to know of this cluster, each one value or several
+ * @param applications programs that use the storage and that no cluster monitor manages, in halting order
+ * @param facts named values for this cluster's runbooks; each name has one or more values
  */
 public record Cluster(
         String name,
@@ -27,7 +27,7 @@ public record Cluster(
         facts = Map.copyOf(facts);
     }
 
-    /** A cluster of which its runbooks need to know nothing more. */
+    /** A cluster without facts. */
     public Cluster(String name, Stack stack, List<Node> nodes, List<VPool> vpools, List<Application> applications) {
         this(name, stack, nodes, vpools, applications, Map.of());
     }

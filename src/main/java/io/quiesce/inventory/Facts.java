@@ -3,10 +3,10 @@ package io.quiesce.inventory;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The grammar of what the inventory says of a cluster for its own runbooks, such as the names of its pools. */
+/** The syntax of facts: named values that the inventory gives to a cluster's runbooks, such as pool names. */
 public final class Facts {
 
-    /** Names under which each run has a value of its own. */
+    /** Reserved names, for which each run supplies its own value. */
     public static final Set<String> TAKEN =
             Set.of("cluster", "node", "each", "reason", "person", "run", "drainLimit", "decision", "comment");
 

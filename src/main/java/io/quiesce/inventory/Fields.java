@@ -45,12 +45,12 @@ final class Fields {
         return merged instanceof MappingNode mapping ? keys(mapping).stream() : Stream.empty();
     }
 
-    /** What stands under a key; empty if the key is not there or nothing stands under it. */
+    /** Returns the value of a key; empty if the key is absent or has no value. */
     Optional<Branch> get(String key) {
         return Optional.ofNullable(byKey.get(key)).filter(branch -> !branch.isNothing());
     }
 
-    /** What stands under a key; a fault if nothing does. */
+    /** Like {@link #get}, but records a fault if there is no value. */
     Optional<Branch> require(String key, String expected) {
         Optional<Branch> found = get(key);
         if (found.isEmpty()) {
@@ -61,7 +61,7 @@ final class Fields {
 
     void missing(String key, String expected) {
         if (!(owner.node() instanceof MappingNode)) {
-            return; // that it is no map is said already
+            return; // "not a map" is already reported
         }
         Branch place = byKey.get(key);
         owner.faults()
@@ -72,7 +72,7 @@ final class Fields {
                         expected));
     }
 
-    /** Whether the key is written, with or without anything under it. */
+    /** Whether the key is present, with or without a value. */
     boolean has(String key) {
         return byKey.containsKey(key);
     }
@@ -98,7 +98,7 @@ final class Fields {
         }
     }
 
-    /** What is written here goes before what is merged in. A key that is merged in and means nothing here is no fault. */
+    /** The map's own keys override merged ones. An unknown merged key is ignored without a fault. */
     private void addMerged(List<NodeTuple> tuples, List<String> known, IdentityHashMap<Node, Boolean> seen) {
         tuples.stream()
                 .filter(Fields::isMerge)

@@ -9,10 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How single values of the inventory are written: durations, paths, addresses, jump hosts.
+ * Parses single values of the inventory: durations, paths, addresses, jump hosts.
  *
- * @param folder where the inventory lies; relative paths start there
- * @param home what {@code ~} stands for
+ * @param folder the folder of the inventory file, against which relative paths are resolved
+ * @param home the directory that replaces {@code ~}
  */
 record Grammar(Path folder, Path home) {
 
@@ -30,7 +30,7 @@ record Grammar(Path folder, Path home) {
     private static final Pattern HOPPING =
             Pattern.compile("(?:(?<user>[^@\\s]+)@)?(?<host>\\[[^\\]]+]|[^@:\\s\\[\\]]+)(?::(?<port>[0-9]{1,5}))?");
 
-    /** Where a machine is reached; the port is empty where none is written. */
+    /** A machine's address; the port is empty if the inventory gives none. */
     record Place(String host, Optional<Integer> port) {}
 
     static Optional<Duration> duration(String text) {
@@ -66,7 +66,7 @@ record Grammar(Path folder, Path home) {
         return Optional.of(text).filter(it -> LOGIN.matcher(it).matches());
     }
 
-    /** Another host to go through; the port is 22 unless given. */
+    /** Parses a jump host; the port defaults to 22. */
     static Optional<SshAccess.Jump> hop(String text) {
         Matcher written = HOPPING.matcher(text);
         if (!written.matches() || written.group("user") == null) {

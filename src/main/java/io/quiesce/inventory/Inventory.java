@@ -3,7 +3,7 @@ package io.quiesce.inventory;
 import java.util.List;
 import java.util.Optional;
 
-/** Which clusters and nodes exist. */
+/** The clusters and nodes that Quiesce manages. */
 public record Inventory(List<Cluster> clusters) {
 
     public Inventory {
@@ -15,9 +15,9 @@ public record Inventory(List<Cluster> clusters) {
     }
 
     /**
-     * A cluster that was there when a run began.
+     * Returns a cluster that existed when the calling run began.
      *
-     * @throws IllegalStateException if it is gone: the inventory was changed and the application started again
+     * @throws IllegalStateException if the application has since restarted with an inventory that lacks the cluster
      */
     public Cluster require(String name) {
         return cluster(name)

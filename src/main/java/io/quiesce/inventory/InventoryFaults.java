@@ -6,11 +6,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
-/**
- * An inventory file cannot be used, and this is everything that is wrong with it.
- *
- * <p>The message is the whole report, in plain words, one fault a line, in the order of the file.
- */
+/** Thrown when an inventory file is unusable. The message lists all faults, one per line, in file order. */
 @SuppressWarnings("serial") // thrown at the start of the application and printed; never serialised
 public final class InventoryFaults extends RuntimeException {
 
@@ -18,13 +14,13 @@ public final class InventoryFaults extends RuntimeException {
     private final List<Fault> faults;
 
     /**
-     * One thing that is wrong.
+     * One fault in the file.
      *
-     * @param path where, such as {@code quiesce.clusters[0].nodes[2].port}
-     * @param line the line in the file, counted from 1, where one can be named
-     * @param column where in that line, counted from 1
-     * @param value what stands there, shortened; never a secret
-     * @param expected what should stand there
+     * @param path the location, such as {@code quiesce.clusters[0].nodes[2].port}
+     * @param line the line number, counted from 1; empty if unknown
+     * @param column the column, counted from 1
+     * @param value the value found, shortened; never a secret
+     * @param expected a description of the valid values
      */
     public record Fault(String path, OptionalInt line, OptionalInt column, String value, String expected) {
 

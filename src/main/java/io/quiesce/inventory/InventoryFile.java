@@ -25,16 +25,16 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * Reads the file that says which clusters and nodes exist.
+ * Reads the inventory file. Stateless and thread-safe.
  *
- * <p>The file's grammar is taught by {@code inventory/sample.yml}. Nothing in it can create an object: the file is read
- * as a tree of texts. Thread-safe; nothing is kept between calls.
+ * <p>{@code inventory/sample.yml} documents the format. The file is read as a tree of strings, so YAML tags cannot
+ * instantiate objects.
  */
 public final class InventoryFile {
 
     private static final Pattern ODD_BLANK = Pattern.compile("[\\p{Zs}&&[^ ]]");
 
-    /** Several for each of 2,000 nodes. Aliases of aliases can make a small file endless. */
+    /** Allows several aliases for each of 2,000 nodes. Without a limit, nested aliases could blow up a small file. */
     private static final int MOST_ALIASES = 10_000;
 
     private InventoryFile() {}
@@ -42,9 +42,9 @@ public final class InventoryFile {
     /**
      * Reads and validates a file.
      *
-     * @param known the stacks of which more is known than their word
-     * @param file relative paths inside it are relative to its folder; {@code ~} is the home of the user who runs Quiesce
-     * @throws InventoryFaults with everything that is wrong, also when the file is missing, empty or no YAML
+     * @param known the stacks with built-in support
+     * @param file paths inside it are relative to its folder; {@code ~} is the home of the user who runs Quiesce
+     * @throws InventoryFaults with all faults, also if the file is missing, empty or not YAML
      */
     public static Inventory read(Path file, List<Stack> known) {
         return read(file, known, Path.of(System.getProperty("user.home", "/")));
@@ -102,7 +102,7 @@ public final class InventoryFile {
         return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     }
 
-    /** Some editors on Windows save so: a byte-order mark, and then a character of ASCII in two bytes. */
+    /** Detects UTF-16, which some Windows editors write: a byte-order mark, then a two-byte ASCII character. */
     private static boolean isUtf16(byte[] bytes) {
         return bytes.length > 3
                 && (bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE && bytes[2] != 0 && bytes[3] == 0
@@ -113,7 +113,7 @@ public final class InventoryFile {
         return new Fault("the file", OptionalInt.empty(), value, expected);
     }
 
-    /** Text that was copied from a page may have blanks in it that look like others, and are letters to YAML. */
+    /** Text copied from a web page may contain Unicode spaces. They look like blanks, but are letters to YAML. */
     private static Optional<Fault> oddBlank(String text) {
         List<String> lines = text.lines().toList();
         for (int line = 0; line < lines.size(); line++) {
@@ -140,7 +140,7 @@ public final class InventoryFile {
         return new Fault("the file", line, "no YAML" + column + ": " + broken.getProblem(), "a YAML file");
     }
 
-    /** The root has no name, and its keys no parent to be named after. */
+    /** Tidies the path of a fault: the root becomes "the file", and top-level keys lose their leading dot. */
     private static Fault named(Fault fault) {
         String path = fault.path().isEmpty() ? "the file" : fault.path().replaceFirst("^\\.", "");
         return new Fault(path, fault.line(), fault.column(), fault.value(), fault.expected());

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * Reads clusters, nodes, vPools and applications from the file's tree and notes every fault on the way.
+ * Reads clusters, nodes, vPools and applications from the YAML tree and records every fault.
  *
- * <p>What it returns is only good if no fault was noted: where a value could not be read, something harmless stands.
+ * <p>The result is valid only if no fault was recorded, because placeholders replace unreadable values.
  */
 final class InventoryReader {
 
@@ -35,7 +35,7 @@ final class InventoryReader {
     private final Map<String, String> placesByAddress = new HashMap<>();
     private final Map<String, String> placesByController = new HashMap<>();
 
-    /** @param known the stacks of which more is known than their word */
+    /** @param known the stacks with built-in support */
     InventoryReader(Grammar grammar, List<Stack> known) {
         this.grammar = grammar;
         this.power = new PowerReader(grammar);
@@ -76,7 +76,7 @@ final class InventoryReader {
                 facts(fields));
     }
 
-    /** Any word is a stack, unless it is a known one misspelt, or its runbooks could be mistaken for those of another. */
+    /** Accepts any stack name, except a misspelt known one or one whose runbook ids could match another stack. */
     private Optional<Stack> stack(Branch at) {
         Optional<String> word = at.scalar();
         if (word.filter(stacks::containsKey).isPresent()) {
@@ -121,7 +121,7 @@ final class InventoryReader {
         return new Node(name, host, Math.max(port, 1), roles, ssh.complete(defaults), control);
     }
 
-    /** The port behind the address counts more than that of all nodes; the node itself must not name two. */
+    /** A port in the address overrides the SSH settings. It is a fault if the node also has the key {@code port}. */
     private static int port(Fields fields, Optional<Grammar.Place> place, SshSettings ssh) {
         Optional<Integer> behind = place.flatMap(Grammar.Place::port);
         if (behind.isPresent() && fields.get("port").isPresent()) {
@@ -130,7 +130,7 @@ final class InventoryReader {
         return behind.orElseGet(ssh::portOrDefault);
     }
 
-    /** A node's own keys and those of its {@code ssh} map; one that is written in both places is a fault. */
+    /** Merges a node's own SSH keys with its {@code ssh} map. A key in both places is a fault. */
     private SshSettings nodeSsh(Fields fields) {
         SshSettings direct = SshSettings.read(fields, grammar);
         Optional<Fields> map = fields.get("ssh").map(it -> it.fields(SshSettings.KEYS));
@@ -213,7 +213,7 @@ final class InventoryReader {
                 .toList();
     }
 
-    /** The members of a list that only clusters of some stacks have; a fault with any other stack. */
+    /** Reads a list that only some stacks allow. Records a fault if the cluster has another stack. */
     private List<Branch> only(String key, String expected, Fields fields, Optional<Stack> stack) {
         Optional<Branch> at = fields.get(key);
         Optional<Stack> other = stack.filter(it -> !it.lists().contains(key));
@@ -270,7 +270,7 @@ final class InventoryReader {
         }
     }
 
-    /** What is read from a controller, or done by it, must be of one machine. */
+    /** Two nodes must not share a controller, because its power state and its commands apply to one machine. */
     private void requireOwnController(Fields fields, String controller) {
         String key = controller.toLowerCase(Locale.ROOT).replaceFirst("/+$", "");
         String other = placesByController.putIfAbsent(key, fields.owner().path());
@@ -302,7 +302,7 @@ final class InventoryReader {
         return members;
     }
 
-    /** A name that is well formed and was not taken before. */
+    /** Reads a name, and records a fault if it is malformed or a duplicate. */
     private static String name(Fields fields, String what, Map<String, String> taken) {
         Optional<Branch> at = fields.require("name", Names.EXPECTED);
         Optional<String> name = at.flatMap(

@@ -4,13 +4,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a login asks to be allowed at a controller. One that asks for more than it has is refused like a wrong password. */
+/** The privilege level that an IPMI login requests. The controller rejects too high a level like a wrong password. */
 public enum IpmiPrivilege {
     ADMINISTRATOR,
     OPERATOR,
     USER;
 
-    /** How the inventory writes it. */
+    /** The word the inventory uses. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 
-/** The grammar of what a person calls things, and what was probably meant by a word that does not exist. */
+/** Validates names and suggests corrections for misspelt words. */
 public final class Names {
 
     static final String EXPECTED =
             "a name of 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit";
 
-    /** The length from which on two words that differ in one letter are hardly both meant. */
+    /** From this word length on, a difference of one letter is almost certainly a typo. */
     private static final int LONG = 8;
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
@@ -31,12 +31,12 @@ public final class Names {
         }
     }
 
-    /** The known word nearest to this one, if it is near enough to be a slip of the hand. */
+    /** Returns the closest known word, if the difference is small enough to be a typo. */
     static Optional<String> nearest(String word, Collection<String> known) {
         return nearest(word, known, candidate -> Math.max(1, candidate.length() / 3));
     }
 
-    /** The same where another word may be meant as it is: one letter may be wrong, and that only in a long word. */
+    /** Suggests a known word where unknown words are valid too. Only one letter may differ, and only in a long word. */
     public static Optional<String> surelyMeant(String word, Collection<String> known) {
         return nearest(word, known, candidate -> candidate.length() < LONG ? 0 : 1);
     }
@@ -53,7 +53,7 @@ public final class Names {
         return word.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
     }
 
-    /** How many letters must be changed, added or taken away to make one word of the other. */
+    /** Returns the Levenshtein distance. */
     private static int distance(String a, String b) {
         int[] above = new int[b.length() + 1];
         Arrays.setAll(above, i -> i);

@@ -9,9 +9,8 @@ import java.util.Set;
  * @param name unique in its cluster
  * @param address a host name or an IP address
  * @param port the SSH port, 1 to 65535
- * @param roles what the inventory says the node is; what it really is, is read from the node
- * @param ssh how to reach it
- * @param power how to switch it on and off; empty where nobody said, then it can only be asked to shut down
+ * @param roles the roles according to the inventory; the actual roles are read from the node
+ * @param power empty if the inventory gives no power control; the node can then only be asked to shut down
  */
 public record Node(
         String name, String address, int port, Set<Role> roles, SshAccess ssh, Optional<PowerControl> power) {
@@ -29,22 +28,22 @@ public record Node(
         this(name, address, port, roles, ssh, Optional.empty());
     }
 
-    /** Whether it is switched on from here; otherwise a person presses the button. */
+    /** Whether Quiesce can switch the node on; otherwise a person presses the button. */
     public boolean canBeSwitchedOn() {
         return power.filter(PowerControl::switchesOn).isPresent();
     }
 
-    /** Whether it is cut off from here when it does not obey; otherwise a person does it. */
+    /** Whether Quiesce can cut the power if the node does not shut down; otherwise a person does it. */
     public boolean canBeCutOff() {
         return power.filter(PowerControl::switchesOff).isPresent();
     }
 
-    /** Where its management controller is; empty where it has none. */
+    /** Returns the address of the node's management controller; empty if the node has none. */
     public String controller() {
         return power.map(PowerControl::place).orElse("");
     }
 
-    /** Whether its power state is read from here; otherwise a person looks, or its network alone tells. */
+    /** Whether Quiesce can read the power state; otherwise it relies on a person or on the node's reachability. */
     public boolean canShowItsPower() {
         return power.filter(PowerControl::isReadable).isPresent();
     }

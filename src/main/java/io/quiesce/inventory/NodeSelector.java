@@ -11,15 +11,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which nodes of a cluster a person means: {@code all}, {@code node} for the one that the run is about, those of one role such as
- * {@code master}, or several roles and names, separated by commas. An empty text never means all. Pure.
+ * Resolves a selector to nodes of a cluster. A selector is {@code all}, {@code node} for the run's node, or a
+ * comma-separated list of roles and node names. An empty selector never means all.
  */
 public final class NodeSelector {
 
     /** Stands for every node of the cluster. */
     public static final String ALL = "all";
 
-    /** Stands for the node that the run is about, for those that are about one. */
+    /** Stands for the run's node, in runs that concern a single node. */
     public static final String NODE = "node";
 
     private static final String EXPECTED =
@@ -28,10 +28,9 @@ public final class NodeSelector {
 
     private NodeSelector() {}
 
-    /** What a text selects. */
     public sealed interface Selection {
 
-        /** Some nodes, each once, those of a role and all in the order of the inventory; at least one. */
+        /** At least one node, without duplicates. A role or {@code all} expands in inventory order. */
         record Selected(List<Node> nodes) implements Selection {
             public Selected {
                 nodes = List.copyOf(nodes);
@@ -41,14 +40,14 @@ public final class NodeSelector {
             }
         }
 
-        /** None, with the reason as a sentence for a person. */
+        /** The selector is invalid or matches no node; {@code why} is a sentence for the user. */
         record Refused(String why) implements Selection {}
     }
 
     /**
-     * The nodes of a cluster that a text selects; refused if that is none, or if a word of it is not known.
+     * Returns the selected nodes, or a refusal if no node matches or the text has an unknown word.
      *
-     * @param node the name of the node that the run is about; empty if it is about the whole cluster
+     * @param node the name of the run's node; empty if the run concerns the whole cluster
      */
     public static Selection select(String text, Cluster cluster, Optional<String> node) {
         if (text.isBlank()) {
@@ -79,8 +78,8 @@ public final class NodeSelector {
     }
 
     /**
-     * Why a text selects nothing in any of these clusters; empty if it selects something in one. For a diagram, whose
-     * cluster and node are not known before a run: {@code node} selects nothing here.
+     * Explains why the text selects no node in any of the clusters; empty if it matches in at least one. Used to check
+     * a diagram before its cluster and node are known, so {@code node} matches nothing here.
      */
     public static Optional<String> refusal(String text, Collection<Cluster> clusters) {
         List<String> refusals = new ArrayList<>();
@@ -96,10 +95,7 @@ public final class NodeSelector {
                         : refusals.stream().distinct().collect(Collectors.joining(" ")));
     }
 
-    /**
-     * Why names in a text are none of this cluster; empty if they are, or if the text stands for nodes of any cluster, as a role
-     * does.
-     */
+    /** Explains why the text does not match this cluster; empty if it does, or is one role or one keyword. */
     public static Optional<String> unknownNodes(String text, Cluster cluster) {
         String word = text.strip();
         boolean isOfAnyCluster = word.equals(ALL)
@@ -136,7 +132,7 @@ public final class NodeSelector {
         return new Selection.Selected(List.copyOf(nodes));
     }
 
-    /** Those that its nodes have or could have. */
+    /** Returns the roles that the stack defines and the roles that the nodes have. */
     private static Stream<Role> roles(Cluster cluster) {
         return Stream.concat(
                 cluster.stack().roles().stream(), cluster.nodes().stream().flatMap(node -> node.roles().stream()));

@@ -4,39 +4,35 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** How a node is switched on, asked to go off, and cut off when it does not obey. What it cannot do, a person does. */
+/** The means to switch a node on, shut it down or cut its power. A person performs any unsupported action. */
 public sealed interface PowerControl {
 
-    /** Whether it switches the node on. */
     default boolean switchesOn() {
         return true;
     }
 
-    /** Whether it asks the node to go off, and cuts it off. */
+    /** Whether this control can request a shutdown and cut the power. */
     default boolean switchesOff() {
         return true;
     }
 
-    /** Whether it says if the node has power. */
+    /** Whether this control can report the power state. */
     default boolean isReadable() {
         return true;
     }
 
-    /** Where its management controller is, for people; two with the same are one. Empty where it has none. */
+    /** Returns the controller's address for display; empty if there is none. Equal values mean the same controller. */
     default String place() {
         return "";
     }
 
     /**
-     * The node's management controller, spoken to over HTTPS.
+     * The node's management controller, reached over HTTPS.
      *
      * @param url the controller's root, without {@code /redfish/v1}
-     * @param user the login name
-     * @param password where its password is read
-     * @param system the id of the system, where the controller has more than one
-     * @param certificate a PEM file that holds the controller's certificate or its authority, where the system's
-     *     authorities do not vouch for it
-     * @param login how the controller is told who asks
+     * @param system the id of the system, if the controller has more than one
+     * @param certificate a PEM file with the controller's certificate or its CA, if the default trust store lacks it
+     * @param login the authentication method
      */
     record Redfish(
             URI url,
@@ -47,7 +43,7 @@ public sealed interface PowerControl {
             RedfishLogin login)
             implements PowerControl {
 
-        /** A controller that is told who asks with each request. */
+        /** Uses basic authentication. */
         public Redfish(
                 URI url, String user, SecretSource password, Optional<String> system, Optional<Path> certificate) {
             this(url, user, password, system, certificate, RedfishLogin.BASIC);
@@ -60,14 +56,11 @@ public sealed interface PowerControl {
     }
 
     /**
-     * The node's management controller, spoken to by {@code ipmitool}.
+     * The node's management controller, reached with {@code ipmitool}.
      *
      * @param address the controller's host name or IP address
-     * @param user the login name
-     * @param password where its password is read
      * @param cipherSuite the number that {@code ipmitool -C} takes, 0 to 17
-     * @param privilege what the login asks to be allowed
-     * @param through the host on which {@code ipmitool} runs; the engine's own where none is given
+     * @param through the host on which {@code ipmitool} runs; empty for the engine's host
      */
     record Ipmi(
             String address,
@@ -78,7 +71,7 @@ public sealed interface PowerControl {
             Optional<SshAccess.Jump> through)
             implements PowerControl {
 
-        /** A controller at which the login is an administrator. */
+        /** Requests administrator privilege. */
         public Ipmi(
                 String address, String user, SecretSource password, int cipherSuite, Optional<SshAccess.Jump> through) {
             this(address, user, password, cipherSuite, IpmiPrivilege.ADMINISTRATOR, through);
@@ -99,13 +92,13 @@ public sealed interface PowerControl {
      */
     record WakeOnLan(String mac, String broadcast, int port) implements PowerControl {
 
-        /** To the own segment of the network. */
+        /** The broadcast address of the local network segment. */
         static final String EVERYBODY = "255.255.255.255";
 
-        /** The port of the discard service: nobody listens, and the network card looks at no port. */
+        /** The port of the discard service. No listener is needed, and the network card ignores the port. */
         static final int DISCARD = 9;
 
-        /** To everybody on the engine's own segment of the network. */
+        /** Broadcasts on the engine's network segment. */
         public WakeOnLan(String mac) {
             this(mac, EVERYBODY, DISCARD);
         }

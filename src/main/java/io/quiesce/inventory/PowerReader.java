@@ -25,7 +25,7 @@ final class PowerReader {
             + Stream.of(IpmiPrivilege.values()).map(IpmiPrivilege::word).collect(Collectors.joining(", "));
     private static final String VARIABLE = "the name of an environment variable";
 
-    /** What every current controller offers; 3 is what old ones have. */
+    /** Every current controller offers cipher suite 17; old ones use 3. */
     private static final int DEFAULT_CIPHER_SUITE = 17;
 
     private final Grammar grammar;
@@ -93,7 +93,7 @@ final class PowerReader {
                 .orElse(IpmiPrivilege.ADMINISTRATOR);
         Optional<SshAccess.Jump> through = fields.get("through").flatMap(it -> it.read(Grammar.HOP, Grammar::hop));
         if (address.isEmpty() || user.isEmpty() || password.isEmpty()) {
-            return Optional.empty(); // what is missing is among the faults already
+            return Optional.empty(); // the missing value is already reported
         }
         return Optional.of(
                 new PowerControl.Ipmi(address.get(), user.get(), password.get(), cipherSuite, privilege, through));

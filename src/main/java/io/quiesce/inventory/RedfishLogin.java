@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** How a Redfish controller is told who asks. */
+/** The method of authentication at a Redfish controller. */
 public enum RedfishLogin {
     /** User and password with each request. */
     BASIC,
-    /** A session that is opened with user and password, and closed afterwards; for controllers that refuse the other. */
+    /** Opens a session with user and password and closes it afterwards; for controllers that refuse {@link #BASIC}. */
     SESSION;
 
     /** The word the inventory uses. */

@@ -2,14 +2,10 @@ package io.quiesce.inventory;
 
 import java.util.Set;
 
-/**
- * What a node is to its cluster, by the word of the inventory; each stack has its own.
- *
- * @param word such as {@code master}
- */
+/** A node's role in its cluster, such as {@code master}, as the inventory writes it. Each stack has its own roles. */
 public record Role(String word) {
 
-    /** With these a person selects nodes whatever their roles are. */
+    /** The keywords of {@link NodeSelector}, which cannot be role names. */
     private static final Set<String> TAKEN = Set.of(NodeSelector.ALL, NodeSelector.NODE);
 
     static final String EXPECTED = "%s; not '%s' or '%s', which select nodes of any role"

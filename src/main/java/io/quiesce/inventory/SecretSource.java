@@ -3,10 +3,10 @@ package io.quiesce.inventory;
 import java.nio.file.Path;
 
 /**
- * Where a secret is read when it is needed; never the secret itself.
+ * The location of a secret, never the secret itself.
  *
- * <p>A file must be there when the inventory is read. What is in it is read with each request, since secrets change while
- * the application runs.
+ * <p>A secret file must exist when the inventory is read. Its content is read for each request, because secrets can
+ * change while the application runs.
  */
 public sealed interface SecretSource {
 

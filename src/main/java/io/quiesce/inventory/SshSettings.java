@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What one level of the file (all clusters, one cluster, one node) says about SSH; what it leaves out comes from the
- * level above.
+ * The SSH settings of one level of the file: all clusters, one cluster or one node. Missing values are inherited from
+ * the level above.
  *
- * @param jump empty where nothing is said; an empty inner value where it says {@code none}
+ * @param jump empty if not set; the inner value is empty for {@code none}
  */
 record SshSettings(
         Optional<String> user,
@@ -23,7 +23,7 @@ record SshSettings(
 
     static final String[] KEYS = {"user", "port", "identity", "known-hosts", "connect-timeout", "jump", "sudo"};
 
-    /** Stands where a port is written that is none. */
+    /** The placeholder for an invalid port. */
     static final int UNREAD_PORT = 0;
 
     private static final String READABLE = "a file that the user who runs Quiesce can read";
@@ -68,7 +68,7 @@ record SshSettings(
         return port.orElse(22);
     }
 
-    /** Everything, with the defaults where no level said anything. */
+    /** Fills in the defaults for the values that no level sets. */
     SshAccess complete(Defaults defaults) {
         return new SshAccess(
                 user.orElse("root"),
@@ -79,7 +79,7 @@ record SshSettings(
                 sudo.orElse(false));
     }
 
-    /** A file that is there; a fault if it is not. */
+    /** Reads a path, and records a fault unless it names a readable file. */
     static Path file(Branch at, Grammar grammar) {
         Optional<Path> path = at.read("a path", grammar::path);
         path.filter(file -> !isReadableFile(file))
@@ -96,7 +96,7 @@ record SshSettings(
         return Files.isRegularFile(file) && Files.isReadable(file);
     }
 
-    /** The files that are used where the inventory names none; one that cannot be read is a fault, said once. */
+    /** The default identity and known-hosts files. An unreadable file is reported once, on first use. */
     static final class Defaults {
 
         private final Path folder;

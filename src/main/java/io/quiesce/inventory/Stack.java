@@ -6,15 +6,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What a cluster runs, and what the inventory may say of such a cluster.
+ * The software that a cluster runs, and the inventory rules for such a cluster.
  *
- * @param word the word of the inventory, with which the ids of the runbooks begin
- * @param name as people write it
- * @param roles those that its nodes can have; empty if any word is one
- * @param usualRole that of a node for which the inventory names none; empty if it has to name one
- * @param neededRole one that at least one node must have
- * @param apart no run is about a node that has no other role than these
- * @param lists what the inventory may list of a cluster beside its nodes
+ * @param word the stack's name in the inventory, and the prefix of its runbook ids
+ * @param name the display name
+ * @param roles the allowed roles; empty if any role is allowed
+ * @param usualRole the default role of a node; empty if the inventory must name a role
+ * @param neededRole a role that at least one node must have
+ * @param apart the start form does not offer a node that has only these roles
+ * @param lists the keys of the stack-specific lists that a cluster may have, such as {@code vpools}
  */
 public record Stack(
         String word,
@@ -38,7 +38,7 @@ public record Stack(
         lists = Set.copyOf(lists);
     }
 
-    /** A stack of which nothing but its word is known. */
+    /** Returns a stack without built-in support, which allows any role. */
     public static Stack called(String word) {
         return new Stack(word, word, List.of(), Optional.of(new Role("member")), Optional.empty(), Set.of(), Set.of());
     }
@@ -47,12 +47,12 @@ public record Stack(
         return WORD.matcher(text).matches();
     }
 
-    /** Whether a runbook is for it: its id begins with the word and a hyphen. */
+    /** Whether the runbook belongs to this stack: its id begins with the stack's word and a hyphen. */
     public boolean isOf(String runbook) {
         return runbook.startsWith(word + "-");
     }
 
-    /** Whether the id of a runbook could be of both. */
+    /** Whether one runbook id could match both stacks. */
     boolean isMistakenFor(Stack other) {
         return isOf(other.word()) || other.isOf(word);
     }

@@ -3,9 +3,8 @@ package io.quiesce.inventory;
 /**
  * A vPool of an Open vStorage cluster.
  *
- * @param name its name
- * @param mount where it is mounted on the nodes that serve it
- * @param config the client's configuration: a file's path or, in later eras, a configuration URL
+ * @param mount the mount point on the nodes that serve the vPool
+ * @param config the client's configuration: a file path or, in later Open vStorage releases, a configuration URL
  */
 public record VPool(String name, String mount, String config) {
 

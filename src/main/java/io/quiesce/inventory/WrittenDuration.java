@@ -39,7 +39,7 @@ public final class WrittenDuration {
         List.of(names).forEach(name -> UNITS.put(name, unit));
     }
 
-    /** Any duration, also none at all and a negative one; empty if the text is none. */
+    /** Parses any duration, including zero and negative ones; empty if the text is not a duration. */
     public static Optional<Duration> parse(String text) {
         String written = text.strip().toLowerCase(Locale.ROOT);
         Matcher clock = CLOCK.matcher(written);

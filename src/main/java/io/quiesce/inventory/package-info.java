@@ -1,17 +1,17 @@
 /**
- * Which clusters and nodes exist, read from one file and checked as a whole.
+ * The clusters and their nodes, read from one file and checked as a whole.
  *
  * <p>The package knows the JDK and the YAML reader. It knows no other package of Quiesce, and it sends nothing to a
  * node.
  *
  * <ul>
  *   <li>The reader notes every fault with its line and goes on, so an operator sees all faults at once.
- *   <li>The reader takes each value as the text in the file. So {@code 52:54:00:12:34:56} is no number, and
+ *   <li>The reader takes each value as the text in the file. So {@code 52:54:00:12:34:56} is not a number, and
  *       {@code no} is a word.
  *   <li>The package knows no stack by name. Each stack hands in a {@link Stack}, and any other word is a stack
  *       whose nodes may have any role.
- *   <li>A role in the inventory is what a person believes. A node that answers says its role itself, and that
- *       counts more.
+ *   <li>A role in the inventory may be wrong. A node that answers reports its own role, and that role
+ *       takes precedence.
  *   <li>The inventory holds no secret. A {@link SecretSource} says where to read one.
  * </ul>
  */
