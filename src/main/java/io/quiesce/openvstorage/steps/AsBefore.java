@@ -6,7 +6,7 @@ import io.quiesce.steps.ApprovedPlan;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** What a check leaves as it is, since it was so before the shutdown. */
+/** Looks up the problems that existed before the shutdown. A health check leaves those alone. */
 @Component
 final class AsBefore {
 
@@ -16,7 +16,7 @@ final class AsBefore {
         this.plans = plans;
     }
 
-    /** The keys of it, see {@link io.quiesce.openvstorage.Survey#known}; none for a check that no restart called. */
+    /** Returns the keys from {@link io.quiesce.openvstorage.Survey#known}; empty unless the run is a restart. */
     Set<String> of(Lease lease) {
         return Originals.isOf(lease.runbook(), OpenVStorageSupport.RESTART)
                 ? Set.copyOf(

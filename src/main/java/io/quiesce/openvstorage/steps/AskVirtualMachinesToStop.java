@@ -10,7 +10,6 @@ import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
 import org.springframework.stereotype.Component;
 
-/** <i>Ask virtual machines to stop</i>: asks each guest that runs; whether it listens, the samples tell. */
 @Described(
         name = "Ask virtual machines to stop",
         text = "Asks each guest that runs on the nodes of the approved plan to shut down, as if its "

@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What is kept, and what the hosts say, just before nodes are asked to go off.
+ * The facts from the database and from the hosts, read just before nodes are powered off.
  *
- * @param flush what the flush of this run has measured, the oldest first
- * @param forced whether two people decided to go on without the rest of it
- * @param isFirst whether no node was asked to go off yet
- * @param volumes those of nodes that stay on so far, with the snapshots of this run on them; empty once too few masters are on to ask
- * @param machines virtual machines that are not stopped, by node
- * @param notKnown why it is not known of a node whether any runs there
- * @param earlier what was seen of the nodes that go off before these
- * @param quorumLost why the cluster would lose its quorum; looked at only if one server goes off alone
+ * @param flush the samples of this run's flush, oldest first
+ * @param forced whether two people decided to go on without finishing the flush
+ * @param isFirst whether no node has been asked to power off yet
+ * @param volumes the volumes of the nodes still on, with this run's snapshots; empty once too few masters are on
+ * @param machines the virtual machines that are not stopped, by node
+ * @param notKnown the nodes whose virtual machines could not be listed, each with the reason
+ * @param earlier the state of the nodes that the plan powers off earlier
+ * @param quorumLost why the cluster would lose its quorum; checked only when a single server is stopped
  */
 record BeforePowerOff(
         List<Sample> flush,

@@ -11,8 +11,8 @@ import java.util.List;
 import org.springframework.stereotype.Component;
 
 /**
- * <i>Begin flush</i>: makes a snapshot on every volume that is no template, on the node that owns it. What cannot be
- * flushed as it is, such as a halted volume, is a failure that a person decides; it is not "not flushed yet".
+ * Templates get no snapshot. A volume that cannot be flushed, such as a halted one, does not count as "not flushed
+ * yet". The step fails instead, and a person decides.
  */
 @Described(
         name = "Begin flush",
@@ -53,7 +53,7 @@ final class BeginFlush implements Step {
         });
     }
 
-    /** Whether a person wants it tried again: what was written since the first attempt is in none of its snapshots. */
+    /** Whether a person chose to retry the flush. The old snapshots lack the data written since the first attempt. */
     static boolean isAnew(ShutdownRecord record, List<Transcript.Decision> last) {
         return record.flushed()
                 && last.stream().anyMatch(decision -> decision.choice().equals("retry"));

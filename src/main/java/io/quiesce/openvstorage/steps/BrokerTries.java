@@ -7,7 +7,7 @@ import io.quiesce.transcript.RunRecords;
 import java.util.function.UnaryOperator;
 import org.springframework.stereotype.Component;
 
-/** What runs tried with RabbitMQ, as {@link RabbitRecord}. */
+/** Stores each run's attempts to start RabbitMQ in a {@link RabbitRecord}. */
 @Component
 final class BrokerTries {
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** The brokers of all masters of a plan that a run has not gone on without, looked at at the same time. */
+/** Probes the RabbitMQ brokers on a plan's masters in parallel, except on masters that a person skipped. */
 @Component
 final class Brokers {
 
@@ -27,7 +27,7 @@ final class Brokers {
         this.clock = clock;
     }
 
-    /** In the order in which the masters are switched on. */
+    /** Returns the brokers in the order in which the masters are switched on. */
     List<Broker> look(RestartPlan plan, String rootId, CommandRunner runner) {
         List<Target> masters = expected(plan.masters(), skipped.of(rootId)).stream()
                 .map(node -> new Target(plan.cluster(), node))
@@ -36,8 +36,8 @@ final class Brokers {
     }
 
     /**
-     * Whether the environment uses a RabbitMQ on other machines, as any of these masters reads it in the configuration. It
-     * cannot be read before Arakoon has a master.
+     * Whether any of these masters is configured to use a RabbitMQ on other machines. The configuration cannot be read
+     * until Arakoon has a master.
      */
     boolean areElsewhere(List<Broker> seen, CommandRunner runner) {
         HealthLook look = new HealthLook(runner, clock);
@@ -46,7 +46,7 @@ final class Brokers {
                 .anyMatch(node -> node.isMaster() && !node.hasBroker());
     }
 
-    /** A master that stays off has no broker. But if all were skipped, all are asked: no broker at all is never well. */
+    /** Returns the masters that were not skipped. If all were, returns all: having no broker is never healthy. */
     static List<String> expected(List<String> masters, Set<String> skipped) {
         List<String> expected =
                 masters.stream().filter(node -> !skipped.contains(node)).toList();

@@ -26,10 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Compare with before</i>: looks at every node that the plan or the record of the shutdown speaks of, and says what is
- * not as it was. Without a record there is nothing to compare with.
- */
+/** Also probes the nodes that are in the shutdown record but not in the plan. */
 @Described(
         name = "Compare with before",
         text = "Looks at every node of the approved plan once more and compares what runs with what ran "

@@ -12,7 +12,7 @@ import io.quiesce.work.Step;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
-/** <i>Count masters</i>: whether the cluster keeps its quorum without the server, counted live just before it goes. */
+/** Counts live just before the server is powered off, instead of relying on the survey. */
 @Described(
         name = "Count masters",
         text = "Asks every Arakoon cluster which masters are healthy, and counts whether more than half "

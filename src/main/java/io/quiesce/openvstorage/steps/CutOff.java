@@ -9,16 +9,16 @@ sealed interface CutOff {
 
     record May() implements CutOff {}
 
-    /** Its power is off already. */
+    /** The node's power is already off. */
     record Over() implements CutOff {}
 
-    /** What stands in the way may pass by itself. */
+    /** The power must not be cut now, but the obstacle may clear by itself. */
     record NotNow(String why) implements CutOff {}
 
-    /** Only a person can do it. */
+    /** Only a person can cut the power. */
     record ByHand(String why) implements CutOff {}
 
-    /** @param power what its power control says; empty if none cuts it off */
+    /** @param power the state that the node's power control reports; empty if no power control can cut the power */
     static CutOff of(Sighting seen, Optional<PowerState> power) {
         if (power.isEmpty()) {
             return new ByHand("no power control cuts it off, a person has to");

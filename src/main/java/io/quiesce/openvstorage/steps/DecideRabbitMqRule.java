@@ -6,7 +6,7 @@ import java.time.Clock;
 import java.time.Instant;
 import org.springframework.stereotype.Component;
 
-/** Who says "retry" has mended something: every broker may be started again. A boot is forced only where it may help. */
+/** After "retry" every broker may be started again. Refuses "force_boot" if a forced boot cannot help. */
 @Component
 final class DecideRabbitMqRule implements DecisionRule {
 

@@ -10,7 +10,6 @@ import io.quiesce.work.Step;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** <i>Delete snapshots</i>: removes the snapshots of this run and looks whether they are gone. */
 @Described(
         name = "Delete snapshots",
         text = "Deletes every snapshot that this run made and looks whether it is gone.",

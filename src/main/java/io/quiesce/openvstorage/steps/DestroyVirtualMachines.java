@@ -11,7 +11,6 @@ import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
 import org.springframework.stereotype.Component;
 
-/** <i>Destroy virtual machines</i>: cuts off those that still run, after one person chose it and another confirmed. */
 @Described(
         name = "Destroy virtual machines",
         text = "Cuts the power of the virtual machines that still run on the nodes of the approved plan; "

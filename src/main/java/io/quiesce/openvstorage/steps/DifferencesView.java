@@ -8,22 +8,20 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What is not as it was before a shutdown, as its form shows it: bounded, in plain words. */
+/** The differences from the state before a shutdown, worded and shortened for the form. */
 record DifferencesView(String headline, List<Row> rows) {
 
     private static final int MOST_ROWS = 200;
     private static final int LONGEST_STATE = 400;
 
-    /** One thing that is not as it was. */
     record Row(String where, String subject, String before, String now) {}
 
-    /** Where nobody wrote down how it was, there is nothing that could differ. */
     static final DifferencesView WITHOUT_RECORD =
             new DifferencesView("There is no record of the time before: nothing to compare with.", List.of());
 
     /**
-     * @param all what differs; what runs now and did not before is left to the notes of the run
-     * @param shutdown when the first node went down; empty if none is known to have
+     * @param all all differences; those with {@link Difference#isMore} appear only in the notes of the run
+     * @param shutdown when the first node went down; empty if no node is known to have gone down
      */
     static DifferencesView of(List<Difference> all, Optional<Instant> shutdown) {
         List<Difference> differences =

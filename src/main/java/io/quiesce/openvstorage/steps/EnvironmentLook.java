@@ -47,7 +47,7 @@ final class EnvironmentLook {
         this.clock = clock;
     }
 
-    /** All that one node says in one visit. */
+    /** All readings of one node. */
     private record Visit(
             Reading<Quick> node,
             Optional<Reading<Listed>> machines,

@@ -31,8 +31,8 @@ final class FlushOf {
     private FlushOf() {}
 
     /**
-     * Does it; nothing is seen if the plan has no vPool that any node serves, which is a fact and not an error. Where the
-     * plan is of one server, only the volumes that this server owns are seen.
+     * Runs the phase. If no node of the plan serves a vPool, the sample is empty, which is not an error. For a
+     * single-server plan, the sample holds only the volumes that this server owns.
      */
     static Flush.Sample over(ShutdownPlan plan, FanOut fanOut, BiFunction<Target, List<Access>, Reading<Seen>> phase) {
         Map<Target, List<Access>> pools = pools(plan);
@@ -42,7 +42,7 @@ final class FlushOf {
         return plan.ofOneServer() ? Flush.ownOnly(readings) : Flush.sample(readings);
     }
 
-    /** Which node is asked for which vPools. */
+    /** Returns the vPools to query on each node. */
     private static Map<Target, List<Access>> pools(ShutdownPlan plan) {
         Map<Target, List<Access>> pools = new TreeMap<>();
         plan.pools().forEach(pool -> pools.computeIfAbsent(
@@ -51,7 +51,7 @@ final class FlushOf {
         return pools;
     }
 
-    /** Nodes that did not answer and vPools that nobody could list, as far as a person has not left them out. */
+    /** Returns a failure if a node could not be read or no node could list a vPool. Ignores those left out. */
     static Optional<Failure> silence(String step, Flush.Sample sample, Set<String> leftOut) {
         Map<Target, String> why = new TreeMap<>(sample.notRead());
         why.keySet().removeIf(target -> leftOut.contains(target.node()));
@@ -74,7 +74,7 @@ final class FlushOf {
         return Optional.empty();
     }
 
-    /** Volumes that time alone will not bring to rest. */
+    /** Returns the failure for volumes that will not be flushed by waiting. */
     static Failure stuck(String step, ShutdownPlan plan, Flush.Sample sample, List<Volume> volumes) {
         String text = volumes.stream()
                 .limit(20)
@@ -98,8 +98,8 @@ final class FlushOf {
     }
 
     /**
-     * What is left, as far as anybody knows. The volumes of a silent node are among it: those that it owned when the plan was
-     * made, unless another node has taken them over.
+     * Returns the volumes that are not known to be flushed. They include the volumes that a silent node owned when the
+     * plan was made, unless another node has taken them over.
      */
     static List<Drains.Row> rows(ShutdownPlan plan, Flush.Sample sample, Set<String> leftOut) {
         Map<String, Drains.Row> unknown = new TreeMap<>();
@@ -123,7 +123,7 @@ final class FlushOf {
         return Drains.Row.ofDisk(volume, node, state, plan.disks().getOrDefault(volume, ""), bytes);
     }
 
-    /** What people left out, at the start or since, with the volumes of each silent node that they left out: nobody is asked about those again. */
+    /** Returns all that people left out. Adds the volumes of skipped silent nodes, to avoid a second question. */
     static Set<String> leftOut(ShutdownPlan plan, Flush.Sample sample, Collection<String> byPeople) {
         Set<String> all = new TreeSet<>(byPeople);
         all.addAll(plan.leftOut());
@@ -135,7 +135,7 @@ final class FlushOf {
         return all;
     }
 
-    /** The volumes that silent nodes owned when the plan was made, each with its node; not those that another node has now. */
+    /** Maps the planned volumes of silent nodes to their node. Omits volumes that another node has taken over. */
     private static Map<String, String> ofSilentNodes(ShutdownPlan plan, Flush.Sample sample) {
         Map<String, String> volumes = new TreeMap<>();
         for (ShutdownPlan.Pool pool : plan.pools()) {
@@ -147,7 +147,7 @@ final class FlushOf {
         return volumes;
     }
 
-    /** How far the nodes are that answer, for whoever reads that others do not. */
+    /** Describes the progress of the nodes that answer. The sentence is added to the failure about silent nodes. */
     static String others(Flush.Sample sample, Set<String> leftOut) {
         long left = sample.left(leftOut).stream()
                 .filter(volume -> sample.holders().containsKey(volume.key()))
@@ -158,7 +158,7 @@ final class FlushOf {
                         .formatted(Naming.counted(left, "volume"), Naming.verb(left, "is", "are"));
     }
 
-    /** What the state means to whoever waits for it. */
+    /** Words the state for the operator who waits for the flush. */
     private static String plain(VolumeState state) {
         return switch (state) {
             case BEGUN, PENDING -> "on its way to the backend";

@@ -34,20 +34,20 @@ final class FlushPhase {
         this.fanOut = fanOut;
     }
 
-    /** What one phase asks of one node. */
+    /** The request that a phase sends to one node. */
     interface Question {
         Reading<Seen> ask(Volumes volumes, Target target, List<Access> pools, String snapshot);
     }
 
     /**
-     * What all nodes say together.
+     * The combined answers of all nodes.
      *
-     * @param leftOut what a person decided to go on without: nodes, vPools, and volumes as {@code vpool/id}
+     * @param leftOut the nodes, vPools and volumes (as {@code vpool/id}) that a person decided to go on without
      * @param silent nodes that did not answer at all
      */
     record Answers(ShutdownPlan plan, Flush.Sample sample, Set<String> leftOut, Set<String> silent) {
 
-        /** A node or a vPool that stays silent, which is a disturbance of the step. */
+        /** Returns a failure if a node or a vPool stayed silent. Callers treat that failure as temporary. */
         Optional<Failure> silence(String step) {
             return FlushOf.silence(step, sample, leftOut).map(failure -> failure.withSilent(silent));
         }
@@ -70,10 +70,9 @@ final class FlushPhase {
     }
 
     /**
-     * Asks all nodes and goes on with what they say together.
+     * Asks all nodes and turns their combined answers into the outcome of the step.
      *
-     * @param then what follows, from the answers and from what a person has left out; not asked when a node or a vPool
-     *     stayed silent
+     * @param then receives the answers and the names that people left out; not called if a node or vPool was silent
      */
     Outcome run(
             Assignment assignment,
@@ -87,7 +86,7 @@ final class FlushPhase {
                 : then.apply(answers.sample(), answers.leftOut());
     }
 
-    /** Volumes that time alone will not bring to rest: a person decides. */
+    /** Fails the step because of volumes that waiting will not flush. A person then decides. */
     Outcome stuck(Assignment assignment, String step, Flush.Sample sample, List<Volume> volumes, boolean mayPass) {
         ShutdownPlan plan = plans.of(assignment.rootId(), SurveyedPlan.class).plan();
         return failed(assignment, FlushOf.stuck(step, plan, sample, volumes), mayPass);

@@ -21,11 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Force boot of RabbitMQ</i>: one broker boots without waiting for the others, after one person chose it and another
- * confirmed it. It goes to the master that both were shown, or to none: if a broker runs by now, or another master would be
- * meant, nothing is forced. The others follow with the next look.
- */
 @Described(
         name = "Force boot of RabbitMQ",
         version = 2,

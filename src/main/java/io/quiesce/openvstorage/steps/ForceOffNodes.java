@@ -30,12 +30,10 @@ import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 /**
- * <i>Cut off nodes</i>: takes the power from the selected nodes that do not answer, after one person chose it and another
- * confirmed, so that they can be switched on again. A node that answers by now is left alone, and so is one that answered
- * then: of that nobody has decided anything.
+ * Cutting the power allows a silent node to be switched on again. The decision covers only the nodes that were silent
+ * when it was made.
  *
- * <p>Power is cut only through a controller that is proved to be the node's own. Another would take the power from a machine
- * that serves.
+ * <p>The controller must be proved to be the node's own. A wrong controller would cut off a machine in service.
  */
 @Described(
         name = "Cut off nodes",
@@ -113,7 +111,7 @@ final class ForceOffNodes implements Step {
         });
         byHand.putAll(controllers.notToCut(toCut, assignment.runner()));
         toCut.removeAll(byHand.keySet());
-        // that look took its time, and a node that has come up meanwhile is left alone
+        // checking the controllers takes time, so spare any node that has come up meanwhile
         toCut.retainAll(stillThere.silent(toCut, assignment.runner()).keySet());
         if (!toCut.isEmpty()) {
             fanOut.over(toCut, target -> cutOff(target, power))
@@ -122,7 +120,7 @@ final class ForceOffNodes implements Step {
         return outcome(assignment, byHand, notOff);
     }
 
-    /** Only what may still pass is waited for. */
+    /** Waits only for the nodes in {@code notOff}. Waiting does not help the nodes in {@code byHand}. */
     private Outcome outcome(Assignment assignment, Map<Target, String> byHand, Map<Target, String> notOff) {
         if (byHand.isEmpty() && notOff.isEmpty()) {
             return Outcome.done();
@@ -136,7 +134,7 @@ final class ForceOffNodes implements Step {
         return Outcome.failed(Failures.onNodes("Cut off nodes", why, SKIPPING));
     }
 
-    /** Empty for a node that nobody can cut off from here. */
+    /** Returns empty if Quiesce cannot cut the power of this node. */
     private Optional<PowerState> state(Target target, Power power) {
         return inventory
                 .require(target.cluster())
@@ -145,7 +143,7 @@ final class ForceOffNodes implements Step {
                 .map(node -> power.read(target));
     }
 
-    /** Empty when the node has no power any more; otherwise why it may still have some. */
+    /** Returns empty once the node's power is off, or else the reason why it may still be on. */
     private static Optional<String> cutOff(Target target, Power power) {
         Switched switched = power.forceOff(target);
         if (switched instanceof Switched.Refused refused) {

@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a health check has come to so far.
+ * The progress of a health check.
  *
- * @param since when it began, or when a person last said "retry": what may mend by itself is waited for from then on
- * @param queues the queues at the last look after which none has grown; empty before the first
- * @param queuesAt when that was
- * @param problems what the last look found
- * @param tried the repairs of this run, each as often as it was tried
- * @param probed nodes and vPools, as {@code node/vpool}, on which files of a probe may be
+ * @param since the start of the wait for problems to clear: when the check began, or a person last restarted it
+ * @param queues the sample against which the growth of queues is measured; empty before the first sample
+ * @param queuesAt when that sample was taken
+ * @param problems the problems that the last look found
+ * @param tried the repairs since that start, one entry per attempt
+ * @param probed the places, as {@code node/vpool}, where probe files may remain
  */
 record HealthRecord(
         Optional<Instant> since,
@@ -50,7 +50,7 @@ record HealthRecord(
                 : new HealthRecord(Optional.of(moment), queues, queuesAt, problems, tried, probed);
     }
 
-    /** Keeps the look from which on a queue only grows, so that it shows for how long that has been so. */
+    /** Keeps the old sample while a queue grows, so that the check can tell how long the queue has been growing. */
     HealthRecord withQueues(Optional<Queues.Sample> latest, Instant now) {
         boolean grows = queues.isPresent()
                 && latest.isPresent()
@@ -68,13 +68,13 @@ record HealthRecord(
         return new HealthRecord(since, queues, queuesAt, problems, all, probed);
     }
 
-    /** Files may be there from now on, beside those that may be there already. */
+    /** Adds places where probe files may remain. */
     HealthRecord withMoreProbed(List<String> places) {
         return withProbed(
                 Stream.concat(probed.stream(), places.stream()).distinct().toList());
     }
 
-    /** These were probed, and of them some are not known to be clean; nothing new is known of others. */
+    /** Removes the {@code places} just probed from the record, except those in {@code left}, where files may remain. */
     HealthRecord afterProbes(List<String> places, List<String> left) {
         return withProbed(probed.stream()
                 .filter(place -> !places.contains(place) || left.contains(place))
@@ -85,7 +85,7 @@ record HealthRecord(
         return new HealthRecord(since, queues, queuesAt, problems, tried, places);
     }
 
-    /** A person wants it tried again from the beginning. */
+    /** Resets the waiting time, the queue sample and the repair attempts, after a person chose to try again. */
     HealthRecord afresh(Instant moment) {
         return new HealthRecord(Optional.of(moment), Optional.empty(), Optional.empty(), problems, List.of(), probed);
     }

@@ -7,7 +7,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.springframework.stereotype.Component;
 
-/** <i>Keep shutdown record</i>: what the restart needs to know, before the first node goes off. */
+/** Must run before the first node is powered off. */
 @Described(
         name = "Keep shutdown record",
         text = "Writes down what ran where, from the approved plan, for the restart. It asks no node.",

@@ -3,7 +3,7 @@ package io.quiesce.openvstorage.steps;
 import io.quiesce.transcript.Transcript;
 import org.springframework.stereotype.Component;
 
-/** Says why a server was not stopped, in the record of the run and for its end. */
+/** Reports why a server was not stopped, in the transcript and at the end of the run. */
 @Component
 final class KeptOnline {
 
@@ -15,7 +15,7 @@ final class KeptOnline {
         this.transcript = transcript;
     }
 
-    /** The reason, no longer than a variable may be. */
+    /** Notes the reason in the transcript and returns it, shortened to fit a process variable. */
     String because(String rootId, String server, String why) {
         transcript.note(rootId, server + " was not stopped: " + why);
         return why.length() <= LONGEST ? why : why.substring(0, LONGEST - 1) + "…";

@@ -18,11 +18,11 @@ import org.camunda.bpm.engine.history.HistoricProcessInstance;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** What is known of the last shutdown of a cluster, and whether it was undone already. */
+/** Looks up the last shutdown of a cluster, and whether a restart has already undone it. */
 @Component
 final class LastShutdown {
 
-    /** The ends of the runbook that undoes a shutdown, and of its copies. */
+    /** The end events at which the restart runbook, or a copy of it, has brought the environment back. */
     private static final List<String> BACK = List.of("End_EnvironmentIsBack", "End_EnvironmentIsBackWithOpenIssues");
 
     private final Records records;
@@ -58,20 +58,20 @@ final class LastShutdown {
                         unflushed(kept.run())));
     }
 
-    /** The volumes that the run still owes, and those that a person left out at its start. */
+    /** Returns the volumes that the run did not flush, including those that a person left out at the start. */
     private List<String> unflushed(String rootId) {
         Optional<ShutdownPlan> plan = plans.made(rootId, SurveyedPlan.class).map(SurveyedPlan::plan);
         Map<String, String> disks = plan.map(ShutdownPlan::disks).orElse(Map.of());
         Stream<String> owed = debts.of(List.of(rootId)).getOrDefault(rootId, List.of()).stream()
                 .filter(debt -> debt.kind() == Debt.Kind.UNFLUSHED)
                 .flatMap(debt -> debt.things().stream())
-                // earlier releases kept the volume alone
+                // debts stored by earlier releases hold only the volume key, without the disk name
                 .map(volume -> disks.getOrDefault(volume, volume));
         return Stream.concat(plan.stream().flatMap(made -> made.disksLeftOut().stream()), owed)
                 .toList();
     }
 
-    /** The last run that brought the environment back from this record, in words. */
+    /** Describes the last restart that brought the environment back; empty if none began after this shutdown. */
     Optional<String> usedBy(String cluster, PastShutdown before) {
         return lastRestart(cluster)
                 .filter(run -> run.getStartTime().toInstant().isAfter(before.at()))
@@ -103,7 +103,7 @@ final class LastShutdown {
         return run.getStartUserId() == null ? "" : run.getStartUserId();
     }
 
-    /** As a plan says it. */
+    /** Describes the shutdown for the text of a plan. */
     static String words(PastShutdown before) {
         String what = before.isOfServers() && !before.isBrokenOffEarly()
                 ? "the stop of %s, ".formatted(String.join(", ", before.stopped()))

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** Removes what a run has made on the volumes and vPools of its cluster: snapshots, and files of probes. May be repeated. */
+/** Removes a run's snapshots and probe files from the volumes and vPools of its cluster. Safe to repeat. */
 @Component
 final class LeftOnVolumes {
 

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says what it means for a shutdown that a person left out nodes or vPools. Pure. */
+/** States the consequences of leaving nodes or vPools out of a shutdown. Pure. */
 final class LeftOutOfPlan {
 
     private static final String APPROVER = " An approver who did not start the run has to agree to this.";
@@ -18,10 +18,11 @@ final class LeftOutOfPlan {
     private LeftOutOfPlan() {}
 
     /**
-     * The findings of a plan that leaves something out. What is the matter with that does not keep the others from going off.
+     * Replaces the findings about left-out nodes and vPools with the cost of leaving them out. Their problems must not
+     * block the shutdown of the other nodes.
      *
-     * @param whole the plan as it would be with everything
-     * @param vpools those of the cluster
+     * @param whole the plan with nothing left out
+     * @param vpools the names of the cluster's vPools
      */
     static List<Finding> findings(ShutdownPlan whole, List<Finding> found, Set<String> vpools, Set<String> leftOut) {
         Stream<Finding> costs = new TreeSet<>(leftOut)

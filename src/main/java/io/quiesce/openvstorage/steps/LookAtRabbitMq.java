@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/** <i>Look at RabbitMQ</i>: asks every master how its broker is, and decides what comes next. */
 @Described(
         name = "Look at RabbitMQ",
         text = "Asks every master of the approved plan how its broker is, and decides which to start now "
@@ -70,7 +69,7 @@ final class LookAtRabbitMq implements Step {
         RabbitRecord record = tries.of(rootId);
         Duration quiet = record.quiet(now);
         Next next = BrokerStart.next(seen, record.tried(), quiet, settings.patience());
-        // before anything is started and anybody is asked: the configuration takes its time while the masters boot
+        // read the configuration only before starting a broker or asking a person: it is slow while masters boot
         if ((next instanceof Next.Begin || next instanceof Next.Ask)
                 && brokers.areElsewhere(seen, assignment.runner())) {
             transcript.note(rootId, "RabbitMQ runs on other machines, so none is started on the masters");

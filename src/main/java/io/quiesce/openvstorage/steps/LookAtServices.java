@@ -36,8 +36,8 @@ import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 /**
- * <i>Look at services and vPools</i>: all nodes at the same time, each over one session; the vPools are tried only when
- * nothing else is wrong, since a volume that is made for a probe needs all of it.
+ * Checks all nodes in parallel, each over one session. Probes the vPools only when everything else is healthy, because
+ * creating the probe volume needs all services.
  */
 @Described(
         name = "Look at services and vPools",
@@ -59,13 +59,13 @@ import org.springframework.stereotype.Component;
 @Component
 final class LookAtServices implements Step {
 
-    /** Between two samples of the queues at least this passes, so that a queue that only grows is seen to grow. */
+    /** The minimum time between two samples of the queues, so that their growth becomes visible. */
     private static final Duration BETWEEN_SAMPLES = Duration.ofSeconds(2);
 
     private static final Duration SHORTEST = Duration.ofSeconds(2);
     private static final Duration LONGEST = Duration.ofSeconds(30);
 
-    /** After an hour a person has been asked long ago, and may not answer for days. */
+    /** Looks can be rare after an hour: the run has long since asked a person, who may not answer for days. */
     private static final Duration LONGEST_AFTER_AN_HOUR = Duration.ofMinutes(5);
 
     private final Leases leases;

@@ -31,10 +31,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Look for nodes</i>: sees which of the selected nodes have come so far that the next may follow; a master's Arakoon
- * process, a backend's disks.
- */
 @Described(
         name = "Look for nodes",
         version = 2,

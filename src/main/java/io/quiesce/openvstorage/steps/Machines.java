@@ -21,10 +21,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The virtual machines of a plan's nodes, read now.
+ * The current virtual machines of a plan's nodes.
  *
- * @param running those that are not stopped, by node
- * @param failed how a node could not be read
+ * @param running the machines that are not stopped, by node
+ * @param failed the failed reading of each node that could not be read
  */
 record Machines(Map<Target, List<VirtualMachine>> running, Map<Target, Reading.NotRead<Listed>> failed) {
 
@@ -76,9 +76,9 @@ record Machines(Map<Target, List<VirtualMachine>> running, Map<Target, Reading.N
     }
 
     /**
-     * Why it is not known of nodes that are up whether virtual machines run there.
+     * Returns the nodes that are up but could not list their virtual machines, each with the reason.
      *
-     * @param off nodes that were asked to go off: on its way down a node still answers, and its libvirt does not
+     * @param off the nodes asked to power off, which are ignored: their libvirt stops answering before they do
      */
     Map<Target, String> notKnown(Set<String> off) {
         Map<Target, String> why = new TreeMap<>();
@@ -90,7 +90,7 @@ record Machines(Map<Target, List<VirtualMachine>> running, Map<Target, Reading.N
         return why;
     }
 
-    /** As rows of a drain. Of a node that could not be read, those that ran there when the plan was made may be left. */
+    /** Returns the drain rows. For an unreadable node, lists the machines that ran there when the plan was made. */
     List<Drains.Row> rows(ShutdownPlan plan) {
         List<Drains.Row> rows = new ArrayList<>();
         running.forEach((target, list) -> list.forEach(machine -> rows.add(

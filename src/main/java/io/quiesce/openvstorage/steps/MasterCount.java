@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/** Counts the healthy masters of every Arakoon cluster, and what would be left of them without one server. */
+/** Counts the healthy masters of every Arakoon cluster, and checks whether enough remain without one server. */
 @Component
 final class MasterCount {
 
@@ -34,13 +34,13 @@ final class MasterCount {
         this.clock = clock;
     }
 
-    /** By what a survey has just read. */
+    /** Decides from the readings of a fresh survey. */
     QuorumGuard.Verdict without(Target server, Survey survey) {
         return QuorumGuard.decide(
                 ArakoonHealth.count(survey.cluster(), survey.nodes(), survey.arakoon()), server.node());
     }
 
-    /** By asking every node now. */
+    /** Decides by asking every node now. */
     QuorumGuard.Verdict without(Target server, CommandRunner runner) {
         Cluster cluster = inventory.require(server.cluster());
         List<Target> targets = cluster.nodes().stream()

@@ -27,11 +27,11 @@ import org.camunda.bpm.engine.IdentityService;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** Collects the names that a masked report must not have, from the nodes, from earlier runs and from the logins. */
+/** Collects the names to mask in a report. They come from the nodes, from earlier runs and from the user accounts. */
 @Component
 final class NamesForMask {
 
-    /** A pattern of more people would make masking slow; no team is as large. */
+    /** More names would make the masking pattern slow. No team is this large. */
     private static final int MOST_PEOPLE = 1_000;
 
     private final Machines machines;
@@ -47,9 +47,9 @@ final class NamesForMask {
     }
 
     /**
-     * Asks the nodes that answer for their virtual machines. Of the others only what an earlier run saw is known.
+     * Asks the reachable nodes for their virtual machines. For the other nodes, only earlier runs supply names.
      *
-     * @param decisions who decided may have no login any more
+     * @param decisions supply the names of people who decided, because their accounts may have been deleted
      */
     KnownNames of(Cluster cluster, Map<Target, NodeFacts> facts, Collection<Decided> decisions, Assignment assignment) {
         Map<String, String> hosts = new HashMap<>();

@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Nodes and their virtual machines as they are now, all looked at at the same time; nothing is changed.
+ * The current state of nodes and their virtual machines, read in parallel without changing anything.
  *
  * @param facts one reading for each node
- * @param machines for the nodes that answered, but for backend nodes, which run none
+ * @param machines one reading for each node that answered, except backend nodes, which run no virtual machines
  */
 record NodesNow(Map<Target, Reading<NodeFacts>> facts, Map<Target, Reading<Listed>> machines) {
 

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 
-/** Does one thing to every virtual machine that runs now, node by node at the same time. */
+/** Applies one action to every running virtual machine. The nodes are handled in parallel. */
 final class OnMachines {
 
     private OnMachines() {}
@@ -45,7 +45,7 @@ final class OnMachines {
             Target target, Machines machines, BiFunction<Target, String, Reading<VirtualMachines.Answer>> verb) {
         Optional<String> problem = Optional.empty();
         for (VirtualMachine machine : machines.running().getOrDefault(target, List.of())) {
-            // what libvirt refuses or a guest does not hear shows in the samples; here only silence counts
+            // Only a missing answer is a problem here. The samples reveal a refused or ignored request.
             if (verb.apply(target, machine.name()) instanceof Reading.NotRead<VirtualMachines.Answer> failed) {
                 problem = Optional.of(machine.name() + ": " + failed.why());
             }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** What Open vStorage adds to the steps that all stacks share. */
+/** Supplies the Open vStorage behaviour to the steps that all stacks share. */
 @Component
 public final class OpenVStorageSupport implements StackSupport {
 
@@ -100,7 +100,7 @@ public final class OpenVStorageSupport implements StackSupport {
         return owed.getObject().machinesOff(assignment, nodes);
     }
 
-    /** Who skips the failure leaves out nothing of the plan. */
+    /** Forgets the objects of an earlier failure, so that skipping this failure leaves nothing out of the plan. */
     @Override
     public void sharedStepFailed(String rootId, String step) {
         if (!records.getObject().of(rootId).failed().isEmpty()) {

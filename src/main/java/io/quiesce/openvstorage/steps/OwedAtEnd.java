@@ -16,11 +16,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What a shutdown, or the stop of one server, still owes when it is over. Pure.
+ * Computes the debts at the end of a shutdown or a single-server stop. Pure.
  *
- * @param plan what was approved
- * @param record what it found and did
- * @param notFlushed what people went on without at the flush, by name: nodes, vPools, and volumes as {@code vpool/id}
+ * @param plan the approved plan
+ * @param record the record of what the run found and did
+ * @param notFlushed the nodes, vPools and volumes (as {@code vpool/id}) that people skipped during the flush
  * @param notDeleted volumes whose snapshots people left behind
  */
 record OwedAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> notFlushed, Set<String> notDeleted) {
@@ -31,11 +31,9 @@ record OwedAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> notFlushe
     }
 
     /**
-     * Everything.
-     *
-     * @param off whether any node went off, or was asked to: what was not flushed is safe on a node that stays on
-     * @param flush the last look of the flush; empty if there was none
-     * @param rest the volumes that this look found left, as far as they were kept, with their sizes
+     * @param off whether any node was asked to power off; unflushed data is safe while its node stays on
+     * @param flush the last sample of the flush; empty if there was none
+     * @param rest the unflushed volumes stored with that sample, with their sizes; may be incomplete
      */
     List<Debt> all(boolean off, Optional<Sample> flush, List<Drains.Row> rest) {
         List<Debt> debts = new ArrayList<>();
@@ -70,7 +68,7 @@ record OwedAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> notFlushe
                                 .toList()));
     }
 
-    /** As people know it, such as {@code web01.raw of web01 (vpool1/1f2e), 700 MiB}. */
+    /** Names a volume for people, such as {@code web01.raw of web01 (vpool1/1f2e), 700 MiB}. */
     private String called(String volume, String size) {
         String disk = plan.disks().get(volume);
         return (disk == null ? volume : "%s (%s)".formatted(disk, volume)) + (size.isEmpty() ? "" : ", " + size);
@@ -87,7 +85,7 @@ record OwedAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> notFlushe
         return pool.volumes().stream().map(volume -> pool.vpool() + "/" + volume);
     }
 
-    /** A run that is given up before its nodes go off keeps no roles, and owes nobody an environment that is off. */
+    /** A run that was abandoned before the power-off has recorded no roles. Its nodes stay on without being a debt. */
     private List<String> staysOn() {
         return record.roles().isEmpty()
                 ? List.of()

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Gathers what is kept of a run, to tell what it owes at its end. */
+/** Gathers the stored facts of a run to compute its debts at the end. */
 @Component
 final class OwedByShutdown {
 
@@ -67,7 +67,7 @@ final class OwedByShutdown {
         return debts;
     }
 
-    /** Those that the record of the run has, and that run nowhere now. Nothing is said of a node that does not answer. */
+    /** Returns the recorded virtual machines that run on no node now. Omits those of nodes in an unknown state. */
     List<String> machinesOff(Assignment assignment, Map<String, NodePresence> nodes) {
         ShutdownRecord record = records.of(assignment.rootId());
         Optional<ShutdownPlan> plan = plan(assignment.rootId());

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The plan as the form shows it: bounded, in plain words. */
+/** The shutdown plan, worded and shortened for the form. */
 record PlanView(
         String title,
         String reason,
@@ -48,7 +48,7 @@ record PlanView(
                 bounded(plan.machines()).stream().map(PlanView::shown).toList());
     }
 
-    /** What becomes of the nodes that one might wonder about. */
+    /** Says what happens to the backend nodes or, in a single-server plan, to all other nodes. */
     private static String others(Lease lease, ShutdownPlan plan) {
         if (plan.ofOneServer()) {
             return "All other nodes stay on";
@@ -103,7 +103,6 @@ record PlanView(
         return nodes.isEmpty() ? order : order + 1;
     }
 
-    /** How many volumes, and of which vPools. */
     private static String flush(List<Pool> pools) {
         int all = pools.stream().mapToInt(pool -> pool.volumes().size()).sum();
         String each = pools.stream()

@@ -21,12 +21,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What an approved plan promised before its nodes go off, and what of it is neither done nor knowingly left out. It does
- * not matter which diagram or request led to the power-off. Pure.
+ * Finds the debts that forbid a power-off: promises of the approved plan that are neither fulfilled nor knowingly left
+ * out. The result does not depend on which diagram or request led to the power-off. Pure.
  *
- * @param plan what was approved
- * @param record what the run did so far
- * @param leftOut what people go on without, by name: nodes, vPools, and volumes as {@code vpool/id}
+ * @param plan the approved plan
+ * @param record the progress of the run
+ * @param leftOut the nodes, vPools and volumes (as {@code vpool/id}) that people decided to go on without
  */
 record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftOut) {
 
@@ -40,7 +40,7 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
         leftOut = Set.copyOf(leftOut);
     }
 
-    /** The first thing that is owed; empty if the nodes may go off. */
+    /** Returns the first debt; empty if the nodes may be powered off. */
     Optional<Failure> first(BeforePowerOff seen) {
         return (seen.isFirst() ? flush(seen) : Optional.<Failure>empty())
                 .or(() -> seen.volumes().flatMap(volumes -> volumes(volumes, seen.forced())))
@@ -51,17 +51,17 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
                 .or(() -> earlier(seen.earlier()));
     }
 
-    /** Whether nothing is owed but snapshots that are on their way, which takes minutes and no person. */
+    /** Whether the first debt is a snapshot on its way to the backend. That debt clears by itself within minutes. */
     boolean isOnItsWay(BeforePowerOff seen) {
         Optional<Failure> arriving =
                 seen.forced() ? Optional.empty() : seen.volumes().flatMap(this::halfWay);
         return arriving.isPresent() && first(seen).equals(arriving);
     }
 
-    /** Volumes tell how they are by Arakoon, which needs most of the masters. */
+    /** Reading the state of a volume needs Arakoon, and Arakoon needs a majority of the masters. */
     boolean canVolumesBeAsked() {
         long off = mastersOff();
-        // one that was left out at the start goes on answering
+        // count from the record too: a master that was left out of the plan still answers
         long masters = record.roles().values().stream()
                 .filter(OpenVStorage.MASTER.word()::equals)
                 .count();
@@ -74,7 +74,7 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
                 .count();
     }
 
-    /** Some Arakoon clusters have members on few masters. So once a master is off, silence is no reason to stop half-way. */
+    /** Once a master is off, silence must not halt the shutdown: some Arakoon clusters span only a few masters. */
     private Optional<Failure> volumes(Flush.Sample sample, boolean forced) {
         return (mastersOff() == 0 ? snapshots(sample) : Optional.<Failure>empty())
                 .or(() -> forced ? Optional.empty() : halfWay(sample));
@@ -130,7 +130,7 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
                         left);
     }
 
-    /** The framework goes on making snapshots. A volume whose last one is half in the backend may not start again. */
+    /** Open vStorage keeps making snapshots. A volume may fail to start if its last snapshot is only half uploaded. */
     private Optional<Failure> halfWay(Flush.Sample sample) {
         List<String> busy = sample.volumes().stream()
                 .filter(volume -> volume.state() == VolumeState.PENDING && !leftOut.contains(volume.vpool()))
@@ -149,7 +149,7 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
         return Optional.of(new Failure(STEP, "", "", "", text, ALL_STAY_ON, things));
     }
 
-    /** Somebody may have started one while the volumes were flushed, or while other nodes went off. */
+    /** A person may have started a virtual machine during the flush, or while other nodes were powering off. */
     private Optional<Failure> machines(BeforePowerOff seen) {
         Map<Target, String> owed = new TreeMap<>();
         seen.notKnown()
@@ -169,7 +169,7 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
     private Optional<Failure> earlier(Map<Target, Sighting> earlier) {
         Map<Target, String> up = new TreeMap<>();
         earlier.forEach((target, seen) -> {
-            // what the way to these nodes led through may have gone off after them
+            // the route to a stopped node may lead through a host that was powered off later
             if (!seen.isDown() && !(seen.isNoWay() && record.isStopped(target.node()))) {
                 up.put(
                         target,

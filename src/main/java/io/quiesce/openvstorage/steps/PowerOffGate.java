@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Keeps nodes of Open vStorage on while the run owes them something, whichever step wants them off. */
+/** Prevents any step from powering off Open vStorage nodes while the run still has debts. */
 @Component
 final class PowerOffGate {
 
@@ -34,10 +34,10 @@ final class PowerOffGate {
         this.look = look;
     }
 
-    /** @param isOnItsWay whether time alone may mend it */
+    /** @param isOnItsWay whether the debt may clear by waiting */
     record Owed(Failure failure, boolean isOnItsWay) {}
 
-    /** The first thing that is owed; empty if the nodes may go off. */
+    /** Returns the first debt; empty if the nodes may be powered off. */
     Optional<Owed> owed(Assignment assignment, ShutdownPlan plan, Set<String> going) {
         ShutdownRecord record = records.of(assignment.rootId());
         Set<String> leftOut = new TreeSet<>(record.leftOut());
@@ -48,7 +48,7 @@ final class PowerOffGate {
         return debts.first(seen).map(failure -> new Owed(failure, debts.isOnItsWay(seen)));
     }
 
-    /** The same for nodes that may be of another stack, and for a run whose plan may be another. */
+    /** The check for shared steps. Nodes of other stacks pass; Open vStorage nodes need a shutdown plan. */
     Optional<Failure> owed(Assignment assignment, Collection<Target> going) {
         String cluster = going.iterator().next().cluster();
         if (!inventory.require(cluster).stack().equals(OpenVStorage.STACK)) {

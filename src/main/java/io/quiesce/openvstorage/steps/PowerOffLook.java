@@ -22,11 +22,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** Gathers what {@link PowerOffDebts} decides by. */
+/** Gathers the facts that {@link PowerOffDebts} needs. */
 @Component
 final class PowerOffLook {
 
-    /** A command line of Linux has room for some more. */
+    /** Keeps the list of excluded volumes somewhat below the length limit of a Linux command line. */
     private static final int MOST_EXCEPTED = 2000;
 
     private static final Reading<Seen> NOTHING = new Reading.Read<>(new Seen(Set.of(), List.of(), List.of()));
@@ -53,7 +53,7 @@ final class PowerOffLook {
         List<Sample> flush = transcript.samples(rootId, SampleFlush.DRAIN);
         Optional<Flush.Sample> volumes =
                 debts.canVolumesBeAsked() ? Optional.of(volumes(plan, off, assignment)) : Optional.empty();
-        // after the volumes, which may take minutes: meanwhile somebody may start one
+        // reading the volumes may take minutes, so list the machines afterwards: a person may have started one
         Machines machines = Machines.read(plan, debts.record()::isStopped, assignment.runner(), fanOut);
         return new BeforePowerOff(
                 flush,
@@ -67,7 +67,7 @@ final class PowerOffLook {
                 plan.ofOneServer() ? quorumLost(plan, assignment.runner()) : Optional.empty());
     }
 
-    /** Once nodes go off, one that does not answer at all is left to whoever asks it to go off. */
+    /** Ignores silent nodes once the power-off has begun. The step that powers such a node off handles its silence. */
     private Flush.Sample volumes(ShutdownPlan plan, Set<String> off, Assignment assignment) {
         Volumes volumes = new Volumes(assignment.runner());
         String name = Snapshots.of(assignment.rootId());
@@ -90,7 +90,7 @@ final class PowerOffLook {
         return earlier.isEmpty() ? Map.of() : stillThere.ask(earlier, runner);
     }
 
-    /** Counted again here: since the count in the diagram, somebody may have thought about a failure for hours. */
+    /** Counts the masters again. Since the count in the diagram, the run may have waited hours for a decision. */
     private Optional<String> quorumLost(ShutdownPlan plan, CommandRunner runner) {
         return masters.without(new Target(plan.cluster(), plan.server()), runner)
                         instanceof QuorumGuard.Verdict.Refused refused

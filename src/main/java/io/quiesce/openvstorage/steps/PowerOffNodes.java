@@ -25,10 +25,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Power off nodes</i>: asks the selected nodes to shut down, once the run owes nothing of what its plan promised before.
- * See {@link PowerOffDebts}. A server that goes alone must leave the cluster its quorum.
- */
+/** {@link PowerOffDebts} holds the conditions for a power-off. */
 @Described(
         name = "Power off nodes",
         version = 2,
@@ -99,7 +96,7 @@ final class PowerOffNodes implements Step {
             return Outcome.again(WaitUntilDown.pause(waited));
         }
         if (owed.isPresent()) {
-            // whoever skips this goes on without these nodes
+            // if a person skips this failure, the run goes on without these nodes
             records.change(assignment.rootId(), before -> before.withFailed(List.copyOf(going)));
             return Outcome.disturbed(owed.get().failure());
         }

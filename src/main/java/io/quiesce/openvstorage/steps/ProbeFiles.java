@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The files that probes of vPools make: what they are called, and where some may be left. */
+/** Names the files that vPool probes create, and finds the places where such files may remain. */
 final class ProbeFiles {
 
     private ProbeFiles() {}
 
-    /** What makes their names unique per run. */
+    /** Returns the part of the file names that is unique to the run. */
     static String run(String rootId) {
         String prefix = Origin.runPrefix(rootId);
         return prefix.substring(0, prefix.length() - 1);

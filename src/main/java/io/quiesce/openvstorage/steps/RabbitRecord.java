@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How far a restart has come with RabbitMQ.
+ * The progress of a restart in starting RabbitMQ.
  *
- * @param since when the phase began, something was last started, or a person last said "retry"
- * @param due what the last look calls for
- * @param tried what was done since the phase began or a person last said "retry", each as often as it was done
- * @param force the master whose broker a forced boot would go to, as a person was shown it; empty when to none
+ * @param since when the phase began, a broker was last started, or a person last chose "retry"
+ * @param due the repairs that the last look calls for
+ * @param tried one entry per repair attempt; cleared by "retry" and by a forced boot
+ * @param force the master that the form showed as the target of a forced boot; empty if there is no target
  */
 record RabbitRecord(Optional<Instant> since, List<Repair> due, List<Repair> tried, String force) {
 
@@ -24,7 +24,7 @@ record RabbitRecord(Optional<Instant> since, List<Repair> due, List<Repair> trie
         tried = List.copyOf(tried);
     }
 
-    /** How long nothing was done. */
+    /** Returns the time since the last action. */
     Duration quiet(Instant now) {
         return since.map(moment -> Duration.between(moment, now)).orElse(Duration.ZERO);
     }
@@ -43,7 +43,7 @@ record RabbitRecord(Optional<Instant> since, List<Repair> due, List<Repair> trie
         return new RabbitRecord(Optional.of(moment), List.of(), all, force);
     }
 
-    /** A person had a say: everything may be tried again. */
+    /** Forgets all attempts after a person's decision, so that every repair may be tried again. */
     RabbitRecord afresh(Instant moment) {
         return new RabbitRecord(Optional.of(moment), List.of(), List.of(), force);
     }

@@ -6,12 +6,12 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How long RabbitMQ is left to itself. These are settings, because no command tells since when a broker waits.
+ * How long a run waits for RabbitMQ. These are settings because no command reports how long a broker has waited.
  *
- * @param bootsWithin from the boot of a master until its init system must have started the broker
- * @param waitsWithin how long a broker that was started may wait for the others: 3.6.7 and later do so for five
- *     minutes, earlier ones for 30 s
- * @param settlesWithin from a start that did not help until the next one
+ * @param bootsWithin how long the init system may take to start the broker after a master boots
+ * @param waitsWithin how long a started broker may wait for the others: 3.6.7 and later wait five minutes, earlier
+ *     versions 30 s
+ * @param settlesWithin the pause between a start that did not help and the next start
  */
 @ConfigurationProperties("quiesce.rabbit")
 record RabbitSettings(

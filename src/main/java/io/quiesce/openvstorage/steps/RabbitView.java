@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * RabbitMQ on all masters, as its form shows it: bounded, in plain words.
+ * The state of RabbitMQ on all masters, worded and shortened for the form.
  *
- * @param headline how many run
- * @param at when it was looked at
- * @param order who went down last, and how that is known
- * @param why what stands in the way; empty while something goes on by itself
- * @param force where a forced boot would go, or why to none
- * @param what the same, for the person who is to confirm it; empty when to none
- * @param rows the masters in the order of start
+ * @param headline how many brokers run
+ * @param at when the brokers were probed
+ * @param order which master went down last, and how that is known
+ * @param why the obstacle that needs a decision; empty while the run can go on by itself
+ * @param force which master a forced boot would affect, or why no boot can be forced
+ * @param what the forced boot as shown to the person who confirms it; empty if no boot can be forced
+ * @param rows the masters in start order
  */
 record RabbitView(
         String headline, String at, String order, String why, String force, List<Forced> what, List<Row> rows) {
@@ -32,7 +32,7 @@ record RabbitView(
     /** One master. */
     record Row(String order, String node, String state, String tried) {}
 
-    /** What would be forced. */
+    /** The effect of a forced boot, and its node. */
     record Forced(String what, String node) {}
 
     static RabbitView of(RestartPlan plan, List<Broker> brokers, List<Repair> tried, Next next, Instant at) {

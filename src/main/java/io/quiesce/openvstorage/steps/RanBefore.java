@@ -21,16 +21,16 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The virtual machines that ran before the shutdown: starts those that do not run, and looks whether they do. Node by node
- * at the same time, on a node one after the other; no other machine is touched. One that was moved to another node since and
- * is not at rest there is left alone: it is still defined where it ran before, and must never run twice.
+ * Starts and checks the virtual machines that ran before the shutdown, and no others. Nodes are handled in parallel,
+ * the machines of one node in sequence. A machine that has moved and is active on another node is left alone. That
+ * machine is still defined on its old node, and must never run twice.
  *
- * @param byNode their names, by the node that they ran on
- * @param nodes all nodes of the plan, on any of which they may be now
+ * @param byNode the names of the machines, by the node that they ran on
+ * @param nodes all nodes of the plan, since a machine may have moved to any of them
  */
 record RanBefore(Map<Target, List<String>> byNode, Set<Target> nodes) {
 
-    /** What a person accepts who goes on although some of them do not run. */
+    /** The consequence of skipping the machines that do not run. */
     static final String SKIPPING = "These virtual machines stay as they are; the run goes on without them.";
 
     static RanBefore of(RestartPlan plan) {
@@ -49,20 +49,20 @@ record RanBefore(Map<Target, List<String>> byNode, Set<Target> nodes) {
         return byNode.isEmpty();
     }
 
-    /** Starts each that does not run; why some still do not, by node. */
+    /** Starts each machine that does not run. Returns the problems by node. */
     Map<Target, String> start(VirtualMachines machines, FanOut fanOut) {
         return everywhere(machines, fanOut, here -> start(machines, here));
     }
 
-    /** Looks whether each runs; why some do not, by node. */
+    /** Checks that each machine runs. Returns the problems by node. */
     Map<Target, String> notRunning(VirtualMachines machines, FanOut fanOut) {
         return everywhere(machines, fanOut, RanBefore::notRunning);
     }
 
     /**
-     * Those that belong on a node.
+     * The machines that should run on one node.
      *
-     * @param names what they are called, without those that were moved
+     * @param names their names, without the machines that have moved
      * @param now all machines of the node by name
      */
     private record Here(Target node, List<String> names, Map<String, VirtualMachine> now) {}
@@ -103,7 +103,7 @@ record RanBefore(Map<Target, List<String>> byNode, Set<Target> nodes) {
         return work.apply(new Here(target, names, now));
     }
 
-    /** After a machine whose start was not answered no other of its node is tried: what hung once hangs again. */
+    /** Gives up on the node after a start that gets no answer. The next start would hang as well. */
     private static List<String> start(VirtualMachines machines, Here here) {
         List<String> problems = new ArrayList<>();
         for (String name : here.names()) {

@@ -7,7 +7,7 @@ import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.springframework.stereotype.Component;
 
-/** <i>Arm the limit again</i>: a person switched the nodes on, or wants them waited for; from now on the time counts afresh. */
+/** Runs after a person has switched the nodes on by hand or has chosen to wait longer. */
 @Described(
         name = "Arm the limit for answers again",
         text = "From now on the time that switched-on nodes may take counts afresh. It asks no node.",

@@ -10,7 +10,6 @@ import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
 import org.springframework.stereotype.Component;
 
-/** <i>Record what runs</i>: keeps which virtual machines run, before the first is asked to stop. */
 @Described(
         name = "Record what runs",
         version = 2,

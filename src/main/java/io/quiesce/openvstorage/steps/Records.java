@@ -19,10 +19,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class Records {
 
-    /** A cluster has few shutdowns, and those that a person rejected keep no roles. */
+    /** How many records are read. A cluster has few shutdowns, and rejected ones record no roles. */
     private static final int LOOKED_AT = 50;
 
-    /** Whatever is off for longer than that may be meant to be. */
+    /** A machine or node that has been off for longer than this may be off on purpose. */
     private static final Duration BROKEN_OFF_WITHIN = Duration.ofDays(1);
 
     private final RunRecords rows;
@@ -31,7 +31,7 @@ final class Records {
     /** The record of a run, and when it was begun. */
     record Kept(String run, Instant at, ShutdownRecord record) {
 
-        /** With what a later run stopped that left the environment on. It is called after the one that got further. */
+        /** Adds the stops of a later run that left the environment on. Keeps the id of the run that got further. */
         Kept with(Kept later) {
             boolean gotFurther =
                     !record.roles().isEmpty() || later.record.isBrokenOffEarly() && !record.isBrokenOffEarly();
@@ -55,7 +55,7 @@ final class Records {
     }
 
     /**
-     * What the next restart of a cluster undoes: what was stopped since its last shutdown, or else that shutdown.
+     * Returns the record that the next restart undoes: the stops since the last shutdown, or else that shutdown.
      *
      * @param broughtBack when the last restart ended
      */
@@ -64,7 +64,7 @@ final class Records {
         return stoppedSince(all, broughtBack).or(() -> lastShutdown(all, broughtBack));
     }
 
-    /** What the virtual machines are called that runs found at work. */
+    /** Returns the names of the virtual machines that recent runs found running. */
     Set<String> machines(String cluster) {
         return latest(cluster).stream()
                 .flatMap(kept -> kept.record().machines().stream())
@@ -76,7 +76,7 @@ final class Records {
         return rows.clusters(RunRecords.Kind.SHUTDOWN);
     }
 
-    /** The runs without whose records {@link #toUndo} would answer something else. */
+    /** Returns the runs whose records determine the result of {@link #toUndo}. */
     Set<String> readForRestart(String cluster) {
         return readForRestart(latest(cluster));
     }
@@ -97,15 +97,14 @@ final class Records {
         return Stream.concat(since, shutdowns).map(Kept::run).collect(Collectors.toSet());
     }
 
-    /** Whether what was stopped by then has nothing to do with the last shutdown. */
+    /** Whether the record is too old to belong to the last shutdown. */
     private static boolean isLongBefore(Kept kept, Kept last) {
         return kept.at().isBefore(last.at().minus(BROKEN_OFF_WITHIN));
     }
 
     /**
-     * The servers that were stopped alone since the cluster was last shut down or brought back, and the virtual machines that
-     * were stopped by runs which were broken off before any node went off. If that last shutdown was broken off too, it is among
-     * them.
+     * Merges the stops since the last shutdown or restart. These are single servers, and the virtual machines of runs
+     * that were abandoned before any power-off. Includes the last shutdown if it was abandoned shortly before.
      *
      * @param all the latest first
      */
@@ -131,8 +130,8 @@ final class Records {
     }
 
     /**
-     * The last run that got as far as powering off the environment, with the machines and nodes that runs had stopped which were
-     * broken off shortly before.
+     * Returns the last run that got as far as powering off the environment. Adds the machines and nodes that abandoned
+     * runs had stopped shortly before.
      *
      * @param all the latest first
      */

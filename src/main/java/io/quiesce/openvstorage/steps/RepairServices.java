@@ -18,10 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Repair services</i>: what the last look calls for, the lowest layer first, on all nodes at the same time. What came
- * of it, the next look tells.
- */
+/** Repairs the nodes in parallel, and the services of one node in sequence. */
 @Described(
         name = "Repair services",
         version = 2,

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
-/** What a run did about problems and saw of them last, chosen from its transcript for a bug report. */
+/** Selects commands from the transcript for a bug report: the repairs, and the last look at the problems. */
 @Component
 final class ReportedCommands {
 
@@ -46,7 +46,7 @@ final class ReportedCommands {
                 nodes);
     }
 
-    /** Repairs before looks when there are too many; of what was sent to a node again and again, only the last. */
+    /** Prefers repairs to looks if there are too many. Keeps only the latest of a command repeated on one node. */
     static List<Ran> chosen(
             Collection<Sent> repairs, Collection<Sent> looks, Collection<Problem> problems, Set<String> nodes) {
         Set<List<String>> known = new HashSet<>();

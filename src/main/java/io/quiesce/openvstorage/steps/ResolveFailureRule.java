@@ -3,7 +3,7 @@ package io.quiesce.openvstorage.steps;
 import io.quiesce.runbooks.DecisionRule;
 import org.springframework.stereotype.Component;
 
-/** Who skips a failure goes on without exactly what failed, and the record says so. */
+/** When a person skips a failure, records exactly the failed objects as left out. */
 @Component
 final class ResolveFailureRule implements DecisionRule {
 

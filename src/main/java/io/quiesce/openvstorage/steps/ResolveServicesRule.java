@@ -5,7 +5,7 @@ import java.time.Clock;
 import java.time.Instant;
 import org.springframework.stereotype.Component;
 
-/** Who looks again has mended something, or has volumes restarted: every repair may be tried again, and waiting begins anew. */
+/** Resets the repair attempts and the waiting time when a person retries after a fix, or has volumes restarted. */
 @Component
 final class ResolveServicesRule implements DecisionRule {
 

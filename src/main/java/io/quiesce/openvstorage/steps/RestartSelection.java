@@ -7,7 +7,7 @@ import io.quiesce.work.InputKind;
 import io.quiesce.work.StepRefused;
 import java.util.List;
 
-/** Which nodes of a plan a power-on is for: all backends, all extras, or one master by its place in the order. Pure. */
+/** Selects the nodes of a plan to switch on: all backends, all extras, or one master by its position. Pure. */
 @Described.Part(
         inputs = {
             @Described.Input(
@@ -36,8 +36,8 @@ final class RestartSelection {
     /**
      * @param group {@code backends}, {@code masters} or {@code extras}
      * @param position for masters, the place in the order of the plan, from 0; ignored otherwise
-     * @return empty if the plan has no node of that group: that is a fact
-     * @throws StepRefused if nothing is selected: an empty selection never means all
+     * @return empty if the plan has no backends or no extras, which is not an error
+     * @throws StepRefused if the group or the position is invalid; a missing selection never means all nodes
      */
     static List<Target> of(RestartPlan plan, String group, String position) {
         List<String> nodes =

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** The plan of a restart as its form shows it: bounded, in plain words. */
+/** The restart plan, worded and shortened for the form. */
 record RestartView(
         String title,
         String reason,
@@ -65,7 +65,7 @@ record RestartView(
                 plan.machines().stream().limit(MOST_ROWS).toList());
     }
 
-    /** @param isShort whether nodes that are on are left out: after a stop of one server they are many */
+    /** @param isShort whether to omit the nodes that are already on, as most are after a single-server stop */
     private static List<PlannedStep> steps(
             Cluster cluster, RestartPlan plan, Map<String, State> states, boolean isShort) {
         Predicate<String> isLeftOut = node -> isShort

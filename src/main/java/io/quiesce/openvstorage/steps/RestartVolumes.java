@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /**
- * <i>Restart volumes</i>: a volumedriver that starts before its backend tries each volume once and leaves it stopped. One
- * node per vPool is asked, since it passes each request on to the volume's owner. What came of it, the next look tells.
+ * A volumedriver that starts before its backend tries each volume once and then leaves it stopped. The step asks only
+ * one node per vPool, because that node forwards each request to the volume's owner.
  */
 @Described(
         name = "Restart volumes",
@@ -47,7 +47,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class RestartVolumes implements Step {
 
-    /** The answer of <i>Resolve services</i> that asks for it. */
+    /** The choice at <i>Resolve services</i> that requests this step. */
     static final String CHOICE = "restart-volumes";
 
     private static final int NAMED = 5;
@@ -126,7 +126,7 @@ final class RestartVolumes implements Step {
         return Flush.asks(nodes, cluster.vpools());
     }
 
-    /** The ids of those volumes of the vPools that did not run before either. */
+    /** Returns the ids of the volumes in these vPools that already did not run before the shutdown. */
     static Set<String> ids(Set<String> known, List<Access> pools) {
         return pools.stream()
                 .flatMap(pool -> known.stream()
@@ -135,7 +135,7 @@ final class RestartVolumes implements Step {
                 .collect(Collectors.toSet());
     }
 
-    /** A sentence for each vPool and what came of its stopped volumes. */
+    /** Describes the results of the restart, in one sentence per vPool and result. */
     static List<String> told(Seen seen) {
         Map<String, List<String>> ids = new TreeMap<>();
         for (Volume volume : seen.volumes()) {

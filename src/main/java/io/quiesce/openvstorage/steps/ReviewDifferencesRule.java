@@ -5,7 +5,7 @@ import java.time.Clock;
 import java.time.Instant;
 import org.springframework.stereotype.Component;
 
-/** Who says "retry" wants the services checked anew: every repair may be tried again, and waiting begins again. */
+/** On "retry", resets the repair attempts and the waiting time, so that the services are checked afresh. */
 @Component
 final class ReviewDifferencesRule implements DecisionRule {
 

@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** Keeps what the next restart of each environment works from, and the restart that has used it already. */
+/** Protects from deletion each cluster's last restart, and the runs whose records the next restart reads. */
 @Component
 final class RunsForRestart implements NeededRuns {
 

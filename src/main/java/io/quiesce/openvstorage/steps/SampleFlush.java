@@ -12,11 +12,10 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
- * <i>Sample flush</i>: counts the volumes whose snapshot is not in the backend yet. A volume whose earlier snapshot was
- * still on its way gets ours as soon as that one has arrived. That needs no loop of its own in the diagram: the same
- * command counts and begins, and a beginning may be repeated.
+ * One command both counts the volumes and creates missing snapshots, which is safe to repeat. The diagram therefore
+ * needs no extra loop for volumes that wait for an earlier snapshot.
  *
- * <p>A node that stays silent disturbs the step. What the others say is kept all the same, since their flush goes on.
+ * <p>A silent node causes a temporary failure. The sample is still stored, because the other nodes keep flushing.
  */
 @Described(
         name = "Sample flush",
@@ -49,7 +48,7 @@ final class SampleFlush implements Step {
         if (silence.isEmpty()) {
             return drains.sampled(assignment, DRAIN, "volumes", rows);
         }
-        // the page of the run goes on showing how far the others are
+        // lets the run page keep showing the progress of the other nodes
         drains.keep(assignment, DRAIN, "volumes", rows);
         String others = FlushOf.others(answers.sample(), answers.leftOut());
         return phase.failed(assignment, silence.get().adding(others), true);

@@ -13,7 +13,6 @@ import io.quiesce.work.Step;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** <i>Sample virtual machines</i>: counts which still run. */
 @Described(
         name = "Sample virtual machines",
         text = "Counts the virtual machines that still run on the nodes of the approved plan.",
@@ -46,7 +45,7 @@ final class SampleVirtualMachines implements Step {
         Machines machines = Machines.read(plan, skipped.of(assignment.rootId())::contains, assignment.runner(), fanOut);
         List<Drains.Row> rows = machines.rows(plan);
         if (!machines.notRead().isEmpty()) {
-            // the page of the run goes on showing how far the others are
+            // lets the run page keep showing the progress of the other nodes
             drains.keep(assignment, DRAIN, UNIT, rows);
             return Outcome.disturbed(Failures.onNodes(
                             "Sample virtual machines",

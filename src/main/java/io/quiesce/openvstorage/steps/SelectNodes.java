@@ -13,7 +13,6 @@ import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** <i>Select nodes</i>: takes from the approved plan which nodes this power-off is for and are not off yet. */
 @Described(
         name = "Select nodes",
         text = "Takes the chosen nodes from the approved plan; those that are off already are left out. "

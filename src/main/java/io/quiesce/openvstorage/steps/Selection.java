@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Which nodes of a plan a power-off is for: all extras, all backends, or one master by its place in the plan's order. A
- * plan of one server is for that server, whatever group is asked for: variables can be written by others. Pure.
+ * Selects the nodes of a plan to power off: all extras, all backends, or one master by its position. A single-server
+ * plan always selects its server, because others can overwrite the variable that names the group. Pure.
  */
 @Described.Part(
         inputs = {
@@ -41,8 +41,8 @@ final class Selection {
     /**
      * @param group {@code extras}, {@code masters} or {@code backend}
      * @param position for masters, the place in the order of the plan, from 0; ignored otherwise
-     * @return empty if the plan has no node of that group: that is a fact
-     * @throws StepRefused if nothing is selected: an empty selection never means all
+     * @return empty if the plan has no extras or no backends, which is not an error
+     * @throws StepRefused if the group or the position is invalid; a missing selection never means all nodes
      */
     static List<NodeEntry> of(ShutdownPlan plan, String group, String position) {
         if (plan.ofOneServer()) {

@@ -10,14 +10,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a health check found, as its form shows it: bounded, in plain words. */
+/** The problems that a health check found, worded and shortened for the form. */
 record ServicesView(String headline, String at, List<Row> rows, String logs) {
 
     private static final int MOST_ROWS = 200;
     private static final int LONGEST_STATE = 400;
     private static final int LONGEST_LOGS = 12_000;
 
-    /** One thing that is not as it should be. */
     record Row(String where, String subject, String state, String expected) {}
 
     static ServicesView of(List<Problem> problems, Instant at, String logs) {

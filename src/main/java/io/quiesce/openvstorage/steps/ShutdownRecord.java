@@ -11,16 +11,16 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What a shutdown found and did; the restart works from it.
+ * The state that a shutdown found, and its progress. The restart is planned from this record.
  *
  * @param machines the virtual machines that ran before the first was asked to stop, with their autostart flags
- * @param roles the role of each node that was up, as it said itself; empty until the first node is about to go off
+ * @param roles the role that each running node reported; empty until just before the first power-off
  * @param services the units that ran on each node
- * @param known what did not work already, see {@link io.quiesce.openvstorage.Survey#known}
- * @param flushed whether flush snapshots may exist: set before the first is made, cleared when their deletion is checked
- * @param failed what the last failed step could not do: volumes as {@code vpool/id}, nodes by name
- * @param leftOut what a person decided to go on without
- * @param stopped the nodes that went down, in the order in which that was seen
+ * @param known the problems that existed before the shutdown, see {@link io.quiesce.openvstorage.Survey#known}
+ * @param flushed whether flush snapshots may exist: set before the first is made, cleared once all are seen deleted
+ * @param failed the objects of the last failure: volumes as {@code vpool/id}, nodes and vPools by name
+ * @param leftOut the objects that a person decided to go on without
+ * @param stopped the nodes that went down, in the order in which they were seen down
  */
 record ShutdownRecord(
         List<ShutdownPlan.Machine> machines,
@@ -48,7 +48,7 @@ record ShutdownRecord(
         stopped = List.copyOf(stopped);
     }
 
-    /** Adds machines that ran; one that is there already stays as it was first seen. */
+    /** Adds running machines. A machine that is already recorded keeps its first entry. */
     ShutdownRecord withMachines(List<ShutdownPlan.Machine> running) {
         Map<String, ShutdownPlan.Machine> all = new TreeMap<>();
         running.forEach(machine -> all.put(machine.node() + "/" + machine.name(), machine));
@@ -57,8 +57,8 @@ record ShutdownRecord(
     }
 
     /**
-     * Adds what an earlier shutdown stopped that was broken off, so that this one found it off: nodes, and machines of nodes that
-     * were up, unless a machine of that name ran by then, here or elsewhere.
+     * Adds the nodes and machines that an earlier, abandoned shutdown had already stopped. Adds a machine only if its
+     * node has a recorded role and this run found no machine of that name running.
      */
     ShutdownRecord withStoppedBefore(ShutdownRecord earlier) {
         ShutdownRecord all = withNodesOf(earlier);
@@ -67,14 +67,14 @@ record ShutdownRecord(
                 .toList());
     }
 
-    /** Without those of whose name one ran by then, here or elsewhere: a machine that was moved must not run twice. */
+    /** Drops the machines whose name this record has on any node. A machine that has moved must not run twice. */
     private List<ShutdownPlan.Machine> notRunningElsewhere(List<ShutdownPlan.Machine> earlier) {
         return earlier.stream()
                 .filter(machine -> machines.stream().noneMatch(ran -> ran.name().equals(machine.name())))
                 .toList();
     }
 
-    /** The nodes that the earlier run took down and this one has not seen up. What was known of them then still holds. */
+    /** Adds the nodes that the earlier run took down and this run did not see up, with the facts recorded then. */
     private ShutdownRecord withNodesOf(ShutdownRecord earlier) {
         List<Stopped> down = earlier.stopped.stream()
                 .filter(one -> earlier.roles.containsKey(one.node()) && !roles.containsKey(one.node()))
@@ -97,7 +97,7 @@ record ShutdownRecord(
         return new ShutdownRecord(machines, allRoles, allServices, allKnown, flushed, failed, leftOut, order);
     }
 
-    /** Adds what was stopped after this: a server alone, or the machines of a run that was broken off. */
+    /** Adds the stops of a later run: a single server, or the machines of an abandoned run. */
     ShutdownRecord withStoppedLater(ShutdownRecord later) {
         List<Stopped> order = new ArrayList<>(stopped);
         later.stopped.stream().filter(one -> !isStopped(one.node())).forEach(order::add);
@@ -118,12 +118,11 @@ record ShutdownRecord(
         return new ShutdownRecord(machines, roles, services, known, flushed, objects, leftOut, stopped);
     }
 
-    /** A person goes on without what failed. */
+    /** Marks the objects of the last failure as left out. */
     ShutdownRecord withoutFailed() {
         return withLeftOut(failed).withFailed(List.of());
     }
 
-    /** A person goes on without these. */
     ShutdownRecord withLeftOut(List<String> objects) {
         Set<String> all = new LinkedHashSet<>(leftOut);
         all.addAll(objects);
@@ -139,7 +138,7 @@ record ShutdownRecord(
         return new ShutdownRecord(machines, roles, services, known, flushed, failed, leftOut, all);
     }
 
-    /** Whether nothing of the environment that was up is left to power off but the backend; people may have left out some. */
+    /** Whether every node that was up is stopped or left out, apart from backend nodes. */
     boolean isWhole() {
         return !roles.isEmpty()
                 && roles.entrySet().stream()
@@ -147,7 +146,7 @@ record ShutdownRecord(
                         .allMatch(node -> isStopped(node.getKey()) || leftOut.contains(node.getKey()));
     }
 
-    /** Whether one server alone was stopped: that keeps no roles, for the environment went on. */
+    /** Whether a single server was stopped. Such a run records no roles, because the environment keeps running. */
     boolean isOfOneServer() {
         return roles.isEmpty() && !stopped.isEmpty();
     }

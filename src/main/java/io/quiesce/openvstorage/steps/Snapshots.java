@@ -3,7 +3,7 @@ package io.quiesce.openvstorage.steps;
 import io.quiesce.openvstorage.Volumes;
 import io.quiesce.transcript.Origin;
 
-/** What the flush snapshots of a run are called. */
+/** Names the flush snapshots of a run. */
 final class Snapshots {
 
     private Snapshots() {}

@@ -20,10 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Start RabbitMQ</i>: starts the brokers that the last look calls for, all at the same time: one that is started alone
- * would wait for the others, and give up. What came of it, the next look tells.
- */
+/** The brokers must start together. A broker started alone would wait for the others and then give up. */
 @Described(
         name = "Start RabbitMQ",
         version = 2,

@@ -5,9 +5,9 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How patient a restart is.
+ * The timeouts of a restart.
  *
- * @param answerWithin how long a node may take from being switched on until it has come as far as the next may follow; the
+ * @param answerWithin how long a node may take from power-on until it is ready for the next node to follow; the
  *     self-test of a big server alone takes minutes
  * @param offWithin how long a node may take to lose its power after it was cut off
  */

@@ -12,7 +12,6 @@ import io.quiesce.work.Step;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
-/** <i>Start virtual machines</i>: those of the plan that do not run, and no others. */
 @Described(
         name = "Start virtual machines",
         text = "Starts each virtual machine of the approved plan that does not run; those that run, and "

@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/** <i>Survey environment</i>, before a restart: sees what is on and off, and makes the plan from the last record. */
 @Described(
         name = "Survey before a restart",
         text = "Sees which nodes are on and off without changing anything, and makes the plan from the "

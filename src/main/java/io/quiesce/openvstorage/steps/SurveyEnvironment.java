@@ -24,7 +24,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** <i>Survey environment</i>: looks at every node, changes nothing, and makes the plan. */
 @Described(
         name = "Survey environment",
         text = "Looks at every node of the cluster without changing anything, and makes the plan for "

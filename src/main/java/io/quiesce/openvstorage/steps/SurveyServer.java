@@ -23,10 +23,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Survey server</i>: looks at every node, counts the masters, changes nothing, and makes the plan for one server; or
- * says why it has to stay online.
- */
 @Described(
         name = "Survey server",
         version = 2,

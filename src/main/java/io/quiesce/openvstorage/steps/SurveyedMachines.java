@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Adds to the findings of a survey what is odd about the machines that answered, and about their controllers. */
+/** Adds findings to a survey about the identity of the hosts, their power controllers and missing tools. */
 @Component
 final class SurveyedMachines {
 

@@ -11,13 +11,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a survey led to: kept in the plan of the run.
+ * The result of the survey before a shutdown, stored as the plan of the run.
  *
- * @param plan what is going to be done
- * @param findings what a person should know before
+ * @param findings the findings that a person should read before approving
  * @param services the units that ran on each node, for the restart
  * @param roles the role of each node that was up
- * @param known what did not work already, see {@link Survey#known}
+ * @param known the problems that existed before the shutdown, see {@link Survey#known}
  */
 record SurveyedPlan(
         ShutdownPlan plan,

@@ -6,12 +6,7 @@ import io.quiesce.plan.PlannedAct;
 import io.quiesce.steps.Surveyed;
 import java.util.List;
 
-/**
- * What the survey before a restart led to.
- *
- * @param plan what is going to be done
- * @param findings what a person should know before
- */
+/** The result of the survey before a restart: the plan, and the findings to read before approving it. */
 record SurveyedRestart(RestartPlan plan, List<Finding> findings) implements Surveyed {
 
     SurveyedRestart {

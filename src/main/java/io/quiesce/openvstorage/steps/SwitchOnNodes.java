@@ -17,10 +17,6 @@ import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Switch on nodes</i>: asks the power controls of the selected nodes that do not answer and have no power. Where nobody
- * can be asked, or a control refuses, a person is asked without further waiting.
- */
 @Described(
         name = "Switch on nodes",
         version = 2,

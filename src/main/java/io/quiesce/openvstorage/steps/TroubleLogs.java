@@ -24,10 +24,10 @@ final class TroubleLogs {
         this.fanOut = fanOut;
     }
 
-    /** A service that does not work on a node which answers. */
+    /** The failing services of one reachable node. */
     private record Trouble(NodeFacts facts, List<String> services) {}
 
-    /** Node and service, and below them the lines; empty when no service of a node that answers is in trouble. */
+    /** Returns the log lines under a heading per node and service; empty if no reachable node has a failing service. */
     String of(Map<Target, NodeCheck> nodes, List<Problem> problems, CommandRunner runner) {
         Map<Target, Trouble> troubles = new TreeMap<>();
         nodes.forEach((target, node) -> node.facts().ifPresent(facts -> {

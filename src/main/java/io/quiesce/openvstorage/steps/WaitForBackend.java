@@ -22,8 +22,7 @@ import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 /**
- * <i>Wait for backend services</i>, the second stage of the backend nodes: with the masters there, their disks' services
- * start. What does not is left to the check of services, which repairs and asks.
+ * Backend nodes come up in two stages, and this is the second. Their disk services start only once the masters are up.
  */
 @Described(
         name = "Wait for backend services",

@@ -13,10 +13,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
-/**
- * <i>Wait for virtual machines</i>: looks once more after a while whether those of the plan run. A guest that cannot
- * reach its disk, or whose process dies, does so in its first seconds.
- */
+/** A short wait is enough: a guest that cannot reach its disk, or whose process dies, fails in its first seconds. */
 @Described(
         name = "Wait for virtual machines",
         text = "Looks some seconds later whether each virtual machine of the approved plan still runs.",

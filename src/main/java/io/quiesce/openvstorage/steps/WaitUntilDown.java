@@ -26,11 +26,8 @@ import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 /**
- * <i>Wait until nodes are down</i>: looks, ever more seldom, until no selected node answers any more, and the power of
- * those whose power control can be read is off.
- *
- * <p>No thread waits between two looks. A timer in the diagram would be up to a quarter of a second late, and no
- * person decides anything between two looks.
+ * Polls with {@link Outcome#again}, which holds no thread between two looks. A timer in the diagram would fire up to a
+ * quarter of a second late. The diagram needs no loop, because no person decides anything between two looks.
  */
 @Described(
         name = "Wait until nodes are down",
@@ -122,11 +119,11 @@ final class WaitUntilDown implements Step {
                 : failure.adding(
                         "Quiesce cannot log in to the power control of %s. Correct the login there or in the inventory, then retry."
                                 .formatted(Naming.all(lockedOut)));
-        // a controller whose line breaks for a moment may look as if it refused: the step looks again a few times
+        // a brief loss of the controller's connection can look like a refused login, so retry a few times
         return inVain ? Outcome.disturbed(failure) : Outcome.failed(failure);
     }
 
-    /** The nodes of which only a person can find out more: their power controls refuse the login. */
+    /** Returns the nodes whose power control refuses the login. Only a person can find out their state. */
     static List<String> lockedOut(Map<Target, Sighting> up) {
         return up.entrySet().stream()
                 .filter(node -> node.getValue().isLockedOut())
@@ -134,7 +131,7 @@ final class WaitUntilDown implements Step {
                 .toList();
     }
 
-    /** A probe has its line in the transcript; what a power control said, and what it decided, gets one here. */
+    /** Notes in the transcript how the answer of the power control was read. The probe already has its own line. */
     private void note(Assignment assignment, Target target, Sighting seen) {
         seen.bothSides().ifPresent(text -> transcript.note(assignment.rootId(), target.node() + ": " + text));
     }

@@ -38,11 +38,10 @@ import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 /**
- * <i>Write bug report</i>: asks all nodes at the same time for what a report needs, and keeps it with the run in both its
- * forms. It is written whatever the nodes answer; what they do not answer is said in it.
+ * Asks all nodes in parallel. The report is written even if nodes do not answer, and lists the missing answers.
  *
- * <p>The step writes the masked form too, and no download makes it later. The mask needs the names, addresses and
- * machine ids that the nodes have now, and the inventory may change.
+ * <p>The step stores the masked version too, instead of masking at download time. Masking needs the current names,
+ * addresses and machine ids of the nodes, and the inventory may change later.
  */
 @Described(
         name = "Write bug report",
@@ -171,7 +170,7 @@ final class WriteBugReport implements Step {
                         silent == 0 ? "" : " Nodes that did not answer when this was written: " + silent + ".");
     }
 
-    /** What people answered about services, the earliest first. */
+    /** Returns the decisions made at <i>Resolve services</i>, the earliest first. */
     private List<Decided> decisions(String rootId) {
         List<Decided> decisions = new ArrayList<>(transcript.lastDecisions(rootId, MOST_DECISIONS).stream()
                 .filter(decision -> decision.task().equals(RESOLVE))
