@@ -3,10 +3,10 @@ package io.quiesce.ssh;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Lets {@code sh} run a line whatever the login shell is. A server hands each line to the login shell, and csh, tcsh and
- * fish read quotes, backslashes, line ends and exclamation marks differently.
+ * Makes {@code sh} run a command line, whatever the login shell is. An SSH server passes each line to the login shell.
+ * But csh, tcsh and fish treat quotes, backslashes, newlines and exclamation marks differently from {@code sh}.
  *
- * <p>So the line travels as one argument that has none of these. {@code printf %b} puts them back (POSIX, printf).
+ * <p>The line is therefore sent as one argument with these characters in octal. POSIX {@code printf %b} restores them.
  */
 final class AnyShell {
 
@@ -14,7 +14,7 @@ final class AnyShell {
 
     private AnyShell() {}
 
-    /** A line for any login shell that replaces it by {@code sh}, which runs {@code line}. */
+    /** Returns a command that replaces any login shell with {@code sh} and runs {@code line} there. */
     static String line(String line) {
         StringBuilder all = new StringBuilder(RUN);
         for (byte one : line.getBytes(StandardCharsets.UTF_8)) {

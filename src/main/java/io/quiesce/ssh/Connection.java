@@ -13,12 +13,12 @@ record Connection(SSHClient client, @Nullable Tunnel tunnel) {
     /** A channel of the jump host's connection, which stays open while the tunnel does. */
     record Tunnel(Line jump, DirectConnection channel) {}
 
-    /** Whether it can be used; {@code isConnected} of the library stays true on a broken one. */
+    /** Whether the connection is usable. The {@code isConnected} of sshj stays true after a connection breaks. */
     boolean isRunning() {
         return client.getTransport().isRunning() && client.isAuthenticated();
     }
 
-    /** Opens a channel. A connection that broke a moment ago is a broken connection, not a wrong state of ours. */
+    /** Opens a channel. Reports a connection that has just broken as an I/O error, not as a programming error. */
     Session startSession() throws SSHException {
         try {
             return client.startSession();

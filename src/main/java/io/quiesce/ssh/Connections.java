@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import net.schmizz.sshj.connection.channel.direct.Session;
 
-/** One connection per endpoint, opened when needed and closed when idle. Owns the threads of the SSH side. */
+/** Keeps one {@link Line} per endpoint, connected on demand and closed when idle. Owns the background threads. */
 final class Connections implements AutoCloseable {
 
     private final SshSettings settings;
@@ -30,10 +30,10 @@ final class Connections implements AutoCloseable {
     private final Room room = Room.ofTheHeap();
 
     /**
-     * Opens nothing yet.
+     * Opens no connection yet.
      *
-     * @param beforeIdleClose called for an idle connection before it is closed; may still use it
-     * @param atSweep called each time idle connections are looked for; must not wait
+     * @param beforeIdleClose called before an idle connection is closed; may still use the connection
+     * @param atSweep called at each check for idle connections; must not block
      */
     Connections(SshSettings settings, Consumer<Endpoint> beforeIdleClose, Runnable atSweep) {
         this.settings = settings;
@@ -46,21 +46,20 @@ final class Connections implements AutoCloseable {
     }
 
     /**
-     * Sends a command line; when this returns, it counts as sent.
+     * Sends a command line. Once this method returns, the command counts as sent.
      *
-     * @param cap how many bytes of each stream to keep
      * @param patience how long to wait while all channels to this endpoint are in use
      * @throws NotConnected if nothing was sent
-     * @throws InterruptedException if the caller was told to stop before anything was sent
+     * @throws InterruptedException if the thread was interrupted before anything was sent
      */
     Exec send(Endpoint endpoint, Request request, Duration patience) throws NotConnected, InterruptedException {
         return send(endpoint, request, patience, () -> true);
     }
 
     /**
-     * As above.
+     * Like {@link #send(Endpoint, Request, Duration)}, with a last check just before sending.
      *
-     * @param may asked at the last moment whether it may be sent: to open a connection may have taken long
+     * @param may whether the command may still be sent; opening the connection may have taken a long time
      */
     Exec send(Endpoint endpoint, Request request, Duration patience, BooleanSupplier may)
             throws NotConnected, InterruptedException {
@@ -79,7 +78,6 @@ final class Connections implements AutoCloseable {
         return new Exec(line, session, request, room, background);
     }
 
-    /** Does something on a thread of the SSH side. */
     <T> Future<T> inBackground(Callable<T> work) {
         return background.submit(work);
     }

@@ -38,19 +38,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOPLogger;
 
-/** Opens connections: connect, host key, login, each within its time, a bounded number at once. */
+/** Connects, checks the host key and logs in, each with a timeout. Limits the number of concurrent attempts. */
 final class Connector {
 
     private static final Logger log = LoggerFactory.getLogger(Connector.class);
 
-    // who takes longer waits for a peer, and needs no processor: silent peers must not keep others out
+    // An attempt that takes longer is waiting for its peer and uses no CPU. It must not block other attempts.
     private static final Duration PERMIT = Duration.ofMillis(500);
 
     private final SshSettings settings;
     private final Function<Endpoint, Line> lines;
     private final Executor background;
     private final ScheduledExecutorService watch;
-    // building one costs more than a connection, in time and in memory: one for all
+    // shared by all connections: building a config costs more time and memory than a connection does
     private final Config config = config();
     private final TunedSockets sockets = new TunedSockets();
     private final KnownHostsFiles knownHosts = new KnownHostsFiles();
@@ -68,7 +68,7 @@ final class Connector {
     private static Config config() {
         DefaultConfig config = new DefaultConfig();
         config.setKeepAliveProvider(KeepAliveProvider.KEEP_ALIVE);
-        // the library calls every cut line an error; what matters of it is in our results
+        // sshj logs every dropped connection as an error, but the command results already report it
         if (!LoggerFactory.getLogger("net.schmizz").isTraceEnabled()) {
             config.setLoggerFactory(new Silence());
         }
@@ -91,7 +91,7 @@ final class Connector {
         HostKeyCheck hostKey = hostKeyCheck(endpoint);
         SSHClient client = client(hostKey);
         boolean open = false;
-        // the tunnel comes first: whoever holds a permit never waits for another connect
+        // open the tunnel first, so that no thread holds a permit while it waits for the jump host's connection
         Tunnel tunnel =
                 endpoint.via().isPresent() ? tunnel(endpoint, endpoint.via().get()) : null;
         Connection connection = new Connection(client, tunnel);
@@ -116,7 +116,7 @@ final class Connector {
         }
     }
 
-    /** The right to be at work on a connection; given back by itself when it takes long. */
+    /** A slot for one connection attempt. Released automatically after {@link #PERMIT}. */
     private final class Permit {
         private final AtomicBoolean held = new AtomicBoolean(true);
         private final Future<?> end;
@@ -139,8 +139,8 @@ final class Connector {
     }
 
     /**
-     * Cuts a connection on which nothing was heard for so long. The library gives up such a peer by itself, but not while
-     * one of its threads waits for room to send: that thread holds the lock under which the peer is asked.
+     * Cuts a connection that has received nothing for longer than {@code longest}. The keep-alive of sshj normally does
+     * this. It cannot while a thread is blocked in a write, because that thread holds the lock the keep-alive needs.
      */
     void cutIfSilent(Connection connection, Duration longest) {
         if (sockets.silence(connection.client().getSocket()).compareTo(longest) > 0) {
@@ -148,7 +148,7 @@ final class Connector {
         }
     }
 
-    /** Closes a connection in the background; one that does not answer is cut. */
+    /** Closes a connection in the background. Cuts it if the peer does not answer in time. */
     void close(Connection connection) {
         background.execute(() -> {
             Future<?> cut =
@@ -185,7 +185,7 @@ final class Connector {
                 socket.close();
             }
             if (tunnel != null) {
-                // waits for the jump host's answer
+                // closing the channel blocks until the jump host answers
                 background.execute(() -> quietly(tunnel.channel()));
             }
         } catch (IOException e) {
@@ -243,7 +243,7 @@ final class Connector {
         try {
             client.authPublickey(endpoint.user(), identity);
         } catch (IllegalStateException e) {
-            // sshj says so when the peer has gone between the key exchange and the login
+            // sshj throws this when the peer disconnects between the key exchange and the login
             throw new ConnectionException("the connection broke before the login", e);
         }
     }
@@ -252,7 +252,7 @@ final class Connector {
         try {
             KeyProvider identity = client.loadKeys(endpoint.identity().toString());
             if (!(identity.getPublic() instanceof Certificate<?>)) {
-                // sshj believes the .pub beside it, and that may be of an older key; the key itself has both halves
+                // sshj trusts the .pub file, which may belong to an older key; the private key file has both halves
                 identity = client.loadKeys(Files.readString(endpoint.identity()), null, null);
                 identity.getPublic();
             }
@@ -312,7 +312,7 @@ final class Connector {
                 return Reason.UNREACHABLE;
             }
             if (cause instanceof UnknownHostException) {
-                // the name service may be down: that says nothing of the host
+                // DNS may be down, which says nothing about the host
                 return Reason.NO_WAY;
             }
             if (cause instanceof TimeoutException) {
@@ -333,13 +333,13 @@ final class Connector {
         return loginAnswered ? Reason.LOGIN_REFUSED : Reason.BROKEN;
     }
 
-    /** Whether somebody took the connection; a tunnel, which has no socket of its own, is open before anything is said. */
+    /** Whether the peer accepted the TCP connection. Always true for a tunnel, which has no socket of its own. */
     private static boolean isAccepted(SSHClient client) {
         Socket socket = client.getSocket();
         return socket == null || socket.isConnected();
     }
 
-    /** Whether this failure is the interrupt of the thread that waited. */
+    /** Whether the failure was caused by an interrupt of the waiting thread. */
     static boolean interrupted(Throwable e) {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
             if (cause instanceof InterruptedException
@@ -350,7 +350,7 @@ final class Connector {
         return false;
     }
 
-    /** What a failure says, without its stack and never null. */
+    /** Returns the exception's message, or its class name if it has no message. */
     static String said(Throwable e) {
         String message = e.getMessage();
         return message == null || message.isBlank() ? e.getClass().getSimpleName() : message;

@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * One SSH server, as one login reaches it; equal endpoints share a connection.
+ * An SSH server and the login to it. Equal endpoints share their connections.
  *
- * @param name what people call it: {@code cluster/node}, {@code jump host} or {@code management host}
+ * @param name the name in messages: {@code cluster/node}, {@code jump host} or {@code management host}
  * @param via the jump host, if any
  */
 record Endpoint(
@@ -40,7 +40,7 @@ record Endpoint(
         return ofHost("jump host", jump, ssh, Optional.empty());
     }
 
-    /** A host that is no node, reached as a node is; through the node's jump host too, unless it is that host itself. */
+    /** Uses a node's SSH settings. Goes through the node's jump host, unless that is the management host itself. */
     static Endpoint ofManagementHost(SshAccess.Jump host, SshAccess like) {
         Optional<Endpoint> via = like.jump().filter(jump -> !jump.equals(host)).map(jump -> ofJump(jump, like));
         return ofHost("management host", host, like, via);
@@ -58,7 +58,7 @@ record Endpoint(
                 via);
     }
 
-    /** How known_hosts names it. */
+    /** Returns the name of the server as known_hosts writes it. */
     String knownHostsName() {
         return port == 22 ? host : "[" + host + "]:" + port;
     }

@@ -14,14 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One exec request on its own channel and what comes back; from its creation on the command counts as sent.
+ * One exec request on its own channel, and the reply. The command counts as sent once this object exists.
  *
- * <p>Both streams are read while it runs, for a full one blocks the other. The exit status counts as soon as it arrives:
- * a child in the background may hold the streams open for ever.
+ * <p>Both streams are read while the command runs, because a full stream blocks the other. After the exit status the
+ * streams only have to go quiet, not to end. A background child may hold them open forever.
  */
 final class Exec implements AutoCloseable {
 
-    /** How it stands. */
+    /** The state of the command when {@link Exec#await} returns. */
     sealed interface Ending {
         record Running() implements Ending {}
 
@@ -32,9 +32,8 @@ final class Exec implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Exec.class);
     private static final long LOOK_MILLIS = 20;
-    // after the exit status: how long streams that someone else holds open must be silent to count as read; on a line
-    // of 64 KiB
-    // a second a packet alone takes half a second
+    // After the exit status, streams that stay open count as fully read once they have been silent for this long. At 64
+    // KiB/s a single packet takes half a second.
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Line line;
@@ -188,13 +187,13 @@ final class Exec implements AutoCloseable {
         };
     }
 
-    /** What was written to standard output so far; null if the request itself broke. */
+    /** Returns the standard output so far; null if the exec request failed. */
     @Nullable
     Tally out() {
         return out;
     }
 
-    /** What was written to standard error so far; null if the request itself broke. */
+    /** Returns the standard error so far; null if the exec request failed. */
     @Nullable
     Tally err() {
         return err;

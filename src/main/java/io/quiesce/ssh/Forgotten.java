@@ -11,13 +11,13 @@ import java.util.Set;
 /** The acts whose outcome is stored and whose directory is still to be removed, per endpoint. */
 final class Forgotten {
 
-    // a command line has room for so many ids of the greatest length several times over
+    // this many ids of the maximum length fit into a command line several times over
     private static final int AT_ONCE = 100;
 
     /** Ids to remove with one command; give it back by {@link Forgotten#removed} or {@link Forgotten#putBack}. */
     record Batch(Endpoint endpoint, Set<String> ids, boolean sudo) {}
 
-    // how long a node that could not be reached is left alone, at first and at most
+    // the first and the longest back-off for a node that could not be reached
     private static final Duration FIRST_PAUSE = Duration.ofMinutes(1);
     private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
 
@@ -49,7 +49,7 @@ final class Forgotten {
         waiting.computeIfAbsent(endpoint, e -> new Waiting(sudo)).ids.add(id);
     }
 
-    /** Where something waits that may be tried now. */
+    /** Returns the endpoints that have pending removals and whose back-off has passed. */
     synchronized List<Endpoint> due(long now) {
         return waiting.entrySet().stream()
                 .filter(entry -> entry.getValue().isDue(now))
@@ -57,7 +57,7 @@ final class Forgotten {
                 .toList();
     }
 
-    /** Where something waits. */
+    /** Returns the endpoints that have pending removals. */
     synchronized List<Endpoint> all() {
         return waiting.entrySet().stream()
                 .filter(entry -> !entry.getValue().ids.isEmpty())
@@ -78,8 +78,8 @@ final class Forgotten {
     }
 
     /**
-     * As {@link #take(Endpoint)}, with a command that starts {@code id} anew. Waits while a removal of this id is on the way:
-     * it would remove what the command makes.
+     * Like {@link #take(Endpoint)}, for a batch that is sent with the command that starts {@code id}. Blocks while a
+     * removal of this id is in flight, because that removal would delete the new directory.
      */
     synchronized Batch take(Endpoint endpoint, String id) throws InterruptedException {
         while (onTheWay.stream()
@@ -105,7 +105,7 @@ final class Forgotten {
         }
     }
 
-    /** The batch was certainly not sent, unless {@link #removed} has said so. */
+    /** Queues an unsent batch again and backs off. Does nothing if {@link #removed} was called for the batch. */
     synchronized void putBack(Batch batch, long now) {
         if (!end(batch)) {
             return;
@@ -117,13 +117,13 @@ final class Forgotten {
         }
     }
 
-    /** Says whether it was on the way until now. */
+    /** Returns whether the batch was still in flight. */
     private synchronized boolean end(Batch batch) {
         notifyAll();
         return onTheWay.removeIf(b -> b == batch);
     }
 
-    /** The ids that begin so are gone. */
+    /** Drops the pending ids with this prefix. Called after a stop, which normally removes their directories. */
     synchronized void drop(Endpoint endpoint, String idPrefix) {
         Waiting here = waiting.get(endpoint);
         if (here != null) {

@@ -61,7 +61,7 @@ final class HostKeyCheck implements HostKeyVerifier {
         return false;
     }
 
-    /** Of a certificate the key in it: that is what people can compare and write down. */
+    /** For a certificate, returns the key inside it. People can compare that key and add it to known_hosts. */
     private static HostKey hostKey(PublicKey shown) {
         PublicKey key = shown instanceof Certificate<?> certificate ? certificate.getKey() : shown;
         return new HostKey(

@@ -19,21 +19,21 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The host keys that are trusted, as a {@code known_hosts} file has them; immutable and safe for many threads.
+ * The trusted host keys of a {@code known_hosts} file. Immutable and thread-safe.
  *
- * <p>A line that cannot be read becomes a fault and the others stay in force. For a port other than 22 the lines for
- * {@code [host]:port} decide. Where there are none, a line for the bare name proves its key, as with {@code ssh}. Another
- * key is then unknown and not changed. A {@code @revoked} key is never accepted. Certificates are not supported, so a
- * {@code @cert-authority} line vouches for nobody. Sources: sshd(8), section SSH_KNOWN_HOSTS FILE FORMAT, and
- * check_host_key in OpenSSH's sshconnect.c.
+ * <p>An unreadable line becomes a fault, and the other lines still apply. For a port other than 22, the lines for
+ * {@code [host]:port} decide. If there are none, a key listed for the bare name is accepted, as with {@code ssh}. Any
+ * other key then counts as unknown, not as changed. A {@code @revoked} key is never accepted. Certificates are not
+ * supported, so a {@code @cert-authority} line makes no host trusted. Sources: sshd(8), section SSH_KNOWN_HOSTS FILE
+ * FORMAT, and check_host_key in OpenSSH's sshconnect.c.
  */
 final class KnownHosts {
 
-    /** What the file says of a key that a server showed. */
+    /** The result of checking a server's key against the file. */
     sealed interface Verdict {
         record Known() implements Verdict {}
 
-        /** @param authorities the lines by which an authority would vouch for the host, if that were supported */
+        /** @param authorities the numbers of the unsupported {@code @cert-authority} lines that match the host */
         record Unknown(List<Integer> authorities) implements Verdict {}
 
         /** The host is known by other keys, each as {@code type fingerprint (line n)}; or this key is revoked. */
@@ -90,7 +90,7 @@ final class KnownHosts {
     private final List<Hashed> hashed = new ArrayList<>();
     private final List<Patterns> patterns = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
-    // trying every salt of a large file takes tens of milliseconds: once per host is enough
+    // cached per host, because trying every salt of a large file takes tens of milliseconds
     private final Map<String, List<Entry>> found = new ConcurrentHashMap<>();
 
     private KnownHosts() {}
@@ -148,7 +148,7 @@ final class KnownHosts {
                 continue;
             }
             if (entry.key().type().equals("ssh-rsa")) {
-                // the same key signs with SHA-2; servers of today refuse the SHA-1 signature of that name
+                // an RSA key can also sign with SHA-2, and current servers refuse the SHA-1 algorithm "ssh-rsa"
                 algorithms.add("rsa-sha2-512");
                 algorithms.add("rsa-sha2-256");
             }
@@ -165,7 +165,7 @@ final class KnownHosts {
         return port == 22 ? host : "[" + host + "]:" + port;
     }
 
-    /** All lines that may speak for a server: those for its port, or else those for its bare name. */
+    /** Returns the lines for the server's port, or else for its bare name. Revocations under either name apply. */
     private List<Entry> entries(String host, int port) {
         List<Entry> own = entries(name(host, port));
         if (port == 22) {

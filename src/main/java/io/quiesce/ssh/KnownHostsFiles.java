@@ -26,7 +26,7 @@ final class KnownHostsFiles {
     private final Map<Path, Loaded> loaded = new ConcurrentHashMap<>();
 
     /**
-     * The keys of this file as it is now; a file that does not exist trusts nobody.
+     * Returns the current keys of the file. If the file does not exist, no host is trusted.
      *
      * @throws IOException if the file cannot be read
      */

@@ -3,7 +3,7 @@ package io.quiesce.ssh;
 import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.connection.channel.direct.Session;
 
-/** One connection of a line, and how many of its channels are in use. Safe for many threads. */
+/** One connection of a {@link Line}, with the count of its channels in use. Thread-safe. */
 final class Lane {
 
     private final Connection connection;
@@ -23,7 +23,7 @@ final class Lane {
         return connection.isRunning();
     }
 
-    /** Takes the right to open a channel, if fewer than {@code most} are in use; {@link #giveBack} ends it. */
+    /** Reserves a channel if fewer than {@code most} are in use. Release it with {@link #giveBack}. */
     synchronized boolean take(int most) {
         if (retired || channels >= most) {
             return false;
@@ -40,13 +40,13 @@ final class Lane {
         return session;
     }
 
-    /** Says how many channels are still in use. */
+    /** Releases a channel and returns how many are still in use. */
     synchronized int giveBack() {
         channels--;
         return channels;
     }
 
-    /** From now on nobody can take a channel, unless one is in use. */
+    /** Closes the lane to new channels, unless a channel is in use. Returns whether the lane is retired. */
     synchronized boolean retire() {
         retired = retired || channels == 0;
         return retired;

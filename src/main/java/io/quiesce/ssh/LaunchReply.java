@@ -6,28 +6,28 @@ import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the launch script of an act said. */
+/** The parsed reply of an act's launch script. */
 sealed interface LaunchReply {
 
     /** The act ended with this code and left these streams. */
     record Ended(int code, Output out, Output err) implements LaunchReply {}
 
-    /** It was started, now or before, and its end was not seen. */
+    /** The act was started, by this call or an earlier one, and its end was not seen. */
     record Started() implements LaunchReply {}
 
-    /** Its line exited 0 and it removed what it kept. */
+    /** The act exited with 0 and removed its own directory. */
     record Gone() implements LaunchReply {}
 
-    /** It was started before, and neither a process nor an exit code is left of it. */
+    /** The act was started earlier, but has left neither a process nor an exit code. */
     record Lost() implements LaunchReply {}
 
-    /** It was not started, because the node could not keep it. */
+    /** The act was not started, because the node could not store its state. */
     record Refused(String why) implements LaunchReply {}
 
-    /** The script said nothing: it may or may not have been started. */
+    /** The script printed no status. The act may or may not have been started. */
     record Silent() implements LaunchReply {}
 
-    /** How many bytes the script's own words need, with what a login shell may print before them. */
+    /** The bytes reserved for the script's status lines and for any earlier output of the login shell. */
     int ROOM = 16 * 1024;
 
     Pattern WORD = Pattern.compile("(?md)^quiesce (started|attached|refused|running|lost|gone|exited)(?: (.*))?$");
@@ -35,7 +35,7 @@ sealed interface LaunchReply {
 
     /** Reads the beginning of both streams. */
     static LaunchReply of(byte[] out, byte[] err) {
-        // one byte, one character: places in the text are places in the bytes
+        // ISO 8859-1 maps each byte to one character, so text offsets equal byte offsets
         String text = new String(out, StandardCharsets.ISO_8859_1);
         Matcher word = WORD.matcher(text);
         LaunchReply reply = new Silent();

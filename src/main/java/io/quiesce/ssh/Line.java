@@ -21,11 +21,11 @@ import net.schmizz.sshj.connection.channel.direct.Session;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to one endpoint: a connection that is opened when it is needed, shared by a few commands at a time, and
- * opened again when it broke.
+ * The connection pool of one endpoint. A connection is opened on demand, shared by a few commands at a time, and
+ * replaced when it breaks.
  *
- * <p>The server decides how many commands may share a connection ({@code MaxSessions} of OpenSSH), and counts those that
- * go on after their channel was closed. So a channel that is refused is opened on another connection.
+ * <p>The server limits the commands per connection ({@code MaxSessions} of OpenSSH). It also counts commands that keep
+ * running after their channel was closed. A refused channel is therefore opened on another connection.
  */
 final class Line {
 
@@ -36,7 +36,7 @@ final class Line {
     private final ReentrantLock opening = new ReentrantLock();
     private final List<Lane> lanes = new CopyOnWriteArrayList<>();
     private final Map<Session, Lane> inUse = new ConcurrentHashMap<>();
-    // how many commands the server lets share a connection, as far as it has shown
+    // the server's limit of commands per connection, as learned from its refusals
     private volatile int shared;
     private volatile long lastUsed = System.nanoTime();
     private final AtomicInteger failures = new AtomicInteger();
@@ -56,7 +56,7 @@ final class Line {
     }
 
     /**
-     * Opens a channel; a connection that turns out to be broken is replaced once, for nothing has been sent yet.
+     * Opens a channel. Replaces a broken connection once, which is safe because nothing has been sent yet.
      *
      * @param patience how long to wait while all channels are in use
      */
@@ -95,13 +95,13 @@ final class Line {
                     throw broken("the connection broke before the command was sent", e);
                 }
                 drop(lane);
-                // the others are as old, and may be as dead
+                // the other existing connections may be dead too
                 avoided = before;
             }
         }
     }
 
-    /** Whoever finds no room on the connections that are open opens one more. */
+    /** Reserves a channel on an open connection, or opens another connection if all are full. */
     private Lane take(List<Lane> avoided) throws NotConnected, InterruptedException {
         int failuresSeen = failures.get();
         Optional<Lane> vacant = vacant(avoided);
@@ -129,7 +129,7 @@ final class Line {
                 .findFirst();
     }
 
-    /** Learns from a refusal how many commands may share a connection. One that is full without us is of no more use. */
+    /** Lowers the limit of commands per connection. Drops a connection that is full although no channel is in use. */
     private void refused(Lane lane, OpenFailException e) throws NotConnected {
         int others = lane.giveBack();
         if (others > 0) {
@@ -181,7 +181,7 @@ final class Line {
         }
     }
 
-    /** This one's own closed port, or its silence, says nothing of the host behind it. */
+    /** Connects to this jump host. Its own closed port or silence says nothing about the host behind it. */
     private Connection through(String host, int port) throws NotConnected, InterruptedException {
         try {
             return connected().connection();
@@ -198,11 +198,11 @@ final class Line {
         }
     }
 
-    /** What a server that opens no tunnel has found out about the host behind it. */
+    /** Derives the state of the target host from the jump host's refusal to open a tunnel. */
     private static Reason behind(OpenFailException e) {
         String said = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
         if (e.getReason() != OpenFailException.Reason.CONNECT_FAILED || said.contains("name")) {
-            // it may not, it cannot now, or it does not know whom: it has not tried
+            // the jump host has not tried: forwarding is forbidden or unavailable, or the name is unknown
             return Reason.NO_WAY;
         }
         return said.contains("refused") ? Reason.REFUSED : Reason.UNREACHABLE;
@@ -218,7 +218,7 @@ final class Line {
         }
     }
 
-    /** Closes the connection if nothing used it for so long. */
+    /** Closes all connections if none has been used for the given time. */
     void closeIfIdle(Duration idle) {
         if (!opening.tryLock()) {
             return;
@@ -244,7 +244,7 @@ final class Line {
         return running().isPresent();
     }
 
-    /** Cuts each connection on which nothing was heard for so long. */
+    /** Cuts each connection that has received nothing for longer than {@code longest}. */
     void cutIfSilent(Duration longest) {
         lanes.forEach(lane -> connector.cutIfSilent(lane.connection(), longest));
     }
@@ -258,7 +258,7 @@ final class Line {
         return lanes.stream().filter(Lane::isRunning).findFirst();
     }
 
-    /** For tunnels, which no server counts. */
+    /** Returns a connection for a tunnel. Reserves no channel, because servers do not count tunnels as sessions. */
     private Lane connected() throws NotConnected, InterruptedException {
         int failuresSeen = failures.get();
         Optional<Lane> running = running();
@@ -282,7 +282,7 @@ final class Line {
     /** Opens a connection; the caller holds the lock. */
     private Lane another(int failuresSeen) throws NotConnected, InterruptedException {
         if (lastFailure != null && failures.get() > failuresSeen) {
-            // whoever waited for an attempt that failed shares its failure, else they would fail one after the other
+            // threads that waited for a failed attempt share its failure, instead of each trying and failing in turn
             throw lastFailure;
         }
         lanes.stream().filter(lane -> !lane.isRunning()).forEach(this::drop);

@@ -4,7 +4,7 @@ import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import java.util.concurrent.TimeoutException;
 
-/** No command could be sent; the reason is for the caller of the runner. */
+/** Thrown when a command could not be sent. The runner returns the reason to its caller as {@link NotStarted}. */
 final class NotConnected extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -21,7 +21,7 @@ final class NotConnected extends Exception {
         this.refusal = refusal;
     }
 
-    /** Whether the connection broke, and not because the peer was silent for too long: trying again may help at once. */
+    /** Whether the connection broke for a reason other than a timeout. An immediate retry may then succeed. */
     boolean isReset() {
         if (reason() != Reason.BROKEN) {
             return false;

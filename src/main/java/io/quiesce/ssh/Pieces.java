@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Bytes that grow at their end.
- *
- * <p>They stand in pieces. One array that grows has to be copied, and needs up to three times its length meanwhile.
+ * An append-only byte buffer made of chunks. A single growing array would have to be copied, which temporarily needs up
+ * to three times its length.
  */
 final class Pieces {
 

@@ -3,10 +3,10 @@ package io.quiesce.ssh;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** What stands in a stream before its beginning: words of a login shell or of sudo. Not thread-safe. */
+/** Collects the output that a login shell or sudo prints before the start marker. Not thread-safe. */
 final class Preamble {
 
-    /** Of a long one only its end is kept. */
+    /** Only about this many bytes at the end of a long preamble are kept. */
     private static final int MOST = 64 * 1024;
 
     private final byte[] begin;
@@ -14,12 +14,12 @@ final class Preamble {
     private long length;
     private int end = -1;
 
-    /** @param begin the last bytes of it */
+    /** @param begin the start marker, which ends the preamble */
     Preamble(String begin) {
         this.begin = begin.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Takes the first bytes of a chunk; says whether the beginning is among them. */
+    /** Appends the first {@code n} bytes of the chunk. Returns whether the start marker has arrived. */
     boolean take(byte[] chunk, int n) {
         int before = Math.min(kept.length, MOST);
         byte[] all = Arrays.copyOfRange(kept, kept.length - before, kept.length + n);
@@ -39,7 +39,7 @@ final class Preamble {
         return -1;
     }
 
-    /** What came behind the beginning. */
+    /** Returns the bytes after the start marker. */
     byte[] rest() {
         return Arrays.copyOfRange(kept, end, kept.length);
     }

@@ -1,12 +1,12 @@
 package io.quiesce.ssh;
 
 /**
- * What is sent on a channel of its own.
+ * An exec request, sent on a channel of its own.
  *
- * @param line for the login shell
- * @param input for standard input
+ * @param line the command line for the login shell
+ * @param input the text for standard input
  * @param cap how many bytes of each stream to keep
- * @param begin what stands in both streams before the first byte that counts; empty if all count
+ * @param begin the marker that precedes the command's output in both streams; empty if all bytes are output
  */
 record Request(String line, String input, int cap, String begin) {
 

@@ -1,10 +1,10 @@
 package io.quiesce.ssh;
 
 /**
- * Memory that all long answers share. Thread-safe.
+ * The memory budget that all long command outputs share. Thread-safe.
  *
- * <p>A list of volumes grows with the cluster, so one answer may be long. Many at once, or hosts that print without end,
- * must not fill the heap.
+ * <p>One output may be long, because a list of volumes grows with the cluster. The budget keeps many such outputs, or
+ * hosts that print endlessly, from filling the heap.
  */
 final class Room {
 
@@ -22,14 +22,14 @@ final class Room {
     }
 
     /**
-     * One answer may take a quarter of the room. While its bytes become text it needs up to seven times their length, most
-     * of that in large arrays that the garbage collector cannot move.
+     * One output may use a quarter of the budget. Decoding it to text needs up to seven times its length, mostly in
+     * large arrays that the garbage collector cannot move.
      */
     long bytesOfOneAnswer() {
         return bytesOfOneAnswer;
     }
 
-    /** Takes so many bytes, or what is left. */
+    /** Reserves up to {@code bytes} and returns the number granted. */
     synchronized int take(int bytes) {
         int taken = (int) Math.min(bytes, freeBytes);
         freeBytes -= taken;

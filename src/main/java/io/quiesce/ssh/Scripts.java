@@ -10,35 +10,35 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * What is sent to a node's shell.
+ * The shell scripts that the runner sends to a node.
  *
- * <p>Everything that varies is an argument, quoted once; the scripts are constants. They use relative paths only and
- * redirect to nothing outside {@code .quiesce}. Programs a node needs for them: {@code sh env setsid ps awk mkdir rm mv
- * cat dd head wc sha256sum sleep}, and {@code sudo} if it is asked for.
+ * <p>The scripts are constants, and each variable part is an argument, quoted once. They use only relative paths and
+ * redirect to no file outside {@code .quiesce}. A node needs {@code sh env setsid ps awk mkdir rm mv cat dd head wc
+ * sha256sum sleep} for them, and {@code sudo} if configured.
  *
- * <p>An act appends its output to files on its host. A second shell looks at these files once a second, and cuts
- * a file of more than 16 MiB back to its beginning. So a flood does not fill the disk. The act notices nothing: no
- * pipe breaks, and no limit sends a signal.
+ * <p>An act appends its output to files on its host. To protect the disk, a second shell checks these files once a
+ * second. It truncates a file of more than 16 times the cap (16 MiB by default) to the cap. The act is not affected: no
+ * pipe breaks, and no signal is sent.
  *
- * <p>What an act prints within one second comes on top of this limit. Two things have no limit: a daemon that an act
- * leaves behind, and an act that switches its host off.
+ * <p>A file can exceed the limit by one second's output. The limit does not apply to a daemon that an act leaves
+ * behind, or to an act that switches its host off.
  */
 final class Scripts {
 
-    /** Stands before the output of a command: what a login shell or sudo said before is not its output. */
+    /** The start marker. Separates a command's output from any earlier output of the login shell or sudo. */
     static final String BEGUN = "quiesce begins\n";
 
     private static final String BEGIN = "echo quiesce begins; echo quiesce begins >&2; ";
 
-    /** How often a look looks for the end of an act that another launch has started: every 50 ms for a second, then every 200 ms. */
+    /** A launch that attaches to a running act polls this many times at 50 ms, and then every 200 ms. */
     private static final int QUICK_POLLS = 20;
 
     private static final String PATHS = "PATH=\"$PATH:/usr/sbin:/sbin:/usr/local/sbin\"; export PATH; ";
 
-    // ps shows the environment behind the command; the marks are in two halves, so that awk does not find itself. What
-    // descends from a marked process is found too: programs such as service clear their environment. Its words are
-    // process/session, or unknown/ps where ps cannot list them: by both, what was found before is known again when its
-    // parent is gone
+    // Lists the processes of a command by the mark in their environment, which ps prints. The marks are split in two so
+    // that awk does not match itself. Descendants count too, because programs such as service clear their environment.
+    // Prints pid/session for each process, or unknown/ps if ps fails. A later search recognises a process by this pair
+    // even after its parent has exited.
     private static final String FIND =
             "{ ps axeww -o pid=,ppid=,sid=,stat=,command= || echo unknown; } | awk -v p=\"$p\" -v x=\"$x\" -v r=\" $r \""
                     + " '$4 !~ /^Z/ { u[$1] = $2; s[$1] = $3;"
@@ -48,9 +48,8 @@ final class Scripts {
                     + " END { if (\"unknown\" in u) print \"unknown/ps\"; for (q in u) { a = q; while (a + 0 > 1 && !(a in m) && !(a in f)) a = u[a];"
                     + " if (a in m) print q \"/\" s[q] } }'";
 
-    // looks once a second, and once more at the end, whether a stream has grown too long, and takes away what is behind
-    // its beginning: whoever writes appends, so is neither held up nor told. What is taken away is counted first, for
-    // else the rest would look whole
+    // Truncates oversized output files, once a second and once more at the end. The act appends, so it is neither
+    // blocked nor signalled. The number of dropped bytes is stored first, or a truncated file could look complete.
     private static final String WATCH = oneLine(
             """
             x=; l=; trap 'x=1' TERM;
@@ -64,7 +63,7 @@ final class Scripts {
             fi; done; done
             """);
 
-    // what asks its host to go down may be ended by it before it can say that all went well: it tidies up all the same
+    // Runs the act. A shutdown may kill a LAST_ACT before it exits, so HUP and TERM also remove its directory.
     private static final String LEADER = oneLine(
                     """
             d=$1; cap=$5; umask "$2"; echo $$ > "$d/pid"; over=; w=;
@@ -76,9 +75,9 @@ final class Scripts {
             """)
             .replace("WATCH", WATCH);
 
-    // ends a wait for the act when the time is over, or when its own sleep was ended. URG harms nobody: whoever waited
-    // may be
-    // gone, and another process may have its number. Both outputs are closed, or the channel would stay open with them
+    // Ends the launcher's wait when the time is up, or when the timer's sleep is killed. It sends URG, which is
+    // harmless if the launcher has exited and its pid was reused. The timer closes both of its outputs, which would
+    // otherwise keep the channel open.
     private static final String TIMER = oneLine(
             """
             (x=; trap 'x=1' TERM;
@@ -87,9 +86,8 @@ final class Scripts {
             fi; done; [ -n "$x" ] || kill -URG $$) >&- 2>&- &
             """);
 
-    // an act that has ended without a sign of its beginning has not begun. A timer that has rung is not ended: another
-    // process
-    // may have its number
+    // Starts an act or attaches to it. An act that ends without writing its pid never ran, and is reported as lost. A
+    // timer that has fired is not killed, because its pid may have been reused.
     private static final String LAUNCH = oneLine(
                     """
             leader=$1; id=$2; size=$3; limit=$4; polls=$5; cap=$6; kind=$7; line=$8; shift 8; n=0;
@@ -137,7 +135,7 @@ final class Scripts {
             """)
             .replace("TIMER", TIMER);
 
-    // all stand still before any of them is ended: none has the time to start another and be gone
+    // suspends all processes before killing any, so that none can fork a child and exit in between
     private static final String STOP = oneLine(
             """
             p=$1; x=$2; shift 2; LC_ALL=C; export LC_ALL; PATHS
@@ -156,7 +154,7 @@ final class Scripts {
 
     private Scripts() {}
 
-    /** A read: replaces the login shell, so that the mark is on the command itself. */
+    /** Builds the line for a read. It replaces the login shell, so that the top process carries the mark. */
     static String read(Command command, boolean sudo) {
         return AnyShell.line("exec " + (sudo ? "sudo -n " : "") + "env LC_ALL=C " + CommandLine.MARK + "="
                 + command.id() + " sh -c " + CommandLine.quote(BEGIN + PATHS + command.line()));
@@ -177,17 +175,17 @@ final class Scripts {
         return script(LAUNCH, sudo, arguments);
     }
 
-    /** Ends what belongs to one id, or to all ids that begin so; prints how many processes are left. */
+    /** Builds a script that ends the processes of one id or of an id prefix, and prints how many remain. */
     static String stop(String id, boolean exactly, boolean sudo) {
         return script(STOP, sudo, List.of(id, exactly ? "1" : ""));
     }
 
-    /** Removes what is kept of these acts. */
+    /** Builds a script that removes the directories of these acts. */
     static String remove(Collection<String> ids, boolean sudo) {
         return script(REMOVE, sudo, kept(ids));
     }
 
-    /** Where a node keeps what there is of these acts. */
+    /** Returns the directories of these acts on the node. */
     private static List<String> kept(Collection<String> ids) {
         return ids.stream().map(id -> ".quiesce/" + id).toList();
     }

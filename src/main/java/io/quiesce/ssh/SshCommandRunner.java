@@ -34,25 +34,25 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs commands over SSH.
  *
- * <p>A read is attached to its channel and killed on the node at its deadline. An act is detached: it lives in
- * {@code .quiesce/<id>} in the login's home directory, in a session of its own, and is started by whoever makes that
- * directory first; running it again attaches to it. Connections are kept and shared; see {@link SshSettings}.
+ * <p>A read is attached to its channel and is killed on the node at its deadline. An act runs detached, in its own
+ * session, and keeps its state in {@code ~/.quiesce/<id>}. The launch that creates this directory starts the act, and
+ * later launches attach to it. Connections are pooled; see {@link SshSettings}.
  *
- * <p>Nothing a host printed is logged.
+ * <p>The output of a host is never logged.
  */
 public final class SshCommandRunner implements CommandRunner, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(SshCommandRunner.class);
     private static final Pattern ID_PREFIX = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
-    // TERM, a second; KILL, half a second; and a busy node
+    // allows one second for TERM, half a second for KILL, and the rest for a busy node
     private static final Duration STOP = Duration.ofSeconds(12);
-    // whoever interrupts a read must not wait for a node that does not answer: the kill goes on without its caller
+    // how long an interrupted caller waits for the kill of its read, which then continues in the background
     private static final Duration INTERRUPTED = Duration.ofMillis(1500);
-    // for what is still to be removed when the runner is closed
+    // how long close() waits for pending removals
     private static final Duration FAREWELL = Duration.ofSeconds(5);
     private static final Duration GRACE = Duration.ofSeconds(2);
     private static final Duration FIRST_LOOK = Duration.ofMillis(500);
-    // a shutdown waits for a second, and is then refused or not
+    // a shutdown command waits one second before the host accepts or refuses it
     private static final Duration LAST_LOOK = Duration.ofMillis(2500);
 
     private final Function<Target, Optional<Node>> nodes;
@@ -62,7 +62,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     private final Consumer<Set<String>> removed;
     private final BooleanSupplier mayAct;
 
-    /** @param nodes finds a node; asked for each command */
+    /** @param nodes looks up a node; called for each command */
     public SshCommandRunner(Function<Target, Optional<Node>> nodes, SshSettings settings) {
         this(nodes, settings, ids -> {});
     }
@@ -72,9 +72,9 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     }
 
     /**
-     * @param removed told the ids of acts that were to be forgotten, and of which their nodes keep nothing any more
-     * @param mayAct asked at the last moment before an act is sent, when its connection is open: an engine that stood still
-     *     for long has been taken for dead, and another may be at the same act, or past it
+     * @param removed receives the ids of forgotten acts once their directories have been removed from the nodes
+     * @param mayAct checked just before an act is sent, with the connection already open. An engine that stalled for
+     *     long is presumed dead, and another engine may have started or finished the same act
      */
     public SshCommandRunner(
             Inventory inventory, SshSettings settings, Consumer<Set<String>> removed, BooleanSupplier mayAct) {
@@ -129,12 +129,12 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     }
 
     /**
-     * Runs a read on a host that is no node, such as one from which management controllers are reached. Its key is checked
-     * like any other, and nothing runs there through sudo.
+     * Runs a read on a host that is not a node, such as the gateway to the management controllers. The host key is
+     * checked as usual. Never uses sudo.
      *
-     * @param host where, and who logs in
-     * @param like a node's access, whose identity, known hosts, time limit and jump host are used
-     * @throws IllegalArgumentException if the command is no read: what such a host keeps of an act, nobody would remove
+     * @param host the address and the login user
+     * @param like a node's access, whose identity, known hosts, timeout and jump host are used
+     * @throws IllegalArgumentException if the command is not a read; an act's directory would never be removed there
      */
     public CommandResult runOn(SshAccess.Jump host, SshAccess like, Command command) {
         if (command.kind() != Command.Kind.READ) {
@@ -147,7 +147,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     @Override
     public void forget(Target target, String id) {
         requireId("what to forget", id);
-        // a node that left the inventory keeps what it keeps
+        // if the node has left the inventory, the act's directory stays on it
         nodes.apply(target)
                 .ifPresent(node ->
                         forgotten.add(Endpoint.of(target, node), id, node.ssh().sudo()));
@@ -190,7 +190,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         connections.close();
     }
 
-    /** What is removed on a node is named by it: nothing empty, no path. */
+    /** The id names a directory to delete on the node, so it must be neither empty nor a path. */
     private static void requireId(String what, String id) {
         if (!ID_PREFIX.matcher(id).matches()) {
             throw new IllegalArgumentException("%s is '%s', expected %s".formatted(what, id, ID_PREFIX.pattern()));
@@ -228,7 +228,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         return notRun.isPresent() ? notRun.get() : result(endpoint, exec, ending);
     }
 
-    /** As {@link #kill}, for a caller that was told to stop; its interrupt flag is set again. */
+    /** Like {@link #kill}, but waits only briefly, for an interrupted caller. Restores the interrupt flag. */
     private int killSoon(Endpoint endpoint, String id, boolean sudo) {
         try {
             return connections
@@ -243,7 +243,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         }
     }
 
-    /** Ends one read; the caller's interrupt flag is clear. Says how many of its processes are left, -1 for unknown. */
+    /** Kills a read and returns how many processes remain, or -1 if unknown. The interrupt flag must be clear. */
     private int kill(Endpoint endpoint, String id, boolean sudo) {
         CommandResult result = plain(endpoint, Scripts.stop(id, true, sudo), STOP);
         if (result instanceof Exited exited
@@ -256,7 +256,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         return -1;
     }
 
-    /** Sends one of our own lines and waits; what is late is left alone. */
+    /** Runs one of the runner's own scripts. A script that misses the deadline is not killed. */
     private CommandResult plain(Endpoint endpoint, String request, Duration deadline) {
         long begin = System.nanoTime();
         try (Exec exec = connections.send(endpoint, new Request(request, "", settings.outputCapBytes()), deadline)) {
@@ -365,7 +365,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         }
     }
 
-    /** Whoever keeps the account may be unable to write just now; what is removed once more is no trouble. */
+    /** Reports removed acts. Ignores a listener that fails to record them, because a second removal is harmless. */
     private void tell(Set<String> ids) {
         try {
             removed.accept(ids);
@@ -374,7 +374,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         }
     }
 
-    /** One launch of an act, or one more look at it. */
+    /** One call that launches an act, or attaches to an act launched earlier. */
     private final class Act {
         private final Endpoint endpoint;
         private final boolean sudo;
@@ -382,7 +382,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         private final boolean atOnce;
         private final Forgotten.Batch batch;
 
-        /** @param batch what it removes from its host before it begins */
+        /** @param batch the forgotten acts whose directories the launch removes first */
         Act(Endpoint endpoint, boolean sudo, Command command, Forgotten.Batch batch) {
             this.endpoint = endpoint;
             this.sudo = sudo;
@@ -398,7 +398,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
                         case LONG_ACT -> FIRST_LOOK;
                         default -> command.deadline();
                     };
-            // its node keeps sixteen times as much on disk
+            // the node keeps up to sixteen times the cap on disk
             int cap = Math.min(settings.outputCapBytes(), SshSettings.OF_AN_ACT_BYTES);
             String request = Scripts.launch(command, patience, cap, sudo, batch.ids());
             long begin = System.nanoTime();
@@ -408,7 +408,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
                     command.deadline(),
                     mayAct)) {
                 begin = System.nanoTime();
-                // once sent, what is left of these for want of an answer is left to stop: they may be running anew
+                // Never resend this removal, since the ids may be running again. Any leftovers are for stop().
                 forgotten.removed(batch);
                 try {
                     Exec.Ending ending = exec.await(begin + patience.plus(GRACE).toNanos());

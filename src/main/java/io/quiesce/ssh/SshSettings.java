@@ -5,21 +5,21 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * How patient and how wide the SSH side is; {@link #DEFAULTS} suits two cores and a thousand nodes.
+ * The timeouts and limits of SSH connections. {@link #DEFAULTS} suits two cores and a thousand nodes.
  *
- * <p>A peer that falls silent is given up within 30 s, wherever it does: settings that take longer are refused.
+ * <p>A silent peer must be detected within 30 s, in any phase. The constructor rejects settings that take longer.
  *
- * @param outputCapBytes how much of each stream is kept at most, in bytes, 1 KiB to 64 MiB; length and hash cover all of it.
- *     The default holds the list of 100,000 volumes. All streams share the {@link Room} for what is longer than 1 MiB
- * @param connectsAtOnce how many connections are being opened at the same time, at least 1; about 8 per core
+ * @param outputCapBytes how many bytes of each stream are kept, 1 KiB to 64 MiB; length and hash cover the whole
+ *     stream. The default holds a list of 100,000 volumes. Beyond 1 MiB, all streams share one {@link Room}
+ * @param connectsAtOnce how many connections may be opened at the same time, 1 to 1000; about 8 per core
  * @param channelsPerConnection how many commands share one connection, 1 to 10; a server's own limit is 10 by default
  * @param idleClose how long an unused connection is kept
  * @param banner how long a server may be silent after it accepted the connection
  * @param keyExchange how long the key exchange may take
  * @param login how long the login may take
  * @param reply how long a server may take to answer a request on an open connection
- * @param keepAliveInterval how often a silent server is asked whether it is still there, in whole seconds
- * @param keepAliveCount how many such questions may stay unanswered before the connection is given up
+ * @param keepAliveInterval the time between keep-alive requests to a silent server, in whole seconds
+ * @param keepAliveCount how many keep-alive requests may stay unanswered before the connection is dropped
  * @param close how long closing may take
  */
 public record SshSettings(
@@ -35,7 +35,7 @@ public record SshSettings(
         int keepAliveCount,
         Duration close) {
 
-    /** So much of each stream of an act is kept at most. */
+    /** The maximum number of bytes kept of each stream of an act. */
     static final int OF_AN_ACT_BYTES = 1 << 20;
 
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(30);
@@ -73,12 +73,12 @@ public record SshSettings(
         noticed("before the command", reply.plus(longest(banner, keyExchange, login)));
     }
 
-    /** After which silence at most the peer of an open connection is given up. */
+    /** Returns the longest silence before an open connection is dropped. */
     Duration untilMissed() {
         return untilMissed(keepAliveInterval, keepAliveCount);
     }
 
-    /** It may have fallen silent just after an answer, and is missed when one question more would be due. */
+    /** Adds one interval, because the peer may fall silent just after it has answered a keep-alive request. */
     private static Duration untilMissed(Duration interval, int count) {
         return interval.multipliedBy(count + 1L);
     }
@@ -95,7 +95,7 @@ public record SshSettings(
         }
     }
 
-    /** From the connect to the end of the login, whatever is silent on the way. */
+    /** Returns the overall timeout from the TCP connect to the end of the login. */
     Duration untilLoggedIn(Duration connect) {
         return connect.plus(banner).plus(keyExchange).plus(login);
     }

@@ -10,10 +10,12 @@ import java.util.HexFormat;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one stream to its end: keeps its beginning, counts and hashes all of it. May be asked while it reads. */
+/**
+ * Reads a whole stream, keeps the first bytes, and counts and hashes all. Other threads may query it meanwhile.
+ */
 final class Tally implements Runnable {
 
-    /** Each stream keeps so much, whatever the others do; beyond it all share what room there is. */
+    /** The bytes that each stream may keep without drawing on the shared {@link Room}. */
     static final int OWN_BYTES = SshSettings.OF_AN_ACT_BYTES + LaunchReply.ROOM;
 
     private final InputStream stream;
@@ -30,9 +32,9 @@ final class Tally implements Runnable {
 
     /**
      * @param cap how many bytes to keep at most
-     * @param room from which it takes what it keeps beyond {@value #OWN_BYTES} bytes
-     * @param begin what stands before the first byte that counts; empty if all count
-     * @param changed called when something was read and at the end
+     * @param room the shared budget for any bytes beyond the first {@value #OWN_BYTES}
+     * @param begin the marker that precedes the command's output; empty if all bytes are output
+     * @param changed called after each read and at the end
      */
     Tally(InputStream stream, int cap, Room room, String begin, Runnable changed) {
         this.stream = stream;
@@ -68,7 +70,7 @@ final class Tally implements Runnable {
         } catch (IOException e) {
             end(e);
         } catch (RuntimeException | Error e) {
-            // or somebody would wait until the deadline for a thread that is gone
+            // otherwise the caller would wait until the deadline for a reader thread that has died
             end(new IOException("Quiesce could not read on: " + e, e));
             throw e;
         } finally {
@@ -93,7 +95,7 @@ final class Tally implements Runnable {
         kept.add(chunk, from, granted(Math.min(n, cap - kept.length())));
     }
 
-    /** How many of the next bytes are kept. Where the room ends, the text ends too: it must have no hole. */
+    /** Returns how many of the next bytes to keep. Stops for good once the budget runs out, to avoid a gap. */
     private int granted(int wanted) {
         int shared = kept.length() + wanted - Math.max(kept.length(), OWN_BYTES);
         if (wanted <= 0 || shared <= 0) {
@@ -108,7 +110,7 @@ final class Tally implements Runnable {
         return granted;
     }
 
-    /** The answer was read: others may have the room. Nothing more is kept. */
+    /** Gives the reserved bytes back to the {@link Room}. Later output is not kept. */
     synchronized void release() {
         room.giveBack(taken);
         taken = 0;
@@ -124,17 +126,17 @@ final class Tally implements Runnable {
         return ended;
     }
 
-    /** What broke the stream; null while it is read and after an orderly end. */
+    /** Returns the exception that broke the stream; null while reading and after a normal end. */
     synchronized @Nullable IOException failure() {
         return failure;
     }
 
-    /** How much has arrived, counted or not: it grows as long as something is written. */
+    /** Returns the bytes received so far. Includes the preamble until the start marker has arrived. */
     synchronized long length() {
         return length + (preamble == null ? 0 : preamble.length());
     }
 
-    /** What was said while nothing counted yet; empty once something does. */
+    /** Returns the preamble while the start marker is still awaited; otherwise empty. */
     synchronized Optional<String> unbegun() {
         return Optional.ofNullable(preamble).map(Preamble::text);
     }

@@ -12,14 +12,14 @@ import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sockets that do not wait: without Nagle's algorithm, and without delayed acknowledgements while a session is set up.
+ * Creates low-latency sockets: no Nagle's algorithm, and no delayed acknowledgements while a session is set up.
  *
- * <p>Each of the two costs about 45 ms per login and per command otherwise, fifteen times the command itself (the field
- * notes on SSH, "where the time goes").
+ * <p>Each of the two would add about 45 ms per login and per command, fifteen times the cost of the command itself.
+ * Source: the field notes on SSH, "where the time goes".
  */
 final class TunedSockets extends SocketFactory {
 
-    // version, key exchange, login and the first command take about a dozen
+    // version exchange, key exchange, login and the first command take about a dozen reads
     private static final int READS = 40;
 
     private static final long SILENT_NANOS = 1_000_000_000;
@@ -58,7 +58,7 @@ final class TunedSockets extends SocketFactory {
         return socket;
     }
 
-    /** For how long nothing was heard on a socket of this factory; zero if nobody reads it, and for any other. */
+    /** Returns the time since the socket last received data; zero if it is unread or not from this factory. */
     Duration silence(@Nullable Socket socket) {
         long heard = socket instanceof QuickSocket quick ? quick.heard : 0;
         return heard == 0 ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - heard);
@@ -68,8 +68,8 @@ final class TunedSockets extends SocketFactory {
         private volatile long heard;
 
         /**
-         * What a silent peer has not taken yet must not reach it later: the kernel would go on sending for minutes, and a
-         * launch could arrive after the act was begun anew, or after it was ended.
+         * Discards unsent data if the peer is silent. Otherwise the kernel would keep retransmitting for minutes. A
+         * launch could then arrive after its act was restarted or stopped.
          */
         @Override
         public synchronized void close() throws IOException {
@@ -88,7 +88,7 @@ final class TunedSockets extends SocketFactory {
         }
     }
 
-    /** Notes when something was heard, and acknowledges at once during the first reads; the kernel falls back by itself, so each read asks anew. */
+    /** Records when data arrives. Sets TCP_QUICKACK before each of the first reads, because the kernel resets it. */
     private static final class QuickStart extends FilterInputStream {
         private final QuickSocket socket;
         private int reads;

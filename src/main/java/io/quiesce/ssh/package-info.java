@@ -1,10 +1,9 @@
 /**
- * Runs commands on hosts over SSH: sessions, host keys, reads that end with their connection, and acts that outlive
- * it.
+ * Runs commands on hosts over SSH: sessions, host keys, reads attached to their connection, and detached acts.
  *
  * <p>This package may know {@code command}, {@code inventory} and the SSH library. It must not know Camunda, the
  * database or the web. Only {@code start} may know this package: other callers could send a command without a line in
- * the transcript. What a host prints goes to the caller, never into the log.
+ * the transcript. A host's output goes to the caller, never into the log.
  *
  * <ul>
  *   <li>Each command has its id in its environment, and all its children inherit this mark. So the runner finds every
