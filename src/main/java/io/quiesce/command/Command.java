@@ -6,18 +6,17 @@ import java.util.regex.Pattern;
 /**
  * One command line for a node.
  *
- * <p>The line is a script for {@code /bin/sh}; build it with {@link CommandLine}, which quotes. It runs with
- * {@code LC_ALL=C}, without a terminal, in the home directory of the login user. Only a request to the node's power
- * control ({@link Kind#POWER}) reaches no shell.
+ * <p>The line is a script for {@code /bin/sh}. Build it with {@link CommandLine}, which quotes the arguments. It runs
+ * with {@code LC_ALL=C}, without a terminal, in the home directory of the login user. A {@link Kind#POWER} request goes
+ * to the node's power control instead of a shell.
  *
- * @param id names this command on its node and in the transcript: letters, digits, {@code .}, {@code _} and {@code -}.
- *     Stable when a step is repeated after a crash, so that an act is launched once; different for each round of a loop
- * @param line what the shell runs, or what the power control is asked for
- * @param input what the command reads from standard input; empty for nothing
- * @param kind whether it reads or acts
- * @param deadline how long the command may take, counted from the moment it is sent. A read is killed then, with its
- *     whole process group. For an act it is only how long this call waits: the act goes on, and its end is collected by
- *     running the same command again. What a power control was sent may take effect later
+ * @param id names the command on its node and in the transcript: letters, digits, {@code .}, {@code _} and {@code -}.
+ *     Stays the same when a step is repeated after a crash, so that an act starts once. Differs per round of a loop
+ * @param line the script for the shell, or the request to the power control
+ * @param input the text for standard input; empty for none
+ * @param deadline how long the command may take after it is sent. A read is then killed with all its processes. An act
+ *     keeps running, and the caller collects its result by running the same command again. A power request may still
+ *     take effect after the deadline
  */
 public record Command(String id, String line, String input, Kind kind, Duration deadline) {
 
@@ -27,27 +26,27 @@ public record Command(String id, String line, String input, Kind kind, Duration 
     public enum Kind {
         /** A read: attached to the connection, killed at its deadline, repeated freely. */
         READ,
-        /** An act: detached from the connection and started exactly once for its id, whatever happens to the line. */
+        /** An act: detached from the connection and started exactly once per id, even if the connection breaks. */
         ACT,
         /**
-         * An act after which the node is gone, such as a shutdown. It is started once like any other act, but the caller
-         * is answered within seconds: {@code Exited(0)} says that it was started, another code that it failed right away. It
-         * removes what it keeps on the node by itself once its line has exited 0.
+         * An act that takes the node down, such as a shutdown. It starts once like any act, but the call returns within
+         * seconds. {@code Exited(0)} means that the act started; another code means that it failed right away. The act
+         * removes its own files from the node once it has exited with 0.
          */
         LAST_ACT,
         /**
-         * An act that may take hours. It is started once like any other act, but the caller is answered at once: {@code
-         * Exited(0)} says that it runs, or has ended well; asked again, another code says that it has failed since.
+         * An act that may take hours. It starts once like any act, but the call returns at once. {@code Exited(0)}
+         * means that the act is running or has succeeded. If it fails later, the next call returns its exit code.
          */
         LONG_ACT,
         /**
-         * A request to the node's power control: the line is one of the few that {@code io.quiesce.power} knows, such as
-         * {@code power on}. Each call sends it once at most, whatever its id; asking again for what is so already changes
-         * nothing. The node keeps nothing of it.
+         * A request to the node's power control. The line is one that {@code io.quiesce.power} knows, such as {@code
+         * power on}. Each call sends the request at most once, regardless of its id. Requesting the current state
+         * changes nothing. Nothing is stored on the node.
          */
         POWER;
 
-        /** Whether it is started once for its id, and kept on its node until it is forgotten. */
+        /** Whether the command starts once per id, and its node keeps the result until it is forgotten. */
         public boolean isAct() {
             return this == ACT || this == LAST_ACT || this == LONG_ACT;
         }

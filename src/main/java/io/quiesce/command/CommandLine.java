@@ -8,7 +8,7 @@ public final class CommandLine {
     /** The environment variable that holds the command's id in each of its processes. */
     public static final String MARK = "QUIESCE_COMMAND";
 
-    /** Stands in the environment of what is meant to stay, so that it does not count as a child of its command either. */
+    /** The environment variable that marks a daemon as meant to stay, even though it descends from a command. */
     private static final String LEAVES = "QUIESCE_LEAVES";
 
     private CommandLine() {}
@@ -28,15 +28,15 @@ public final class CommandLine {
     }
 
     /**
-     * As {@link #of(String, String...)}, for a program that leaves a daemon behind which is meant to stay: the mark by
-     * which {@link CommandRunner#stop} finds what belongs to a command is taken off it, and another put on.
+     * Like {@link #of(String, String...)}, for a program that starts a daemon which must keep running. Replaces {@link
+     * #MARK} with another variable, so that {@link CommandRunner#stop} spares the daemon.
      */
     public static String leavingDaemon(String program, String... arguments) {
         return "env -u " + MARK + " " + LEAVES + "=1 " + of(program, arguments);
     }
 
     /**
-     * One argument in single quotes, or bare when it holds nothing a shell reads.
+     * Puts an argument in single quotes, unless it consists only of characters that are safe in a shell.
      *
      * @throws IllegalArgumentException if the text holds a NUL, which no argument can carry
      */

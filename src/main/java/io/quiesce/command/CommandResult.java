@@ -2,55 +2,55 @@ package io.quiesce.command;
 
 import java.time.Duration;
 
-/** How a command ended. The border between "never sent" and "effect unknown" lies exactly before the exec request. */
+/** How a command ended. A failure before the exec request means "never sent"; a later one, "effect unknown". */
 public sealed interface CommandResult {
 
     /**
-     * It ran and answered.
+     * The command ran and returned an exit code.
      *
-     * @param code the exit code; 128 plus the signal's number when a signal ended it
+     * @param code the exit code; 128 plus the signal's number when a signal ended the command
      */
     record Exited(int code, Output out, Output err) implements CommandResult {
         public boolean ok() {
             return code == 0;
         }
 
-        /** Whether the program has ended by itself. A shell exits with 126 or more if it could not run it, or if a signal ended it. */
+        /** Whether the program ended by itself. Codes from 126 mean that it could not run or was ended by a signal. */
         public boolean hasRun() {
             return code < 126;
         }
 
-        /** Whether the program itself has answered: timeout(1) exits with 124 if it did not. */
+        /** Whether the exit code is the program's own. Also excludes 124, with which timeout(1) reports a timeout. */
         public boolean isAnswer() {
             return code != 124 && hasRun();
         }
     }
 
-    /** It was never sent; sending it is safe, unless {@code reason} says that trying again cannot help. */
+    /** The command never started, so a retry is safe. {@link Reason#mayPass} tells whether a retry can help. */
     record NotStarted(Reason reason, String why) implements CommandResult {
 
-        /** A run may outlive what the inventory says, so this is an outcome and no fault of the caller. */
+        /** The inventory may change during a run, so a missing node is a result and not an error of the caller. */
         public static NotStarted noSuchNode(Target target) {
             return new NotStarted(Reason.NO_SUCH_NODE, "the inventory has no node " + target);
         }
     }
 
     /**
-     * It was sent and did not answer in time. A read was killed; an act goes on.
+     * The command was sent and did not finish in time. A read was killed; an act keeps running.
      *
-     * @param left how many of its processes were still there after the kill; -1 when the node could not be asked, and
-     *     for an act, which is not killed
+     * @param left how many of the command's processes survived the kill; -1 if the node could not be asked, and for an
+     *     act, which is not killed
      */
     record TimedOut(Duration after, Output out, Output err, int left) implements CommandResult {}
 
-    /** It was sent and the line broke before the answer: effect unknown. */
+    /** The command was sent, but the connection broke or no exit code was left. Its effect is unknown. */
     record ConnectionLost(String why, Output out, Output err) implements CommandResult {}
 
     /** Why a command was not started. */
     enum Reason {
         /** No route, or no answer to a connect: nothing at all answers there. */
         UNREACHABLE,
-        /** Something accepts the connection and then says nothing: a host that hangs does so. */
+        /** The host accepts the connection and then sends nothing. This is typical of a host that hangs. */
         SILENT,
         /** The port is closed: something answers, but no SSH server. */
         REFUSED,
@@ -60,11 +60,11 @@ public sealed interface CommandResult {
         HOST_KEY_UNKNOWN,
         /** The host key differs from the known one: nothing is sent. */
         HOST_KEY_CHANGED,
-        /** Another machine answers there than the one that is meant: nothing is sent. */
+        /** A different machine than the expected one answers at the address: nothing is sent. */
         WRONG_MACHINE,
         /** The inventory has no such node: it was taken out, or its cluster was renamed, since the run began. */
         NO_SUCH_NODE,
-        /** Nobody got as far as the node: its name is not known, or its jump host is away or lets nobody through. */
+        /** The node was never contacted: its name does not resolve, or its jump host is down or does not forward. */
         NO_WAY,
         /** The connection broke, or no channel could be opened, before the command was sent. */
         BROKEN,

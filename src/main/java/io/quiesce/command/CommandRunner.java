@@ -1,38 +1,46 @@
 package io.quiesce.command;
 
 /**
- * Runs command lines on nodes. Safe for use by many threads; {@link #run} blocks its caller until the command has
- * answered, its deadline has passed or the line is cut. It never throws for anything a node or a network does.
+ * Runs command lines on nodes. Thread-safe. {@link #run} blocks until the command finishes, its deadline passes or the
+ * connection breaks. Failures of a node or the network are returned as results, never thrown.
  *
- * <p>An interrupt of the calling thread ends the wait: a read is killed on its node, an act goes on. A caller that was
- * interrupted is not held for long by a node that does not answer: the kill may go on without it. The interrupt flag is set
- * again.
+ * <p>A step gets its runner from its assignment:
+ *
+ * <pre>{@code
+ * Command command = Command.read("kernel", CommandLine.of("uname", "-r"), Duration.ofSeconds(10));
+ * CommandResult result = assignment.runner().run(new Target("lab", "node1"), command);
+ * String message = result instanceof CommandResult.Exited exited && exited.ok()
+ *         ? "kernel " + exited.out().text().strip()
+ *         : "kernel unknown: " + Reading.why(result);
+ * }</pre>
+ *
+ * <p>An interrupt of the calling thread ends the wait: a read is killed on its node, and an act keeps running. If the
+ * node does not answer promptly, the kill continues in the background. The interrupt flag is restored.
  */
 public interface CommandRunner {
 
     /**
-     * Runs a command on a node and says how it ended. An act whose id ran before is not started again: its result is
-     * answered, or its end awaited, until it is forgotten. To a node that the inventory does not have nothing is sent.
+     * Runs a command on a node. An act whose id ran before does not start again until {@link #forget} is called. The
+     * call returns or awaits that act's result instead. Nothing is sent to a node that is not in the inventory.
      */
     CommandResult run(Target target, Command command);
 
     /**
-     * Says that the outcome of an act is stored: what its node keeps of it may be removed. Cheap and never fails; the
-     * removal happens with a later command to that node, with {@link #stop}, or by itself a while after the last command
-     * there. Running the same id afterwards starts it anew, so this is also the way to free an id whose act was lost with its node.
+     * Allows the removal of an act's files from its node, once the caller has stored the outcome. The call is cheap and
+     * does not contact the node. The files are removed with a later act, by {@link #stop}, or in the background.
+     * Afterwards the same id starts a new act, so this also frees the id of an act that was lost with its node.
      */
     void forget(Target target, String id);
 
     /**
-     * Ends every process that belongs to commands whose id begins with {@code idPrefix}: first asked, then killed, also
-     * those that left their process group or session, or that ignore being asked; then removes what these commands keep on
-     * the node, unless a process was left. A daemon started by an act is one of its processes, unless {@link
-     * CommandLine#leavingDaemon} started it. What has both cleared its environment and outlived its parent is not known
-     * any more.
+     * Ends all processes of the commands whose id begins with {@code idPrefix}, first with TERM and then with KILL.
+     * This includes processes that left their process group or session. It also includes daemons, unless {@link
+     * CommandLine#leavingDaemon} started them. A process that has both cleared its environment and outlived its parent
+     * cannot be found. If no process remains, the files of these commands are removed from the node.
      *
-     * @return {@code Exited(0)} with the number of processes left as the last line of its output, or why the node could
-     *     not be asked
-     * @throws IllegalArgumentException if the prefix is empty or is none of an id: an empty prefix never means "all"
+     * @return {@code Exited(0)} with the number of remaining processes as the last line of output, or the reason why
+     *     the node could not be asked
+     * @throws IllegalArgumentException if no id can begin with the prefix, or if it is empty; empty never means "all"
      */
     CommandResult stop(Target target, String idPrefix);
 }

@@ -12,20 +12,17 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 
 /**
- * Does one thing on a set of nodes at the same time. Each caller has a width of its own: nodes that keep one waiting hold
- * up nobody else, as long as the executor has threads.
+ * Runs one function on several nodes in parallel. The concurrency limit applies per call. Slow nodes therefore delay no
+ * other caller, as long as the executor has free threads.
  *
- * <p>An interrupt of the caller is passed on to all that are still at work.
+ * <p>Interrupting the caller interrupts all of its running tasks.
  */
 public final class FanOut {
 
     private final Executor executor;
     private final int width;
 
-    /**
-     * @param executor where it is done
-     * @param width at how many nodes one caller is at the same time, at least 1
-     */
+    /** @param width the maximum number of nodes that one call handles at the same time, at least 1 */
     public FanOut(Executor executor, int width) {
         if (width < 1) {
             throw new IllegalArgumentException("the width is %d, expected 1 or more".formatted(width));
@@ -65,7 +62,7 @@ public final class FanOut {
             Thread.currentThread().interrupt();
             throw (CancellationException) new CancellationException("stopped while waiting for nodes").initCause(e);
         } finally {
-            // first: who is interrupted must not go on with the next
+            // clear the queue first, so that an interrupted worker cannot pick up the next task
             waiting.clear();
             tasks.values().forEach(task -> task.cancel(true));
         }

@@ -12,17 +12,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A command line with named places for values, such as {@code rbd ls {{pool}}}. A value reaches the program as one argument,
- * whatever is in it; several values as one argument each. Pure.
+ * A command line with named placeholders, such as {@code rbd ls {{pool}}}. Each value reaches the program as one
+ * argument, whatever characters it contains. Pure.
  *
- * <p>What is put in is quoted here. So a place may stand neither within quotes nor where the shell reads quotes otherwise: in a
- * comment a line break would end it, and sums know no quotes. Where {@code $'…'} ends, only some shells look for a backslash.
+ * <p>This class quotes the values, so it rejects a placeholder where quoting is unsafe, such as inside quotes. In a
+ * comment, a newline in the value would end the comment. Arithmetic does not honour quotes. After {@code $'}, shells
+ * disagree on whether a backslash escapes the closing quote.
  */
 public final class FilledLine {
 
     private static final Pattern PLACE = Pattern.compile("\\{\\{ *([A-Za-z][A-Za-z0-9_]{0,63}) *}}");
 
-    /** Within quotes they belong to a template of Go, by which Docker and others are told what to print. */
+    /** Inside quotes these names are not placeholders but keywords of a Go template, as in Docker's output formats. */
     private static final Set<String> OF_GO = Set.of("break", "continue", "else", "end");
 
     /** Characters that end a word of the shell. */
@@ -43,7 +44,7 @@ public final class FilledLine {
         this.places = places(line);
     }
 
-    /** A line as a diagram gives it. */
+    /** Parses a line as written in a diagram. */
     public static FilledLine of(String line) {
         return new FilledLine(line);
     }
@@ -57,7 +58,7 @@ public final class FilledLine {
         return List.copyOf(places);
     }
 
-    /** The names of the values that it needs, in their order. */
+    /** Returns the names of the placeholders, in order of appearance. */
     public Set<String> names() {
         return ofShell().stream().map(Place::name).collect(Collectors.toCollection(LinkedHashSet::new));
     }
@@ -68,7 +69,7 @@ public final class FilledLine {
                 .toList();
     }
 
-    /** Why a place stands where no value can be put in safely, a sentence without its full stop; empty if none does. */
+    /** Describes the first unsafely placed placeholder, in a sentence without a full stop; empty if all are safe. */
     public Optional<String> fault() {
         return ofShell().stream().flatMap(place -> fault(place).stream()).findFirst();
     }
@@ -83,7 +84,7 @@ public final class FilledLine {
                 .map(what -> "'%s' stands within %s; write it outside, it is quoted anyway".formatted(written, what));
     }
 
-    /** Within what the end of a text stands, if no value is safe there; a command in {@code $(…)} begins anew. */
+    /** Names the unsafe context at the end of the text, if any. Quoting starts afresh inside {@code $(…)}. */
     private static Optional<String> around(String text) {
         StringBuilder open = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
@@ -99,7 +100,7 @@ public final class FilledLine {
             } else if (c == '\'' && before == '$' && in != '"') {
                 return Optional.of("what follows $'");
             } else if (in == '(' && text.startsWith("case ", i) && ENDS.indexOf(before) >= 0) {
-                // its patterns end with a parenthesis that nothing opens
+                // case patterns end with an unmatched parenthesis
                 return Optional.of("'case' within '(…)'");
             } else if (c == in && c != '(' || c == ')' && (in == '(' || in == SUM)) {
                 open.setLength(open.length() - 1);
@@ -123,10 +124,10 @@ public final class FilledLine {
     }
 
     /**
-     * The line that is sent.
+     * Returns the line to send, with all placeholders filled.
      *
-     * @param values each with at least one text
-     * @throws IllegalArgumentException if a value is missing, empty, or cannot stand where its place is
+     * @param values at least one value for each placeholder, by name
+     * @throws IllegalArgumentException if a placeholder has no value, or its values cannot be inserted safely
      */
     public String with(Map<String, List<String>> values) {
         return shown(values, name -> {
@@ -135,10 +136,10 @@ public final class FilledLine {
     }
 
     /**
-     * The line as people read it before all values are known.
+     * Returns a preview of the line, for which some values may still be unknown.
      *
-     * @param gap what stands for a value that only a later step tells, by its name
-     * @throws IllegalArgumentException if a value cannot stand where its place is
+     * @param gap maps a placeholder's name to the text shown until a later step supplies the value
+     * @throws IllegalArgumentException if a value cannot be inserted safely
      */
     public String shown(Map<String, List<String>> values, Function<String, String> gap) {
         fault().ifPresent(why -> {
@@ -150,7 +151,7 @@ public final class FilledLine {
         });
     }
 
-    /** As a text for people, where each value stands as it is. A place without a value stays as it is written. */
+    /** Fills in the values unquoted, for people to read. A placeholder without a value stays as written. */
     public String asText(Map<String, List<String>> values) {
         return filled(
                 places,
@@ -177,7 +178,7 @@ public final class FilledLine {
         return values.stream().map(FilledLine::argument).collect(Collectors.joining(" "));
     }
 
-    /** In quotes also where none seem to be needed: a word such as {@code if}, or {@code 2} before {@code >}, means something. */
+    /** Quotes every value. Even a plain word can be shell syntax, such as {@code if}, or {@code 2} before {@code >}. */
     private static String argument(String value) {
         String quoted = CommandLine.quote(value);
         return quoted.equals(value) ? "'" + value + "'" : quoted;

@@ -1,9 +1,9 @@
 package io.quiesce.command;
 
-/** Whoever is told how a node was seen, as soon as somebody has looked. */
+/** A listener that learns the state of a node as soon as the node has been probed. */
 @FunctionalInterface
 public interface Lookout {
 
-    /** The node was seen so; {@link NodePresence#DOWN} is told only where its power control, if it has one, agrees. */
+    /** Reports the node's state. It is {@link NodePresence#DOWN} only if the power control, if any, agrees. */
     void saw(Target target, NodePresence presence);
 }

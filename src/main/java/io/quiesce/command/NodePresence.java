@@ -11,8 +11,8 @@ public enum NodePresence {
     UNKNOWN;
 
     /**
-     * What the answer to a command tells of its node. A closed port or no route is down as far as a connection can tell; where a
-     * power control is configured it has the last word. A host that accepts a connection is not off, however silent it is then.
+     * Derives the node's state from a command result. A closed port or no route counts as down, although a configured
+     * power control can overrule that. A host that accepts a connection never counts as down, even if it stays silent.
      */
     public static NodePresence of(CommandResult probe) {
         if (probe instanceof Exited) {

@@ -7,25 +7,25 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * What a command wrote to one stream.
+ * The output of a command on one stream.
  *
- * @param text the beginning of the stream, decoded as UTF-8 with U+FFFD for odd bytes, at most as long as the runner's cap
- * @param bytes the length of the whole stream in bytes, kept or not; at least so many if the hash is not known
- * @param sha256 the SHA-256 of the whole stream, in lower-case hexadecimal; empty if it is not known, since the node itself
- *     took away what was beyond the beginning, or has no program to tell it
- * @param truncated whether {@code text} is less than what was written
+ * @param text the start of the stream, up to the runner's cap, decoded as UTF-8 with U+FFFD for invalid bytes
+ * @param bytes the length of the whole stream, kept or not; a lower bound if the hash is unknown
+ * @param sha256 the SHA-256 of the whole stream, in lower-case hexadecimal; empty if the node truncated the stream
+ *     itself or has no program to compute the hash
+ * @param truncated whether {@code text} is shorter than the stream
  */
 public record Output(String text, long bytes, String sha256, boolean truncated) {
 
     /** A stream on which nothing was written. */
     public static final Output EMPTY = of("");
 
-    /** A stream of which only the text and the length are known: it is truncated if the text is shorter. */
+    /** Derives {@code truncated} by comparing the text's length in UTF-8 with {@code bytes}. */
     public Output(String text, long bytes, String sha256) {
         this(text, bytes, sha256, text.getBytes(StandardCharsets.UTF_8).length < bytes);
     }
 
-    /** A whole stream, as a scripted runner or a test has it. */
+    /** Creates a complete output, as needed by a scripted runner or a test. */
     public static Output of(String text) {
         byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
         try {

@@ -10,33 +10,33 @@ import java.util.regex.Pattern;
 /** Tells which programs a command line calls, as far as its words show it. Pure. */
 public final class Programs {
 
-    /** With the file behind it, such as {@code 2>&1}. */
+    /** Matches a redirection with its target, such as {@code 2>&1}. */
     private static final String REDIRECTION = "[0-9]*&?[<>][<>&|]*\\s*[^\\s;&|(){}<>`'\"]*";
 
     private static final Pattern WORD = Pattern.compile(
             "'[^']*'|\"(?:[^\"\\\\]|\\\\.)*\"|" + REDIRECTION + "|([;&|(){}\\n`]|\\$\\()|[^\\s;&|(){}<>`'\"]+");
 
-    /** Stands for an argument, see {@link FilledLine}. */
+    /** Matches a placeholder of a {@link FilledLine}. */
     private static final Pattern PLACE = Pattern.compile("\\{\\{ *\\w+ *}}");
 
-    /** Words of the shell behind which a command follows. */
+    /** Shell keywords that are followed by a command. */
     private static final Set<String> BEFORE = Set.of("!", "if", "then", "elif", "else", "while", "until", "do");
 
-    /** Words of the shell behind which no command follows. */
+    /** Shell keywords that are not followed by a command. */
     private static final Set<String> OTHER = Set.of("for", "case", "in", "esac", "fi", "done", "function");
 
-    /** Programs that call the one behind them. */
+    /** Programs that run another program, given as their argument. */
     private static final Set<String> CALLERS =
             Set.of("sudo", "env", "nohup", "exec", "command", "time", "timeout", "nice", "xargs");
 
-    /** Options of these behind which a name stands that is no program: of a user, say. */
+    /** Options of the {@link #CALLERS} whose value is not a program, such as a user name. */
     private static final Pattern NAMING = Pattern.compile("-[A-Za-z]*[aCDgUu]|--(user|group|chdir)");
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_./\\[][A-Za-z0-9_.+/-]*");
 
     private Programs() {}
 
-    /** Their names, in order. What stands within quotes is not looked at. */
+    /** Returns the names of the programs, sorted. Ignores quoted text. */
     public static Set<String> of(String line) {
         Set<String> programs = new TreeSet<>();
         List<String> command = new ArrayList<>();

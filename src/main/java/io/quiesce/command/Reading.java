@@ -9,9 +9,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What a node said, or why we do not know. "Not read" never means "nothing there".
+ * A node's parsed answer, or the reason why there is none. "Not read" never means "nothing there".
  *
- * <p>An answer in an unknown form is neither: it is thrown as {@link io.quiesce.command.Unreadable}.
+ * <p>For an answer in an unknown format, parsers throw {@link io.quiesce.command.Unreadable} instead.
  */
 public sealed interface Reading<T> {
 
@@ -26,7 +26,7 @@ public sealed interface Reading<T> {
      */
     record NotRead<T>(String why, CommandResult result) implements Reading<T> {
 
-        /** Whether the node itself was silent: nothing could be sent to it, and that may pass. */
+        /** Whether the command could not be sent to the node, for a reason that may be temporary. */
         public boolean isSilence() {
             return result instanceof NotStarted notStarted
                     && notStarted.reason().mayPass();
@@ -38,7 +38,7 @@ public sealed interface Reading<T> {
         return this instanceof Read<T> read ? Optional.of(read.value()) : Optional.empty();
     }
 
-    /** The same of a part of the value, or of something made from it. */
+    /** Transforms the value. A failed reading keeps its reason and result. */
     default <U> Reading<U> map(Function<T, U> part) {
         if (this instanceof NotRead<T> failed) {
             return new NotRead<>(failed.why(), failed.result());
@@ -47,8 +47,8 @@ public sealed interface Reading<T> {
     }
 
     /**
-     * Reads a command that ran; says why when it did not run or did not answer. An answer of which only the beginning was
-     * kept is none: what decides may stand in the rest.
+     * Parses the result with {@code reader} if the command exited, and returns {@link NotRead} otherwise. Truncated
+     * standard output also counts as not read, because the decisive part may be missing.
      */
     static <T> Reading<T> of(CommandResult result, Function<Exited, Reading<T>> reader) {
         if (result instanceof Exited exited) {
@@ -62,7 +62,7 @@ public sealed interface Reading<T> {
         return new NotRead<>(why(result), result);
     }
 
-    /** Looks, and takes an answer that cannot be understood for not read: the reason shows the line. */
+    /** Runs {@code look} and turns {@link Unreadable} into {@link NotRead}. The reason quotes the unknown line. */
     static <T> Reading<T> readable(Supplier<Reading<T>> look) {
         try {
             return look.get();

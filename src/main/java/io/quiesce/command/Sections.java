@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Several probes in one command line: each prints a header {@code @name exit-code} and its output with a bar before
- * every line, so that nothing a host prints can be taken for a header; {@code @end 0} proves that nothing is missing.
+ * The output of several probes in one command. Each probe prints a header {@code @name exit-code}. A bar precedes each
+ * output line, so that no output can be mistaken for a header. A final {@code @end 0} proves that nothing is missing.
  */
 public record Sections(List<Section> all) {
 
@@ -49,7 +49,7 @@ public record Sections(List<Section> all) {
             }
             """;
 
-    /** What every sectioned script ends with. */
+    /** The last line of every sectioned script. */
     public static final String END = "printf '@end 0\\n'\n";
 
     private static final Pattern HEADER = Pattern.compile("@([a-z][a-z0-9-]*) (\\d{1,3})");
@@ -85,7 +85,7 @@ public record Sections(List<Section> all) {
         return new Sections(sections);
     }
 
-    /** A script without what all of them begin and end with, as people read it; any other line as it is. */
+    /** Strips {@link #PRELUDE} and {@link #END} from a script for display. Returns any other line unchanged. */
     public static String probes(String script) {
         return script.startsWith(PRELUDE) && script.endsWith(END)
                 ? script.substring(PRELUDE.length(), script.length() - END.length())

@@ -6,22 +6,22 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** A program that a class runs on hosts, and from where we know what it does. {@code docs/commands.md} is made of these. */
+/** Declares a program that a class runs on hosts, with its sources. {@code docs/commands.md} is built from these. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Repeatable(Sends.All.class)
 public @interface Sends {
 
-    /** The command, without what varies. */
+    /** The command without its variable parts. */
     String value();
 
-    /** Its documents: program and release, with the page or the file. */
+    /** The documentation used: program and release, with the page or the file. */
     String source();
 
-    /** The version of the real program whose answers were read; empty if only documents tell. */
+    /** The version of the real program whose output was examined; empty if only documentation was used. */
     String seen() default "";
 
-    /** Several of one class. */
+    /** The container for repeated annotations. */
     @Target(ElementType.TYPE)
     @Retention(RetentionPolicy.RUNTIME)
     @interface All {

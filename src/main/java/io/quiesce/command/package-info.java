@@ -1,14 +1,14 @@
 /**
- * The words for one command on one node: what runs, where it runs, and how it ended.
+ * The types for one command on one node: what runs, where it runs, and how it ended.
  *
- * <p>Nearly every other package speaks these words. So this package may know the JDK only.
+ * <p>Nearly every other package uses these types, so this package may depend only on the JDK.
  *
  * <ul>
  *   <li>A non-zero exit code is an answer. If the connection breaks after the command was sent, its effect is
  *       unknown.
  *   <li>A read may run again at any time. An act starts once for its id. To learn how an act ended, the caller runs
  *       the same act again.
- *   <li>An answer that is cut, or that no parser knows, never means "nothing there".
+ *   <li>An answer that is truncated, or that no parser knows, never means "nothing there".
  * </ul>
  */
 @NullMarked
