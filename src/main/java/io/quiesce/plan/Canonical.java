@@ -6,7 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
-/** A text made of texts, each with its length before it, so that no two sequences give the same one. Not thread-safe. */
+/** Joins strings with length prefixes, so that different sequences never give the same text. Not thread-safe. */
 public final class Canonical {
 
     private final StringBuilder text = new StringBuilder();
@@ -20,7 +20,7 @@ public final class Canonical {
         return this;
     }
 
-    /** A list by its name, its size and its values. */
+    /** Adds the list's name, size and values. */
     public Canonical list(String name, List<String> values) {
         add(name).add(String.valueOf(values.size()));
         values.forEach(this::add);

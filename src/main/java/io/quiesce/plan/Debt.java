@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Something that a run still owes when it is over: its plan promised it, or the run made it, and it was neither done nor undone.
+ * Work that a run still owes at its end: an unfulfilled promise of its plan, or a change that it did not undo.
  *
- * @param number how many things
- * @param things some of them, by name
+ * @param number how many objects are affected
+ * @param things the names of some or all of these objects
  */
 public record Debt(Kind kind, int number, List<String> things) {
 
-    /** What the things are, and what is the matter with them. */
+    /** The type of the affected objects, and their problem. */
     public enum Kind {
         UNFLUSHED("volume", "was not flushed", "were not flushed"),
         SNAPSHOTS("volume", "may hold a snapshot of this run", "may hold snapshots of this run"),
@@ -43,7 +43,7 @@ public record Debt(Kind kind, int number, List<String> things) {
         }
     }
 
-    /** All of these things; empty if there are none. */
+    /** Returns a debt that names all these objects; empty if there are none. */
     public static Optional<Debt> of(Kind kind, Collection<String> things) {
         return things.isEmpty() ? Optional.empty() : Optional.of(new Debt(kind, things.size(), List.copyOf(things)));
     }

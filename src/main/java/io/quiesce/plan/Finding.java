@@ -5,14 +5,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One result of looking before acting.
  *
- * @param subject what it is about: a node, a vPool, a cluster
+ * @param subject the node, vPool or cluster concerned
  * @param text one sentence or two for an operator
- * @param kind which finding it is, where its text holds what changes by itself, such as an amount; null where the text alone tells
+ * @param kind a stable key for a finding whose text varies, for example with an amount; null if the text is the key
  */
 public record Finding(Severity severity, String subject, String text, @Nullable String kind)
         implements Comparable<Finding> {
 
-    /** What a finding means for the run, the gravest first. */
+    /** The effect of a finding on the run, the most severe first. */
     public enum Severity {
         /** The run does not start. */
         BLOCKS,
@@ -32,12 +32,12 @@ public record Finding(Severity severity, String subject, String text, @Nullable 
         this(severity, subject, text, null);
     }
 
-    /** The same, known by this word and not by its text. */
+    /** Returns a copy that is identified by this key instead of by its text. */
     public Finding ofKind(String word) {
         return new Finding(severity, subject, text, word);
     }
 
-    /** Whether who agreed to this one has agreed to the other too: it says the same, and is no graver. */
+    /** Whether consent to this finding extends to {@code other}, which must be the same finding and no more severe. */
     public boolean covers(Finding other) {
         return subject.equals(other.subject)
                 && (kind == null ? text.equals(other.text) : kind.equals(other.kind))

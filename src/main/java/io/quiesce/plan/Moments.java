@@ -8,9 +8,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * Times as people read them, all in one zone, which is always said.
+ * Formats times for people. All times use one zone and name it.
  *
- * <p>The zone is one for the whole program, as that of the JVM is: sentences with a time in them are made everywhere.
+ * <p>The zone is global, like the JVM's default zone, because code throughout the program puts times into sentences.
  */
 public final class Moments {
 

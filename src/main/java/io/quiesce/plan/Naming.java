@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Things in a clause: how many there are, and which. */
+/** Formats counts, sizes and lists of names for use in sentences. */
 public final class Naming {
 
     private Naming() {}
 
     /**
-     * How many of a thing, with the thing in the number that goes with it.
+     * Returns the number with the noun in the singular or plural, such as {@code 3 volumes}.
      *
-     * @param thing in the singular, of a word whose plural ends in s
+     * @param thing a singular noun that forms its plural by adding an s
      */
     public static String counted(long number, String thing) {
         return number + " " + thing + (number == 1 ? "" : "s");
     }
 
-    /** The verb that goes with so many things: {@code runs} for one, {@code run} for all other numbers. */
+    /** Picks the verb form for the number: {@code runs} for one, {@code run} for all other numbers. */
     public static String verb(long number, String ofOne, String ofMany) {
         return number == 1 ? ofOne : ofMany;
     }
@@ -36,12 +36,12 @@ public final class Naming {
         return String.format(Locale.ROOT, "%.1f", size).replace(".0", "") + " " + units[unit];
     }
 
-    /** All of them, as one says it: {@code a, b and c}. */
+    /** Returns {@code a, b and c}. */
     public static String all(List<String> things) {
         return joined(things, " and ");
     }
 
-    /** One of them, as one says it: {@code a, b or c}. */
+    /** Returns {@code a, b or c}. */
     public static String either(List<String> things) {
         return joined(things, " or ");
     }
@@ -53,7 +53,7 @@ public final class Naming {
                 : String.join(", ", things.subList(0, last)) + before + things.get(last);
     }
 
-    /** A few of many, and how many more. */
+    /** Lists the first {@code named} items and counts the rest, such as {@code a, b and 3 more}. */
     public static String some(Collection<String> all, int named) {
         String few = all.stream().limit(named).collect(Collectors.joining(", "));
         return all.size() <= named ? few : few + " and " + (all.size() - named) + " more";

@@ -3,11 +3,11 @@ package io.quiesce.plan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that a run is going to do.
+ * One action that a run is going to take.
  *
  * @param where a node, a volume or a cluster
- * @param what it is, beginning with a verb
- * @param power how it leaves the node's power; null if it changes nothing there
+ * @param what a description that begins with a verb
+ * @param power the node's power state afterwards; null if the action does not change it
  */
 public record PlannedAct(String where, String what, @Nullable Power power) {
 

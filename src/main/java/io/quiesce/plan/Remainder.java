@@ -9,18 +9,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of something that a run waits for: how much of it is left, what that is, and when the last one finished. Pure.
+ * The progress of a drain: how many items are left, which ones, and when the last one finished. Pure.
  *
- * @param unit what is counted, in the plural, which ends in s
- * @param total how many there were in all
- * @param looks all looks that are known, the oldest first; at least one
- * @param things what the last look found; of many only some
+ * @param unit the name of the items, as a plural that ends in s
+ * @param total how many items there were in all
+ * @param looks all known samples, oldest first; at least one
+ * @param things the items that the last sample found; only some if there are many
  */
 public record Remainder(String unit, long total, List<Look> looks, List<Thing> things) {
 
     private static final int NAMED = 3;
 
-    /** Before that nobody wonders why nothing has finished. */
+    /** The sentence mentions a lack of progress only after this time. */
     private static final Duration EARLY = Duration.ofMinutes(1);
 
     public Remainder {
@@ -35,12 +35,12 @@ public record Remainder(String unit, long total, List<Look> looks, List<Thing> t
     public record Look(Instant at, long left) {}
 
     /**
-     * One thing that is left.
+     * One item that is left.
      *
-     * @param what what identifies it
-     * @param disk what people call it, or the disk that it uses; empty if nobody knows, null if {@code what} says it
-     * @param usedBy what kind of thing uses the disk, such as {@code program}; null if the disk itself is waited for
-     * @param bytes how large it is at most; null if the storage does not tell
+     * @param what the item's identifier
+     * @param disk the item's display name, or the disk that it uses; empty if unknown, null to show {@code what}
+     * @param usedBy the type of the disk's user, such as {@code program}; null if the run waits for the disk itself
+     * @param bytes an upper bound of the item's size; null if the storage does not report one
      */
     public record Thing(String what, @Nullable String disk, @Nullable String usedBy, @Nullable Long bytes) {
 
@@ -50,8 +50,8 @@ public record Remainder(String unit, long total, List<Look> looks, List<Thing> t
     }
 
     /**
-     * All of it in one sentence, without its full stop, such as {@code 2 of 5 volumes left, db7.raw of db7 and web1.raw of web1,
-     * up to 1.3 GiB; the last one finished 58 s ago}.
+     * Describes the progress in one sentence without a full stop. Example: {@code 2 of 5 volumes left, db7.raw of db7
+     * and web1.raw of web1, up to 1.3 GiB; the last one finished 58 s ago}.
      */
     public String sentence(Instant now) {
         boolean inUse = !things.isEmpty()
@@ -96,7 +96,7 @@ public record Remainder(String unit, long total, List<Look> looks, List<Thing> t
         return sizes.size() == left() ? size : size + " in " + sizes.size() + " of them";
     }
 
-    /** {@code 1 program still uses oradg/oravol}; what uses two disks counts once. */
+    /** Returns a text like {@code 1 program still uses oradg/oravol}. A user of two disks counts once. */
     private String users() {
         List<String> users = things.stream()
                 .collect(Collectors.groupingBy(

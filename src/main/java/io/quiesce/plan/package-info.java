@@ -1,7 +1,7 @@
 /**
- * What a run is going to do, and what it found before: findings, and the fingerprint of a plan.
+ * The types that describe a run's plan: its acts, findings, debts and fingerprint.
  *
- * <p>Every stack uses these words, so this package may know the JDK only.
+ * <p>Every stack uses these types, so this package may depend only on the JDK.
  */
 @NullMarked
 package io.quiesce.plan;
