@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The members of Arakoon clusters on a node: how each says that it is.
+ * Asks each Arakoon member on a node for its own state.
  *
- * <p>Each member is asked for its own state. {@code --who-master} asks all members, and names a master as long as there is
- * one, whatever the member on this node does.
+ * <p>{@code --who-master} is only the fallback. It asks all members, and names the cluster's master even if the member
+ * on this node is broken.
  */
 @Sends(value = "arakoon --node-state", source = "openvstorage/arakoon 1.9.25, src/main/arakoon.ml", seen = "1.9.25")
 @Sends(value = "arakoon --who-master", source = "openvstorage/arakoon 1.9.25, src/main/arakoon.ml", seen = "1.9.25")
@@ -31,19 +31,18 @@ public final class Arakoon {
     private static final Duration EACH = Duration.ofSeconds(30);
     private static final String WHAT = "arakoon --node-state";
 
-    /** What the unit of the configuration store's own cluster is called, whatever the cluster is. */
+    /** The name in the unit of the configuration store's cluster. The cluster itself may have another name. */
     static final String STORE = "config";
 
     private static final String ACCESS = "/opt/OpenvStorage/config/arakoon_cacc.ini";
 
-    /** The store's cluster may have any name, and a URL with another one ends the program. */
+    /** Reads the name of the store's cluster. Any name is possible, and arakoon exits if a URL has the wrong one. */
     private static final String STORE_NAME =
             "store=$(cat " + ACCESS + " 2>/dev/null | awk -F ' *= *' '$1 == \"cluster_id\" {print $2}')\n";
 
     /**
-     * A member that writes or elects is in another state for a moment, so it is asked again. Arakoon before 1.8.13 does
-     * not know the question, and the members of some clusters have names of their own. These are asked who leads, which
-     * says less.
+     * Asks a member up to five times, because its state changes briefly during a write or an election. Falls back to
+     * {@code --who-master}, which proves less, if Arakoon is older than 1.8.13 or does not know the member's name.
      */
     private static final String STATE =
             """
@@ -68,7 +67,7 @@ public final class Arakoon {
         this.runner = runner;
     }
 
-    /** Asks each member on this node, by the name of its cluster; none without such a member. */
+    /** Returns the state of each member on this node by cluster name; empty if the node has no member. */
     public Reading<Map<String, MemberState>> members(Target target, NodeFacts node) {
         List<String> clusters = node.arakoonClusters();
         if (clusters.isEmpty()) {
@@ -91,7 +90,7 @@ public final class Arakoon {
         return script.append(Sections.END).toString();
     }
 
-    /** What the configuration calls the member on a node; the framework gives it the machine's id. */
+    /** Returns the configured name of the node's member, or else the machine id, which is the framework's default. */
     private static String member(String cluster, NodeFacts node) {
         return node.framework().clusters().getOrDefault(cluster, List.of()).stream()
                 .filter(peer -> peer.is(node))
@@ -101,7 +100,7 @@ public final class Arakoon {
                 .orElse("");
     }
 
-    /** A file, or the store's URL; the store's own cluster is described by the file that leads to the store. */
+    /** Returns the {@code -config} argument: a file or a store URL. The store's own cluster uses the access file. */
     private static String config(String cluster, Era era) {
         if (era == Era.CONFIG_FILES) {
             return CommandLine.of("/opt/OpenvStorage/config/arakoon/%s/%s.cfg".formatted(cluster, cluster));

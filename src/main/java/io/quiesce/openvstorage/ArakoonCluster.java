@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One Arakoon cluster, counted live: who belongs to it and who of them is healthy.
+ * The members of one Arakoon cluster and their current health.
  *
  * @param name such as {@code ovsdb} or {@code be1-abm}
- * @param master the node of the member that leads a majority; if none that answers leads, one that does not answer; empty
- *     when there is none
- * @param members all that belong, whether they answer or not, in the order of the inventory
+ * @param master the node that leads a healthy majority; empty if there is none. If no answering member leads, a member
+ *     that did not answer is assumed to lead.
+ * @param members all members, whether they answer or not, in the order of the inventory
  */
 public record ArakoonCluster(String name, Optional<String> master, List<Member> members) {
 
@@ -18,7 +18,7 @@ public record ArakoonCluster(String name, Optional<String> master, List<Member> 
      *
      * @param node the name of its node
      * @param trouble why it is not healthy, as the end of a sentence; empty when it is healthy
-     * @param state what it said, if it said anything
+     * @param state the state that the member reported; empty if it gave no answer
      */
     public record Member(String node, Optional<String> trouble, Optional<MemberState> state) {
         public boolean healthy() {
@@ -33,7 +33,7 @@ public record ArakoonCluster(String name, Optional<String> master, List<Member> 
         }
     }
 
-    /** The nodes of the members that count as healthy, although none of them spoke of itself. */
+    /** Returns the nodes whose members count as healthy only on the answer to {@code --who-master}. */
     List<String> unproved() {
         return members.stream()
                 .filter(Member::healthy)
@@ -48,7 +48,7 @@ public record ArakoonCluster(String name, Optional<String> master, List<Member> 
                 members.size(), (int) members.stream().filter(Member::healthy).count());
     }
 
-    /** How many of all members are healthy when this node is gone, whether it is one of them or not. */
+    /** Returns the quorum that remains when this node is gone. The node need not be a member. */
     public Quorum without(String node) {
         long left = members.stream()
                 .filter(m -> m.healthy() && !m.node().equals(node))

@@ -12,7 +12,7 @@ final class ArakoonFaults {
 
     private ArakoonFaults() {}
 
-    /** A unit that is down is the services' to tell and to repair; here only what is wrong although the unit runs. */
+    /** Reports an unhealthy member only if its unit runs. The check of the services reports stopped units. */
     static List<Problem> of(Checkup checkup) {
         List<Problem> problems = new ArrayList<>();
         for (ArakoonCluster arakoon :

@@ -22,11 +22,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the health of every Arakoon cluster from what its members say. Pure.
+ * Derives the health of every Arakoon cluster from the states that its members report. Pure.
  *
- * <p>A member is healthy if its node answers, its unit runs, and it leads or follows. If all answer and none leads, nobody
- * is healthy: for a moment a member follows a master that is gone. A node that does not answer counts as an unhealthy
- * member of every cluster it may belong to: not knowing is never in favour.
+ * <p>A member is healthy if its node answers, its unit runs, and it leads or follows. If all answer and none leads, no
+ * member is healthy, because members keep following a lost master for a moment. To be safe, a node that does not answer
+ * counts as an unhealthy member of every cluster it may belong to.
  */
 public final class ArakoonHealth {
 
@@ -46,12 +46,12 @@ public final class ArakoonHealth {
     }
 
     /**
-     * The clusters that have a member here, by name. Their members stand in the configuration. Where nobody could read
-     * that, the nodes that have the unit are members. Of the framework's own clusters every master is one then, installed
-     * or not, and a master that did not answer is taken for a member of all.
+     * Returns the Arakoon clusters with a member on these nodes, sorted by name. The configuration lists the members.
+     * If no node could read it, the members are the nodes that have the unit and the masters that did not answer. The
+     * framework's own clusters then include every master, with or without the unit.
      *
-     * @param nodes what each node said of itself; a node that is missing here did not answer
-     * @param answers how the members on each node say that they are
+     * @param nodes the facts of each node; a node that is missing here did not answer
+     * @param answers the states of the members on each node, by cluster name
      */
     public static List<ArakoonCluster> count(
             Cluster cluster,
@@ -103,8 +103,8 @@ public final class ArakoonHealth {
     }
 
     /**
-     * The nodes of the members that the configuration names, and the names of those that stand elsewhere; empty if all do. A
-     * silent master may be any member that no other node is.
+     * Returns the node of each configured member, or the member's id if no node matches; empty if none matches at all.
+     * A master that did not answer is assumed to be one of the unmatched members.
      */
     private List<String> members(List<Peer> peers, Map<String, NodeFacts> facts, Set<String> masters) {
         Set<String> here = new TreeSet<>();
@@ -136,7 +136,7 @@ public final class ArakoonHealth {
                 : peer.is(facts);
     }
 
-    /** A store in etcd has no Arakoon cluster of its own. */
+    /** Returns the framework's own clusters. A configuration store in etcd needs no {@code config} cluster. */
     private static Set<String> ofFramework(Map<String, NodeFacts> facts) {
         boolean store = facts.values().stream()
                 .anyMatch(f -> f.era() == Era.CONFIG_STORE
@@ -160,7 +160,7 @@ public final class ArakoonHealth {
             }
         }
         if (leaders.isEmpty()) {
-            // the others follow it: it has a name of its own, or it is one of which we know nothing
+            // the leader may have a name that matches no node, or be on a node that did not answer
             Stream.concat(named(name, members).stream(), silent.stream())
                     .findFirst()
                     .ifPresent(leaders::add);
@@ -180,7 +180,7 @@ public final class ArakoonHealth {
                         .toList());
     }
 
-    /** The leader as members name it that do not speak of themselves. */
+    /** Returns the leaders that members named in answer to {@code --who-master}. */
     private Set<String> named(String name, List<String> members) {
         return members.stream()
                 .flatMap(member -> state(member, name).stream())

@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * RabbitMQ on one master, as one look found it.
+ * The result of one probe of RabbitMQ on one master.
  *
  * @param node the master
- * @param state what it says, or why that is not known
- * @param up how long ago the master booted, where it could be read
+ * @param state the state of RabbitMQ, or why it is not known
+ * @param up how long ago the master booted; empty if the uptime could not be read
  */
 public record Broker(Target node, Reading<RabbitState> state, Optional<Duration> up) {
 
@@ -28,7 +28,7 @@ public record Broker(Target node, Reading<RabbitState> state, Optional<Duration>
         return is(Down.class);
     }
 
-    /** Its process is up without a broker in it: it boots, waits for others, or was stopped by hand. */
+    /** The process is up but its broker is not. The broker is booting, waits for others, or was stopped by hand. */
     boolean isWithoutBroker() {
         return is(BrokerStopped.class);
     }
@@ -37,7 +37,7 @@ public record Broker(Target node, Reading<RabbitState> state, Optional<Duration>
         return state instanceof NotRead;
     }
 
-    /** Whether its master booted less than this ago; false when that is not known. */
+    /** Whether the master's uptime is below {@code age}; false if the uptime is not known. */
     boolean isYoung(Duration age) {
         return up.filter(ago -> ago.compareTo(age) < 0).isPresent();
     }
@@ -46,7 +46,7 @@ public record Broker(Target node, Reading<RabbitState> state, Optional<Duration>
         return state.asOptional().filter(kind::isInstance).isPresent();
     }
 
-    /** How it is, for people. */
+    /** Describes the broker's state for the operator. */
     public String said() {
         if (state instanceof NotRead<RabbitState> failed) {
             return "not known: " + failed.why();

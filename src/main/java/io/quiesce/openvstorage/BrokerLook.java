@@ -10,10 +10,7 @@ import io.quiesce.command.Target;
 import java.time.Duration;
 import java.util.Optional;
 
-/**
- * Looks at RabbitMQ on one master, and at the age of the master: a broker that is not there is one thing a minute after a
- * boot and another one a day after.
- */
+/** Reads a master's RabbitMQ state and uptime. A missing broker is normal just after a boot, but a fault later. */
 @Sends(value = "cat /proc/uptime", source = "Linux, proc(5)", seen = "6.1")
 public final class BrokerLook {
 
@@ -26,7 +23,7 @@ public final class BrokerLook {
         this.runner = runner;
     }
 
-    /** An answer that cannot be understood is not read; a master that does not answer is asked once only. */
+    /** An unparsable answer counts as not read. Skips RabbitMQ if the master does not answer the uptime probe. */
     public Broker look(Target node) {
         Reading<Optional<Duration>> up = Reading.readable(() -> up(node));
         if (up instanceof Reading.NotRead<Optional<Duration>> silent) {

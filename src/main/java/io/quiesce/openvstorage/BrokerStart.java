@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides how RabbitMQ comes to run on all masters once these are up. Pure.
+ * Decides how to get RabbitMQ running on all masters once they are up. Pure.
  *
- * <p>A broker that stopped while others ran waits for one of them, and gives up after its time. So where one runs, the
- * others are started beside it. Where none runs, all are started at the same time, as shutdownrestart.md of
- * openvstorage/ovs-documentation says. That brings them back whoever stopped last. One that waits is left alone while
- * it may still wait. Beside one that runs that is a moment, since it finds that one at once or never.
+ * <p>A broker that stopped while others ran waits for one of them at boot, until a timeout. If one broker runs, the
+ * others are started to join it. If none runs, all are started together, as shutdownrestart.md of
+ * openvstorage/ovs-documentation says. That works no matter which broker stopped last. A waiting broker is left alone
+ * until its timeout. It gets less time if another broker runs, because it finds that broker at once or never.
  *
- * <p>Partitions are no business of this decision; they are seen once all run.
+ * <p>This class ignores partitions. They become visible once all brokers run.
  */
 public final class BrokerStart {
 
@@ -35,11 +35,11 @@ public final class BrokerStart {
     }
 
     /**
-     * How long what may come by itself is waited for.
+     * How long to wait for a broker to come up without help.
      *
      * @param bootsWithin from the boot of a master until its broker must have been started
      * @param waitsWithin from the start of a broker until it must have found the others, or given up
-     * @param settlesWithin from the end of a start that did not help until the next: systemd tries again by itself meanwhile
+     * @param settlesWithin the pause after a failed start, during which systemd retries by itself
      */
     public record Patience(Duration bootsWithin, Duration waitsWithin, Duration settlesWithin) {
         public Patience {
@@ -53,19 +53,19 @@ public final class BrokerStart {
         }
     }
 
-    /** What comes next. */
+    /** The caller's next action. */
     public sealed interface Next {
         /** There is nothing to do. */
         record AllRun() implements Next {}
 
-        /** These are done now, all at the same time. Never empty. */
+        /** Run these repairs, all at the same time. The list is never empty. */
         record Begin(List<Repair> repairs) implements Next {
             public Begin {
                 repairs = List.copyOf(repairs);
             }
         }
 
-        /** Look again in a while: these may come by themselves. Never empty. */
+        /** Probe again later: the brokers on these masters may come up without help. The list is never empty. */
         record Wait(List<Target> on) implements Next {
             public Wait {
                 on = List.copyOf(on);
@@ -73,20 +73,20 @@ public final class BrokerStart {
         }
 
         /**
-         * Nothing that may be done without a person helps.
+         * No automatic repair can help, so a person must decide.
          *
-         * @param why what stands in the way, a sentence for each master
+         * @param why one sentence for each master whose broker is not known to run
          */
         record Ask(String why) implements Next {}
     }
 
     /**
-     * What comes next.
+     * Decides the next action.
      *
-     * @param brokers one look at each master, in the order in which they were to be started
-     * @param tried what was done since a person last had a say, each as often as it was done
-     * @param quiet how long ago the last of it was done, or the phase begun
-     * @throws IllegalArgumentException if there is no master: nothing selected never means that all is well
+     * @param brokers one probe of each master, in the planned start order
+     * @param tried the repairs since a person last decided, with one entry for each attempt
+     * @param quiet the time since the last repair, or since the phase began
+     * @throws IllegalArgumentException if {@code brokers} is empty, which must not count as "all brokers run"
      */
     public static Next next(List<Broker> brokers, List<Repair> tried, Duration quiet, Patience patience) {
         if (brokers.isEmpty()) {
@@ -96,8 +96,8 @@ public final class BrokerStart {
     }
 
     /**
-     * The master whose broker a forced boot would go to: the first in the order whose broker does not run. Empty while any
-     * broker runs, since the others get what it has, and when no master is known to have none.
+     * Returns the candidate for a forced boot: the first master whose broker is known not to run, if there is one.
+     * Returns empty while any broker runs, because the others can get their data from that broker.
      */
     public static Optional<Target> forced(List<Broker> brokers) {
         if (brokers.stream().anyMatch(Broker::runs)) {
@@ -124,7 +124,7 @@ public final class BrokerStart {
         return coming.isEmpty() ? new Next.Ask(why()) : new Next.Wait(coming);
     }
 
-    /** None runs, so all must start together, and one cannot be started yet. */
+    /** Whether the start must wait: no broker runs, so all must start together, and one is not ready yet. */
     private boolean isIncomplete() {
         return brokers.stream().noneMatch(Broker::runs)
                 && brokers.stream().filter(broker -> !broker.isWithoutBroker()).anyMatch(this::mayCome);

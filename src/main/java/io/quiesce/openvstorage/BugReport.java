@@ -20,19 +20,19 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * What a person pastes into an issue tracker about problems that stayed: Markdown, and the logs that go with it as files.
- * The Markdown stays below the 65,536 characters that GitHub takes as one text, whatever the size of the cluster; what
- * looks like a secret is in neither of them.
+ * A report of unresolved problems for an issue tracker: a Markdown text, and log files to attach. Each part of the
+ * text is capped, because GitHub accepts only 65,536 characters. Apparent secrets are removed from commands,
+ * outputs, logs and the reasons of decisions.
  *
  * @param title one line
  * @param summary what happened, in a sentence or two
- * @param origin which run on which cluster wrote it; empty when that is not to be told
+ * @param origin the run and the cluster that the report comes from; empty to withhold them
  * @param nodes the environment, node by node
- * @param problems what is wrong
- * @param decisions what people answered, in its order
- * @param commands what was run, with what it printed, in its order
+ * @param problems the unresolved problems
+ * @param decisions the decisions, oldest first
+ * @param commands the commands with their output, oldest first
  * @param logs the texts of the attached files, by the path of the file in the archive
- * @param missing why there is nothing of other files, by path
+ * @param missing for each file that is not attached, the reason, by path
  */
 public record BugReport(
         String title,
@@ -55,11 +55,11 @@ public record BugReport(
     /**
      * One node of the environment.
      *
-     * @param installed what is installed on it; empty texts and packages when that is not known
+     * @param installed the node's system, kernel and packages; each is empty if it is not known
      */
     public record Host(String name, String role, String release, String init, Installed installed) {}
 
-    /** What a person answered, and why. */
+    /** A person's decision and its reason. */
     public record Decided(Instant at, String person, String choice, String why) {
 
         public Decided {
@@ -76,10 +76,9 @@ public record BugReport(
         }
 
         /**
-         * Whether it tells something about a problem: it ran where the problem is, and its line or what it printed names
-         * what the problem is about.
+         * Whether the command ran on the problem's node, and its line or output mentions the problem's subject.
          *
-         * @param nodes the names of all nodes; what is a problem elsewhere is one of the whole cluster
+         * @param nodes the names of all nodes; a problem on none of them concerns the whole cluster
          */
         public boolean tellsOf(Problem problem, Set<String> nodes) {
             boolean there = problem.where().equals(node) || !nodes.contains(problem.where());
@@ -87,7 +86,7 @@ public record BugReport(
             return there && (words.isEmpty() || names(words, line) || names(words, output));
         }
 
-        /** The same with what matters for these problems: of a long output only the lines that name them, and their neighbours. */
+        /** Returns a copy in which long output is cut to the lines that mention the problems, and their neighbours. */
         public Ran about(Collection<Problem> problems) {
             String shown = Sections.probes(line);
             List<String> lines = output.lines().toList();
@@ -131,10 +130,7 @@ public record BugReport(
         missing = Map.copyOf(missing);
     }
 
-    /**
-     * The same report without what the mask knows, in its logs and their names as well. Nor does it say who decided, in which
-     * run, on which cluster.
-     */
+    /** Returns a copy with the mask applied, also to the logs and their paths. Hides people, run and cluster too. */
     public BugReport masked(Mask mask) {
         UnaryOperator<String> masked = mask::apply;
         return new BugReport(

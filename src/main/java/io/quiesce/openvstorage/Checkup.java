@@ -16,13 +16,13 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * All that the nodes of a cluster said in one health check.
+ * The answers of a cluster's nodes in one health check.
  *
  * @param cluster the cluster
- * @param nodes one look for each node; a node without one was not looked at
- * @param later the second sample of the queues, put together; empty when it was not taken
- * @param apart how long after the first it was taken
- * @param probes what became of the probes of vPools, by node and vPool; empty for those not tried yet
+ * @param nodes the result for each node; a node that is missing here was not checked
+ * @param later the second sample of the queues, merged over the masters; empty if it was not taken
+ * @param apart the time between the two samples
+ * @param probes the outcomes of the vPool probes, by node and vPool; no entry for a vPool that was not probed yet
  */
 public record Checkup(
         Cluster cluster,
@@ -36,7 +36,7 @@ public record Checkup(
         probes = Map.copyOf(probes);
     }
 
-    /** A check before queues were sampled again and vPools were tried. */
+    /** Creates a checkup without the second queue sample and without vPool probes. */
     public Checkup(Cluster cluster, Map<Target, NodeCheck> nodes) {
         this(cluster, nodes, Optional.empty(), Duration.ZERO, Map.of());
     }
@@ -68,14 +68,14 @@ public record Checkup(
         return Optional.ofNullable(nodes.get(target)).flatMap(NodeCheck::facts);
     }
 
-    /** What a node said of itself; not read for a node that was not looked at. */
+    /** Returns the facts of each node, or why they were not read. A node that was not checked has no entry. */
     Map<Target, Reading<NodeFacts>> readings() {
         Map<Target, Reading<NodeFacts>> readings = new TreeMap<>();
         nodes.forEach((target, check) -> readings.put(target, check.quick().map(HealthLook.Quick::facts)));
         return readings;
     }
 
-    /** One part of the looks, of the nodes where it was called for. */
+    /** Returns one part of the check by node. Nodes to which the part does not apply are left out. */
     <T> Map<Target, Reading<T>> every(Function<NodeCheck, Optional<Reading<T>>> part) {
         Map<Target, Reading<T>> readings = new TreeMap<>();
         nodes.forEach((target, check) -> part.apply(check).ifPresent(r -> readings.put(target, r)));
@@ -98,7 +98,7 @@ public record Checkup(
         return cluster.vpools().stream().map(VPool::name).toList();
     }
 
-    /** Whether a node booted less than this ago; false when it does not say when. */
+    /** Whether the node's uptime is below {@code age}; false if the uptime is not known. */
     boolean isYoung(Target target, Duration age) {
         return facts(target)
                 .flatMap(NodeFacts::up)

@@ -19,11 +19,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Decides what is not as it was before a shutdown: nodes, their roles, the units that ran, the virtual machines that ran.
- * What could not be read is "not known", which is never the same as before. Pure.
+ * Compares nodes, roles, running units and running virtual machines with their state before a shutdown. A state that
+ * could not be read is "not known", which never counts as unchanged. Pure.
  *
- * <p>Only the units of Open vStorage and ALBA are compared; none of them comes and goes by itself. Whether memcached,
- * nginx and RabbitMQ run, a health check tells.
+ * <p>Only the units of Open vStorage and ALBA are compared; none of them starts or stops by itself. The health check
+ * covers memcached, nginx and RabbitMQ.
  */
 public final class Comparison {
 
@@ -43,14 +43,14 @@ public final class Comparison {
     }
 
     /**
-     * How it was.
+     * The state of the cluster before the shutdown.
      *
      * @param cluster the cluster's name
-     * @param roles the words of the nodes' roles, where they are known
+     * @param roles the role of each node whose role is known
      * @param services the units that ran, for each node that was up
      * @param machines the virtual machines that ran
-     * @param leftAlone nodes that were not up; of these only that counts
-     * @param known keys of problems that there were, see {@link Problem#key}: that something is still so is no difference
+     * @param leftAlone the nodes that were not up; they are only checked for being up now
+     * @param known the {@link Problem#key} of each earlier problem; a problem that persists is not a difference
      */
     public record Before(
             String cluster,
@@ -69,13 +69,13 @@ public final class Comparison {
     }
 
     /**
-     * One thing that is not as it was.
+     * One difference from the state before the shutdown.
      *
      * @param where the node
-     * @param subject {@code node}, {@code role}, a unit by its name, {@code virtual machine …} or {@code virtual machines}
-     * @param before how it was
-     * @param now how it is, in the host's words where there are any
-     * @param isMore whether it runs now and did not before, or elsewhere: good to know, and nothing to look after
+     * @param subject {@code node}, {@code role}, a unit's name, {@code virtual machine …} or {@code virtual machines}
+     * @param before the earlier state
+     * @param now the current state, as the host reports it if possible
+     * @param isMore whether the subject newly runs, or runs on another node; such a difference needs no action
      */
     public record Difference(String where, String subject, String before, String now, boolean isMore)
             implements Comparable<Difference> {
@@ -99,10 +99,10 @@ public final class Comparison {
     }
 
     /**
-     * All differences, by node and subject; empty when all is as it was.
+     * Returns all differences, sorted by node and subject; empty if nothing changed.
      *
-     * @param nodes what the nodes say now; a node that was up and is not in here was not looked at
-     * @param machines the virtual machines now, of all nodes that may run some
+     * @param nodes the current facts of each node; a node that was up and is missing here was not probed
+     * @param machines the current virtual machines of each node that can run any
      */
     public static List<Difference> of(
             Before before, Map<Target, Reading<NodeFacts>> nodes, Map<Target, Reading<Listed>> machines) {

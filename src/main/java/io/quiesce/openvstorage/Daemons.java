@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The three programs beside Open vStorage that every master needs. They are installed on extras too, and there it means
- * nothing whether they run. So who decides must know the role.
+ * The three programs besides Open vStorage that every master needs. Extra nodes have them installed too, but need not
+ * run them. The caller must therefore know the node's role to judge their state.
  */
 final class Daemons {
 
@@ -37,7 +37,7 @@ final class Daemons {
         return CommandLine.of("timeout", "-s", "KILL", Integer.toString(SECONDS), "service", service, "status");
     }
 
-    /** Each by its name; one that cannot be understood hides no other. */
+    /** Returns the status of each daemon by name. An unparsable status does not affect the others. */
     static Map<String, Reading<ServiceStatus>> read(Sections sections, Exited exited) {
         List<Section> answers = sections.every("daemon");
         if (answers.size() != NAMES.size()) {

@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Whether the volumes that other nodes own can do without this node: each must write to its distributed transaction log
- * ({@code OK_SYNC}) or have none to write to ({@code OK_STANDALONE}). A volume that catches up or is degraded may keep
- * what it has not flushed on one machine only. Pure.
+ * Whether the volumes that other nodes own can do without this node. Each must write to its distributed transaction log
+ * ({@code OK_SYNC}) or have none ({@code OK_STANDALONE}). A volume that catches up or is degraded may hold its
+ * unflushed writes on one machine only. Pure.
  *
- * @param behind volumes that do not say that their log is in step, in the order of their keys
- * @param silent volumes that nobody speaks for: the only log of their latest writes may be on the node that is to go
- * @param notListed what could not be listed, as sentences without a full stop
+ * @param behind volumes whose owner does not report the log as in sync, sorted by key
+ * @param silent volumes that no owner reported; the only log of their latest writes may be on the leaving node
+ * @param notListed a sentence without a full stop for each vPool or node that could not be listed
  */
 public record Dtl(List<Volume> behind, List<Volume> silent, List<String> notListed) {
 
@@ -27,10 +27,10 @@ public record Dtl(List<Volume> behind, List<Volume> silent, List<String> notList
     }
 
     /**
-     * Judges what all nodes said of the volumes.
+     * Judges the volumes that the nodes listed.
      *
-     * @param listing as {@link Volumes#list} found them, put together; a vPool or a node that could not be asked is not safe
-     * @param leaving the node that is to go; its own volumes go with it
+     * @param listing the merged results of {@link Volumes#list}; a vPool or node that could not be asked is not safe
+     * @param leaving the node to be taken down; its own volumes go down with it and are ignored
      */
     public static Dtl of(Flush.Sample listing, Target leaving) {
         List<Volume> behind = new ArrayList<>();

@@ -14,19 +14,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which services must run on a node, whatever happens to be installed there. A unit that was never installed is only
- * absent from the list of units, and nobody would miss it. The services of each role are from ovs/lib/setup.py of
- * openvstorage/framework. Pure.
+ * Lists the services that must run on a node, installed or not. A check of the installed units alone would overlook a
+ * missing unit. The services of each role are from ovs/lib/setup.py of openvstorage/framework. Pure.
  *
- * <p>Every vPool is expected to have an ALBA proxy. A vPool that ALBA does not keep has none, and a person accepts the
- * problem.
+ * <p>Every vPool is expected to have an ALBA proxy. A vPool that is not stored in ALBA has none, so a person must
+ * accept the reported problem.
  */
 public final class ExpectedServices {
 
-    /** Installed or not, running or not: no finding. */
+    /** Services that never cause a finding, even if they are missing or stopped. */
     static final Set<String> OPTIONAL = Set.of("ovs-openstack-events-consumer");
 
-    /** Extras have ovs-volumerouter-consumer before 2.7.1 only, and heartbeats may be off: only installed ones count. */
+    /** Omits ovs-volumerouter-consumer (on extras only before 2.7.1) and ovs-support-agent (heartbeats may be off). */
     private static final Set<String> ON_EVERY_FRAMEWORK_NODE = Set.of("ovs-watcher-framework", "ovs-workers");
 
     private static final Set<String> ON_MASTERS =
@@ -46,12 +45,12 @@ public final class ExpectedServices {
     private ExpectedServices() {}
 
     /**
-     * The services a node must run, in the order of repair: those of its role, those of the vPools it serves, and every
-     * installed unit that belongs to an Arakoon cluster, a watcher, a vPool, ALBA or the framework.
+     * Returns the services that a node must run, in repair order. They follow from its role and the vPools it serves.
+     * Every installed unit of an Arakoon cluster, a watcher, a vPool, ALBA or the framework counts too.
      *
      * @param vpools the names of the cluster's vPools
      * @param backends the names of the cluster's ALBA backends, see {@link #backends}
-     * @param framework what all masters together read of the configuration
+     * @param framework the configuration, merged from all masters
      */
     static List<String> of(NodeFacts facts, Collection<String> vpools, Set<String> backends, Framework framework) {
         Set<String> expected = new TreeSet<>();
@@ -68,7 +67,7 @@ public final class ExpectedServices {
                 .toList();
     }
 
-    /** An installed unit of a kind that runs wherever it is installed. */
+    /** Whether the unit must run wherever it is installed. */
     private static boolean belongs(String service) {
         return Layer.of(service) != Layer.DEPENDANT || FRAMEWORK.contains(service);
     }
@@ -89,7 +88,7 @@ public final class ExpectedServices {
             expected.addAll(framework.isKnown() ? members(facts, framework) : usualMembers(store && !etcd, backends));
             if (facts.era() == Era.CONFIG_FILES) {
                 expected.add("ovs-snmp");
-                // the later era lets these run on storage nodes, so there only installed ones count
+                // later releases may run these on storage nodes, so they are expected only where installed
                 backends.forEach(backend ->
                         expected.addAll(List.of("ovs-alba-maintenance_" + backend, "ovs-alba-rebalancer_" + backend)));
             }
@@ -97,7 +96,7 @@ public final class ExpectedServices {
         return expected;
     }
 
-    /** The members of Arakoon that the configuration has on a node. */
+    /** Returns the units of the Arakoon members that the configuration places on the node. */
     private static List<String> members(NodeFacts facts, Framework framework) {
         return framework.clusters().entrySet().stream()
                 .filter(cluster -> cluster.getValue().stream().anyMatch(peer -> peer.is(facts)))
@@ -105,7 +104,7 @@ public final class ExpectedServices {
                 .toList();
     }
 
-    /** Where nobody could read the configuration: the members that a master has as a rule. */
+    /** Returns a master's usual Arakoon units. This is the fallback if no node could read the configuration. */
     private static List<String> usualMembers(boolean store, Set<String> backends) {
         List<String> members = new ArrayList<>(List.of(ARAKOON + "ovsdb", ARAKOON + "voldrv"));
         if (store) {
@@ -133,7 +132,7 @@ public final class ExpectedServices {
         return expected;
     }
 
-    /** The vPools that a node serves, by any unit of theirs or by their mount, so that one missing unit hides nothing. */
+    /** Returns the vPools with any unit or a mount on the node. One missing unit therefore cannot hide a vPool. */
     public static Set<String> served(NodeFacts facts, Collection<String> vpools) {
         Set<String> served = new TreeSet<>();
         for (String vpool : vpools) {
@@ -149,7 +148,7 @@ public final class ExpectedServices {
         return served;
     }
 
-    /** The ALBA backends of a cluster, by the units of all its nodes. */
+    /** Returns the ALBA backends that occur in the unit names of these nodes. */
     public static Set<String> backends(Collection<NodeFacts> nodes) {
         Set<String> backends = new TreeSet<>();
         for (NodeFacts facts : nodes) {
@@ -173,7 +172,7 @@ public final class ExpectedServices {
                 || (!vpools.contains(rest) && vpoolOfProxy(service).equals(vpool));
     }
 
-    /** {@code vp1} of {@code ovs-albaproxy_vp1} and of {@code ovs-albaproxy_vp1_0}. */
+    /** Returns {@code vp1} for both {@code ovs-albaproxy_vp1} and {@code ovs-albaproxy_vp1_0}. */
     static String vpoolOfProxy(String proxy) {
         return proxy.substring(PROXY.length()).replaceFirst("_\\d+$", "");
     }

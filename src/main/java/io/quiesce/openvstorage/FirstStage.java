@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Whether a node that was switched on has come so far that the next may follow. No more than this: the watchers of a
- * first master wait for the others, and so does its RabbitMQ. A gate that asks for health would never open. Issue 2199
- * of openvstorage/framework shows such a master. Pure.
+ * Decides whether a node has booted far enough for the next one to be switched on. Waiting for full health would never
+ * end, because the first master's watchers and RabbitMQ wait for the other masters. Issue 2199 of
+ * openvstorage/framework shows such a master. Pure.
  */
 public final class FirstStage {
 
@@ -22,9 +22,9 @@ public final class FirstStage {
     private FirstStage() {}
 
     /**
-     * What a backend node lacks: its disks must be mounted; its services may wait for the masters.
+     * Returns why a backend node is not ready; empty once its disks are mounted. Its services may wait for the masters.
      *
-     * @param known the keys of what did not work before the shutdown either, such as a dead disk
+     * @param known the keys of the problems that existed before the shutdown, such as a dead disk
      */
     public static Optional<String> backend(String node, Quick quick, Set<String> known) {
         String missing = new TreeMap<>(quick.disks())
@@ -36,7 +36,7 @@ public final class FirstStage {
         return missing.isEmpty() ? Optional.empty() : Optional.of("not mounted under /mnt/alba-asd: " + missing);
     }
 
-    /** What a master lacks: one Arakoon process must run; whether it has found a master is not asked. */
+    /** Returns why a master is not ready, or empty. One running Arakoon process is enough, even without a leader. */
     public static Optional<String> master(Quick quick) {
         List<Service> arakoon = quick.facts().services().stream()
                 .filter(service -> service.name().startsWith(ARAKOON))
@@ -49,7 +49,7 @@ public final class FirstStage {
                 .collect(Collectors.joining(", ")));
     }
 
-    /** The services of ALBA that do not run on a backend node yet, once the masters are there. */
+    /** Returns the ALBA services that do not run on a backend node yet. Meaningful once the masters are up. */
     public static List<String> notYet(NodeFacts facts) {
         return facts.services().stream()
                 .filter(service -> Layer.of(service.name()) == Layer.BACKEND && !service.running())

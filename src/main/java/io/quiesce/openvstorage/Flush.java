@@ -22,7 +22,7 @@ public final class Flush {
 
     private Flush() {}
 
-    /** Whom to ask for what: each node for the vPools that it serves; nodes that serve none are left out. */
+    /** Returns the vPools to query on each node. Nodes that serve no vPool or have no machine id are left out. */
     public static Map<Target, List<Access>> asks(Map<Target, NodeFacts> nodes, List<VPool> vpools) {
         Map<Target, List<Access>> asks = new TreeMap<>();
         nodes.forEach((target, facts) -> facts.machineId().ifPresent(id -> {
@@ -38,14 +38,14 @@ public final class Flush {
     }
 
     /**
-     * What several nodes said, put together: one entry per volume.
+     * The merged answers of several nodes, with one entry per volume.
      *
-     * @param volumes each volume once, in the order of {@code vpool/id}; its owner's word counts, and a volume of which
-     *     only others spoke is {@link VolumeState#UNOWNED} or unreachable, never at rest
+     * @param volumes each volume as its owner reports it, sorted by {@code vpool/id}. A volume that only other nodes
+     *     report is {@link VolumeState#UNOWNED} or unreachable, never at rest.
      * @param holders the node that answered as owner, by {@link Volume#key()}
      * @param faults per node, the vPools it could not list
-     * @param silentPools vPools that no node could list: what lies in them is unknown
-     * @param notRead per node that did not answer, why
+     * @param silentPools vPools that no node could list; their volumes are unknown
+     * @param notRead the reason for each node that did not answer
      */
     public record Sample(
             List<Volume> volumes,
@@ -62,29 +62,29 @@ public final class Flush {
             notRead = Map.copyOf(notRead);
         }
 
-        /** What is not at rest, without what a person has excused. */
+        /** Returns the volumes that are neither at rest nor excused by a person. */
         public List<Volume> left(Set<String> excused) {
             return volumes.stream()
                     .filter(v -> !v.state().atRest() && !excused.contains(v.key()))
                     .toList();
         }
 
-        /** Of what is left, that which time alone will not bring to rest. */
+        /** Returns the volumes of {@link #left} that will not come to rest by waiting. */
         public List<Volume> stuck(Set<String> excused) {
             return left(excused).stream().filter(v -> v.state().stuck()).toList();
         }
 
         /**
-         * Whether all that was asked for is at rest, but for what a person excused. A node that did not answer, or a vPool
-         * that no node could list, may hold volumes nobody spoke of: not drained.
+         * Whether every volume is at rest or excused. False if a node did not answer or no node could list a vPool,
+         * because either may hold unreported volumes.
          */
         public boolean drained(Set<String> excused) {
             return notRead.isEmpty() && silentPools.isEmpty() && left(excused).isEmpty();
         }
 
         /**
-         * Whether the volume is there and nobody runs it. Clients since 6.0 name no owner of such a volume, so all nodes
-         * must have spoken.
+         * Whether the volume exists but no node runs it. Clients since 6.0 name no owner for a stopped volume. An
+         * unowned volume therefore counts only if all nodes answered.
          */
         public boolean isStopped(Volume volume) {
             return volume.state() == VolumeState.UNREACHABLE
@@ -98,13 +98,13 @@ public final class Flush {
             return counts;
         }
 
-        /** The sizes of the snapshots on their way, as far as known. */
+        /** The total size of the snapshots that have not reached the backend yet. Unknown sizes count as zero. */
         public long waitingBytes() {
             return volumes.stream().mapToLong(v -> v.waitingBytes().orElse(0)).sum();
         }
     }
 
-    /** Puts together what each node said. */
+    /** Merges the answers of the nodes. */
     public static Sample sample(Map<Target, Reading<Seen>> readings) {
         Map<String, Volume> best = new TreeMap<>();
         Map<String, Target> holders = new TreeMap<>();
@@ -134,10 +134,7 @@ public final class Flush {
         return new Sample(volumes, holders, faults, silent, notRead);
     }
 
-    /**
-     * As {@link #sample}, of nodes that answer for themselves alone: volumes that none of them owns are left out, since
-     * their owners were not asked.
-     */
+    /** Like {@link #sample}, but leaves out volumes that none of these nodes owns. Their owners were not asked. */
     public static Sample ownOnly(Map<Target, Reading<Seen>> readings) {
         Sample all = sample(readings);
         return new Sample(
@@ -148,7 +145,7 @@ public final class Flush {
                 all.notRead());
     }
 
-    /** The owner's word before others'; of two owners, the one with more left to do; of others, the one with a reason. */
+    /** Picks the report with more {@link #knowledge}. On a tie, picks the one with more work left. */
     private static Volume better(Volume a, Volume b) {
         if (knowledge(a) != knowledge(b)) {
             return knowledge(a) > knowledge(b) ? a : b;
@@ -156,7 +153,7 @@ public final class Flush {
         return b.state().compareTo(a.state()) > 0 ? b : a;
     }
 
-    /** 2: the owner speaks; 1: a node that could not ask the owner; 0: a node that knows another one owns it. */
+    /** Ranks a report: 2 from the owner, 1 from a node that could not ask the owner, 0 from any other node. */
     private static int knowledge(Volume volume) {
         if (volume.state() == VolumeState.NOT_LOCAL) {
             return 0;
@@ -179,7 +176,7 @@ public final class Flush {
         }
     }
 
-    /** Assigns each volume of a listing to its owner; templates and deleted volumes need nobody. */
+    /** Assigns each volume of a listing to its owner. Templates and deleted volumes need no flush. */
     public static Assignment assign(Sample listing) {
         Map<Target, List<Volume>> byNode = new TreeMap<>();
         for (Volume volume : only(listing.volumes(), VolumeState::outstanding)) {

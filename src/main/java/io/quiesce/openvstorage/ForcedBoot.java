@@ -17,11 +17,11 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * Makes one broker boot from its own tables, without waiting for those that may have newer ones. What the others accepted
- * after this one went down is lost, so nothing but two people decide on it.
+ * Makes one broker boot from its own tables, without waiting for brokers that may have newer ones. Data that the others
+ * accepted after this broker went down is lost, so two people must decide.
  *
- * <p>{@code rabbitmqctl force_boot} only leaves a mark for the next boot, and wants the broker stopped; one that waits
- * counts as running with some versions, and is stopped first. It came with 3.4: older ones do not know it.
+ * <p>{@code rabbitmqctl force_boot} exists since 3.4. It only leaves a mark for the next boot, and requires a stopped
+ * broker. Some versions count a waiting broker as running, so a waiting broker is stopped first.
  */
 @Sends(value = "rabbitmqctl force_boot", source = "RabbitMQ 3.4, release notes and rabbitmqctl(1)", seen = "3.10")
 public final class ForcedBoot {
@@ -34,23 +34,22 @@ public final class ForcedBoot {
         this.runner = runner;
     }
 
-    /** What came of it. */
     public sealed interface Outcome {
-        /** Its broker runs: nothing was forced. */
+        /** The broker was already running, so nothing was forced. */
         record RanAlready() implements Outcome {}
 
         /**
-         * Its next boot is forced, and it was started.
+         * The broker was marked for a forced boot and then started.
          *
-         * @param start what came of the start; its effect may take a while, or not be known
+         * @param start the outcome of the start; its effect may be delayed or unknown
          */
         record Forced(Reading<Repairing.Outcome> start) implements Outcome {}
 
-        /** RabbitMQ would not; nothing was started. */
+        /** RabbitMQ refused, and the broker was not started. */
         record Refused(String why) implements Outcome {}
     }
 
-    /** Forces the next boot and starts the broker. An act: run twice with the same id, it is done once. */
+    /** Forces the next boot and starts the broker. A repeated act with the same id is not executed again. */
     public Reading<Outcome> force(Target node) {
         Reading<RabbitState> before = Reading.readable(() -> new RabbitMq(runner).status(node));
         if (before instanceof NotRead<RabbitState> failed) {

@@ -9,14 +9,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the configuration of Open vStorage says: who belongs to which Arakoon cluster, and what runs on other machines.
+ * The Arakoon members and the external programs, as the configuration of Open vStorage lists them.
  *
  * @param clusters the Arakoon clusters by name, each with its members
- * @param outside programs that each master needs, and that run elsewhere
+ * @param outside programs that each master needs, and that run on other machines
  */
 public record Framework(Map<String, List<Peer>> clusters, Set<String> outside) {
 
-    /** What is known where nobody could read the configuration. */
+    /** Stands for a configuration that could not be read. */
     static final Framework UNKNOWN = new Framework(Map.of(), Set.of());
 
     public Framework {
@@ -34,13 +34,13 @@ public record Framework(Map<String, List<Peer>> clusters, Set<String> outside) {
      */
     public record Peer(String id, String address) {
 
-        /** Whether a node is this member, as far as the node's own names tell. */
+        /** Whether this member's name is the node's machine id or host name. */
         boolean is(NodeFacts node) {
             return node.machineId().filter(id::equals).isPresent() || id.equals(node.hostname());
         }
     }
 
-    /** What several nodes read, each of the clusters that it knows. */
+    /** Merges the configurations that several nodes read. Each node may know only some of the clusters. */
     static Framework together(Collection<NodeFacts> nodes) {
         Map<String, List<Peer>> clusters = new TreeMap<>();
         Set<String> outside = new TreeSet<>();

@@ -21,9 +21,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the configuration of Open vStorage on a master. Clusters of Arakoon may have any name and stand on any machines, and
- * so may RabbitMQ and memcached (ovs/lib/nodetype.py of openvstorage/framework). The shell takes one word out of what
- * holds a password, so that no transcript keeps that.
+ * Reads the configuration of Open vStorage on a master. Arakoon clusters may have any name. They, RabbitMQ and
+ * memcached may run on any machine (ovs/lib/nodetype.py of openvstorage/framework). From entries that may hold a
+ * password the script prints only the flag {@code internal}, so the password never reaches the transcript.
  */
 @Sends(value = "ovs config get", source = "openvstorage/framework 2.9, scripts/system/ovs")
 final class FrameworkLook {
@@ -81,7 +81,7 @@ final class FrameworkLook {
         this.runner = runner;
     }
 
-    /** The same facts with what a master reads; where that fails, nothing of it is known. */
+    /** Adds the configuration to a master's facts, or {@link Framework#UNKNOWN} if it cannot be read. */
     NodeFacts look(Target target, NodeFacts node) {
         if (node.era() == Era.UNKNOWN || !node.isMaster()) {
             return node;
@@ -122,7 +122,7 @@ final class FrameworkLook {
         return new Framework(clusters, outside);
     }
 
-    /** An ini file: the members' names in the part {@code global}, and a part for each member. */
+    /** Parses an ini file. The section {@code global} names the members, and each member has a section of its own. */
     private static List<Peer> peers(List<String> lines) {
         Map<String, String> settings = new TreeMap<>();
         String part = "";

@@ -6,9 +6,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a health check means: everything that is not as it should be, the gravest first. Pure.
+ * The problems that a health check found. Pure.
  *
- * @param problems in their order, without doubles
+ * @param problems the most severe first, without duplicates
  */
 public record Health(List<Problem> problems) {
 
@@ -16,15 +16,15 @@ public record Health(List<Problem> problems) {
         problems = problems.stream().sorted().distinct().toList();
     }
 
-    /** Judges all that the nodes said; by role, so that what an extra has beside its role is no finding. */
+    /** Judges each node by its role. A stopped daemon that only masters need is no problem on an extra node. */
     public static Health of(Checkup checkup) {
         return of(checkup, Set.of());
     }
 
     /**
-     * The same, in which what is known to have been so before is only a notice: it is neither repaired nor in the way.
+     * Like {@link #of(Checkup)}, but turns earlier problems into notices, which are not repaired and fail no check.
      *
-     * @param known what did not work before, see {@link Survey#known}
+     * @param known the keys of the earlier problems, see {@link Survey#known}
      */
     public static Health of(Checkup checkup, Set<String> known) {
         return judged(checkup, known).excusing(known);
@@ -42,7 +42,7 @@ public record Health(List<Problem> problems) {
                 .toList());
     }
 
-    /** It still shuts what stands behind it. A problem about several services is excused when all of them are known. */
+    /** Excuses a problem if it is known, or all its services are. It still blocks the repair of dependent services. */
     Health excusing(Set<String> known) {
         return new Health(problems.stream()
                 .map(p -> known.contains(p.key()) || known.containsAll(p.keys()) ? p.excused() : p)

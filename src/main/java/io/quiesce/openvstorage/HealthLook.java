@@ -26,9 +26,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Looks at one node for a health check: all that is quick in one command, and each thing that may hang in one of its own,
- * so that no deadline takes another answer with it. Changes nothing. The probe of a vPool writes and is not part of it:
- * see {@link VPoolProbe}; nor is the second sample of the queues, which needs time to pass: see {@link Queues}.
+ * Probes one node for a health check, and changes nothing. The quick probes share one command. Each probe that may hang
+ * has its own, so a timeout loses no other answer. Two parts of the check are separate: {@link VPoolProbe} writes to
+ * the vPool, and the second sample of {@link Queues} needs a delay.
  */
 @Sends(value = "service … status", source = "sysvinit-utils, service(8)", seen = "3.06")
 @Sends(value = "mountpoint", source = "util-linux 2.38, mountpoint(1)", seen = "2.38")
@@ -61,9 +61,9 @@ public final class HealthLook {
     }
 
     /**
-     * What a node said in the quick part.
+     * The results of the quick probes of a node.
      *
-     * @param facts what it is and how it fares
+     * @param facts the node's identity and state
      * @param daemons memcached, nginx and rabbitmq-server, whatever the node's role
      * @param disks the disks of ALBA by the name of their directory, and whether each is mounted
      */
@@ -74,7 +74,7 @@ public final class HealthLook {
         }
     }
 
-    /** Looks at a node; what it does not answer, or answers in an unknown form, is not read. Never throws for that. */
+    /** Runs all probes that apply to the node. A missing or unparsable answer counts as not read; it never throws. */
     public NodeCheck look(Target target, List<VPool> vpools) {
         Reading<Quick> quick = configured(target, vpools);
         Optional<NodeFacts> facts = quick.asOptional().map(Quick::facts);
@@ -95,13 +95,13 @@ public final class HealthLook {
         return wanted ? Optional.of(Reading.readable(look)) : Optional.empty();
     }
 
-    /** Only what a node is, with what a master reads of the configuration. Never throws for what it cannot understand. */
+    /** Reads only the node's facts and, on a master, the configuration. An unparsable answer counts as not read. */
     public Reading<NodeFacts> facts(Target target) {
         return Reading.readable(() -> new NodeLook(runner, clock).look(target, List.of()))
                 .map(node -> new FrameworkLook(runner).look(target, node));
     }
 
-    /** The quick part, with what a master reads of the configuration. Never throws for what it cannot understand. */
+    /** Runs the quick probes and, on a master, reads the configuration. An unparsable answer counts as not read. */
     public Reading<Quick> configured(Target target, List<VPool> vpools) {
         return Reading.readable(() -> quick(target, vpools))
                 .map(quick -> new Quick(
@@ -109,8 +109,8 @@ public final class HealthLook {
     }
 
     /**
-     * Only the quick part, as a look after a repair needs it. Each mount is asked about by itself: a FUSE process that
-     * hangs in the kernel holds whoever asks, and cannot be killed.
+     * Runs only the quick probes, which are enough after a repair. Each vPool mount gets its own command. A FUSE
+     * process that hangs in the kernel blocks every access to its mount, and cannot be killed.
      */
     public Reading<Quick> quick(Target target, List<VPool> vpools) {
         Instant before = clock.instant();
@@ -152,7 +152,7 @@ public final class HealthLook {
                 NodeLook.facts(exited, List.of(), before, after), Daemons.read(sections, exited), disks(sections));
     }
 
-    /** A node without the directory has no such disks; a list that failed otherwise is no empty list. */
+    /** A missing directory means that the node has no ALBA disks. Any other failure of {@code ls} throws. */
     private static Map<String, Mount> disks(Sections sections) {
         Section list = sections.get(WHAT, "disks");
         if (!list.ok() && !list.text().contains("No such file or directory")) {

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Asks one node what a bug report says of it: what it is, what is installed, and its logs. A node that does not answer the
- * first question is asked no other. Never throws for what a node does or says.
+ * Collects one node's part of a bug report: its facts, installed versions and logs. If the facts cannot be read, the
+ * rest is skipped. A missing or unparsable answer never causes an exception.
  */
 public final class Inquiry {
 
@@ -45,10 +45,10 @@ public final class Inquiry {
     }
 
     /**
-     * What a node had to tell.
+     * The answers of one node.
      *
      * @param logs the end of each log, by the path of its file in the archive
-     * @param missing why there is nothing of others, by path
+     * @param missing for each log that could not be collected, the reason, by path
      */
     public record Answers(
             Reading<NodeFacts> facts,
@@ -61,7 +61,7 @@ public final class Inquiry {
             missing = Map.copyOf(missing);
         }
 
-        /** The node as a report shows it; its role is the inventory's as long as it does not say it itself. */
+        /** Returns the node's entry in the report. Takes the role from the inventory if the node reported none. */
         public Host host(Node node) {
             Optional<NodeFacts> known = facts.asOptional();
             return new Host(
@@ -92,11 +92,11 @@ public final class Inquiry {
     }
 
     /**
-     * Which logs of a node are wanted.
+     * Selects the logs to collect from a node.
      *
-     * @param concerned whether something is wrong on the node itself
-     * @param services in trouble there
-     * @param anywhere services in trouble of which nobody knows where; wanted where they are installed
+     * @param concerned whether the node itself has a problem
+     * @param services the services that have a problem on this node
+     * @param anywhere the services of cluster-wide problems; their logs are collected wherever they are installed
      */
     public record Wanted(boolean concerned, Set<String> services, Set<String> anywhere) {
 
@@ -108,9 +108,9 @@ public final class Inquiry {
         }
 
         /**
-         * What problems make of a node; notices make nothing.
+         * Selects the node's logs for these problems. Notices are ignored.
          *
-         * @param nodes the names of all nodes; what is a problem elsewhere is one of the whole cluster
+         * @param nodes the names of all nodes; a problem on none of them concerns the whole cluster
          */
         public static Wanted of(String node, Collection<Problem> problems, Set<String> nodes) {
             List<Problem> real = problems.stream()
@@ -183,12 +183,12 @@ public final class Inquiry {
         return new Answers(facts, installed, logs, missing);
     }
 
-    /** How much of each log is wanted of this many nodes: a tracker takes a few MiB at once. */
+    /** Returns the KiB to collect per log for this many nodes. An issue tracker accepts only a few MiB at once. */
     public static int kibPerLog(int nodes) {
         return Math.max(FEWEST_KIB_PER_LOG, Math.min(MOST_KIB_PER_LOG, KIB_OF_ALL / Math.max(1, nodes)));
     }
 
-    /** A name that a host gave cannot lead out of the folder into which a person unpacks the archive. */
+    /** Sanitises a name that came from a host, so that the file cannot be unpacked outside the archive's folder. */
     static String path(String node, String name) {
         String steps = Arrays.stream(name.split("/"))
                 .map(step -> step.replaceAll("[^A-Za-z0-9._@+-]", "_").replaceAll("^\\.+$", "_"))

@@ -10,7 +10,7 @@ final class KernelAddress {
 
     private KernelAddress() {}
 
-    /** {@code 10.0.0.7} of {@code 0700000A:0801}; an IPv4 address within an IPv6 one is shown as such. */
+    /** Turns {@code 0700000A:0801} into {@code 10.0.0.7}. An IPv4-mapped IPv6 address is returned as IPv4. */
     static String of(String shown) {
         try {
             byte[] bytes = HexFormat.of().parseHex(shown.replaceFirst(":.*", ""));

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Names that Quiesce knows from elsewhere than the inventory and the nodes' present answers.
+ * Names to mask that come neither from the inventory nor from the nodes' current answers.
  *
- * @param hosts what nodes called themselves in earlier runs, by their names in the inventory; a silent node says nothing
+ * @param hosts the host names from earlier runs, by node name; needed for nodes that no longer answer
  * @param machines the names of virtual machines
  * @param people everybody who has a login, or has had one
  */
@@ -21,10 +21,9 @@ public record KnownNames(Map<String, String> hosts, Set<String> machines, List<P
         people = List.copyOf(people);
     }
 
-    /** Somebody with a login. Whatever is not known is empty. */
+    /** A person with a login. Unknown fields are empty strings. */
     public record Person(String login, String firstName, String lastName, String email) {
 
-        /** Somebody of whom only the login is known. */
         public static Person of(String login) {
             return new Person(login, "", "", "");
         }

@@ -4,28 +4,27 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Where a service stands in the order of repair, the first first: each layer needs those before it. Sources:
- * shutdownrestart.md of openvstorage/ovs-documentation and docs/watchers.md of openvstorage/framework.
+ * Groups of services in repair order: each layer needs the layers before it. Sources: shutdownrestart.md of
+ * openvstorage/ovs-documentation and docs/watchers.md of openvstorage/framework.
  */
 public enum Layer {
     /** nginx, memcached, RabbitMQ. */
     FOUNDATION,
     /** The Arakoon clusters, or the etcd of early releases in their place. */
     ARAKOON,
-    /** The gates that open when the masters are usable. */
+    /** The watchers, which hold other services back until the masters are usable. */
     WATCHER,
-    /** What runs behind the framework's gate, and beside it. */
+    /** The services that wait for the framework's watcher, and all services of no other layer. */
     DEPENDANT,
     /** Volumedriver, DTL and ALBA proxy of a vPool. */
     VPOOL,
     /** ALBA: ASDs, their manager, maintenance. */
     BACKEND;
 
-    /** What starts when the framework's watcher has started, and must not be started by hand before. */
+    /** The services that start once the framework's watcher has started. They must not be started by hand earlier. */
     static final Set<String> BEHIND_FRAMEWORK =
             Set.of("ovs-workers", "ovs-volumerouter-consumer", "ovs-scheduled-tasks", "ovs-webapp-api", "ovs-snmp");
 
-    /** The layer of a service by its name. */
     public static Layer of(String service) {
         if (Daemons.NAMES.contains(service)) {
             return FOUNDATION;
@@ -46,7 +45,7 @@ public enum Layer {
                 : DEPENDANT;
     }
 
-    /** The service on the same node without which this one cannot or must not be started; empty for most. */
+    /** Returns the service that must run on the same node before this one is started; empty if there is none. */
     static Optional<String> gateOf(String service) {
         if (BEHIND_FRAMEWORK.contains(service)) {
             return Optional.of("ovs-watcher-framework");

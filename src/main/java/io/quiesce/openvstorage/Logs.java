@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The logs that the procedure names, and those of services in trouble: files where upstart or an early release keeps
- * them, the journal elsewhere. One command per node; only ends are read.
+ * Reads the ends of a node's logs with one command. Upstart and early releases keep logs in files; all other logs come
+ * from the journal.
  */
 @Sends(value = "journalctl", source = "systemd 252, journalctl(1)", seen = "252")
 @Sends(value = "tail", source = "coreutils 9.1, tail(1)", seen = "9.1")
@@ -35,7 +35,7 @@ public final class Logs {
     private static final int SECONDS = 20;
     private static final int JOURNAL_LINES = 2_000;
 
-    /** All logs of a node together stay below what a runner keeps of one stream. */
+    /** Limit for all logs of a node together. It is below the size at which the runner truncates a stream. */
     private static final int NODE_BYTES = 700 * 1024;
 
     private static final String JOURNAL =
@@ -72,8 +72,8 @@ public final class Logs {
     /**
      * The logs of one node.
      *
-     * @param texts the end of each, by name
-     * @param missing why there is nothing of the others, by name
+     * @param texts the end of each log, by name
+     * @param missing for each log that could not be read, the reason, by name
      */
     public record Collected(Map<String, String> texts, Map<String, String> missing) {
         public Collected {
@@ -83,11 +83,12 @@ public final class Logs {
     }
 
     /**
-     * Collects the logs that the procedure names, and those of these services.
+     * Collects the logs of the given services, and always those of volumedrivers, DTLs and volumerouter consumer. The
+     * Open vStorage procedure asks for those three.
      *
      * @param vpools the names of the cluster's vPools
      * @param services services in trouble; may be empty
-     * @param kibPerLog how much of the end of each log is wanted, in KiB; less where there are many
+     * @param kibPerLog the KiB to read from the end of each log; reduced if there are many logs
      */
     public Reading<Collected> collect(
             Target target, NodeFacts facts, Collection<String> vpools, Collection<String> services, int kibPerLog) {
@@ -135,8 +136,8 @@ public final class Logs {
     }
 
     /**
-     * Where the log of a service is. An early volumedriver writes a file of its own beside what its init system keeps;
-     * the scripts of System V keep nothing, so there the programs' own files count.
+     * Returns the locations of a service's logs. An early volumedriver writes its own file besides the init system's
+     * log. System V scripts keep no log, so the daemons' own files are used.
      */
     static List<Source> of(NodeFacts facts, String service) {
         List<Source> sources = new ArrayList<>();
@@ -208,7 +209,7 @@ public final class Logs {
         return new Collected(texts, missing);
     }
 
-    /** The first line of a log that was cut is no whole line. */
+    /** Drops the first line of a truncated log, because that line is incomplete. */
     private static String whole(String text, int bytes) {
         boolean cut = text.getBytes(StandardCharsets.UTF_8).length >= bytes - 1;
         return cut ? text.substring(text.indexOf('\n') + 1) : text;

@@ -3,7 +3,7 @@ package io.quiesce.openvstorage;
 import io.quiesce.openvstorage.VirtualMachine.State;
 import java.util.Optional;
 
-/** What became of the request to start one virtual machine. */
+/** The outcome of a request to start one virtual machine. */
 public sealed interface MachineStart {
 
     /** It was started, or restored from its saved memory, and ran a moment later. */
@@ -13,9 +13,9 @@ public sealed interface MachineStart {
     record AlreadyRunning() implements MachineStart {}
 
     /**
-     * It is neither off nor running, so it cannot be started; nothing was done.
+     * The machine is neither off nor running, so it cannot be started; nothing was done.
      *
-     * @param state paused, suspended, going down, crashed or none that libvirt knows
+     * @param state paused, suspended, shutting down, crashed or libvirt's "no state"
      */
     record NotOff(State state) implements MachineStart {}
 
@@ -23,16 +23,16 @@ public sealed interface MachineStart {
     record Gone() implements MachineStart {}
 
     /**
-     * libvirt said no.
+     * libvirt refused to start the machine.
      *
-     * @param said why, in its own words on one line
+     * @param said libvirt's error message, on one line
      */
     record Refused(String said) implements MachineStart {}
 
     /** libvirt said that it was started, and a moment later it did not run. */
     record Fell(State state) implements MachineStart {}
 
-    /** Why it does not run, for a person; empty when it runs. */
+    /** Tells the operator why the machine does not run; empty if it runs. */
     default Optional<String> whyNot() {
         if (this instanceof NotOff notOff) {
             return Optional.of("is %s, so it cannot be started".formatted(notOff.state.word()));

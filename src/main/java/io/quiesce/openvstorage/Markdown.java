@@ -4,29 +4,29 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Writes Markdown in the dialect of GitHub, block by block; what hosts or people wrote can neither end a block nor call
- * anybody. Not thread-safe.
+ * Writes GitHub Markdown, block by block. Text from hosts or people is escaped, so it can neither end a block nor
+ * mention a user. Not thread-safe.
  */
 final class Markdown {
 
-    /** What a tracker takes as one text is bounded, so a table is too. */
+    /** Limits tables and lists, because an issue tracker limits the length of a text. */
     private static final int MOST_ROWS = 40;
 
     private static final int LONGEST_CELL = 300;
 
     private final StringBuilder text = new StringBuilder();
 
-    /** A heading of ours; {@link #code} and {@link #plain} make parts of it of what others wrote. */
+    /** Adds a heading without escaping it. Pass untrusted parts through {@link #code} or {@link #plain}. */
     Markdown heading(int level, String content) {
         return block("#".repeat(level) + " " + content);
     }
 
-    /** A paragraph of ours, with parts as in {@link #heading}. */
+    /** Adds a paragraph without escaping it, like {@link #heading}. */
     Markdown paragraph(String content) {
         return block(content);
     }
 
-    /** A table of what others wrote; says "None." for no rows, and how many are left out of many. */
+    /** Adds a table and escapes its cells. Writes "None." if there are no rows, and counts rows beyond the limit. */
     Markdown table(List<String> head, List<List<String>> rows) {
         if (rows.isEmpty()) {
             return none();
@@ -41,7 +41,7 @@ final class Markdown {
         return leftOut(rows.size() - MOST_ROWS);
     }
 
-    /** A list of lines of ours; bounded as a table. */
+    /** Adds a list without escaping its lines. The row limit of tables applies. */
     Markdown list(List<String> lines) {
         if (lines.isEmpty()) {
             return none();
@@ -50,7 +50,7 @@ final class Markdown {
         return leftOut(lines.size() - MOST_ROWS);
     }
 
-    /** What was typed or printed, as it is, in a fence longer than any row of backticks within. */
+    /** Adds a command or its output as a code block. The fence is longer than any run of backticks inside. */
     Markdown verbatim(String content) {
         String fence = "`".repeat(Math.max(3, longestRow(content) + 1));
         return block(fence + "text\n" + printable(content).stripTrailing() + "\n" + fence);
@@ -78,7 +78,7 @@ final class Markdown {
         return text.toString();
     }
 
-    /** The beginning and the end of a long text; what is left out is counted. */
+    /** Keeps the beginning and the end of a long text, and says how many characters were left out. */
     static String ends(String content, int mostCharacters) {
         if (content.length() <= mostCharacters) {
             return content;
@@ -98,14 +98,14 @@ final class Markdown {
                 .replace("|", "\\|");
     }
 
-    /** In code nothing is a mention, a link or markup. */
+    /** Wraps the text in a code span, in which GitHub ignores mentions, links and markup. */
     static String code(String content) {
         String ticks = "`".repeat(longestRow(content) + 1);
         String pad = content.startsWith("`") || content.endsWith("`") ? " " : "";
         return ticks + pad + line(content) + pad + ticks;
     }
 
-    /** A text of ours or a person's: no markup, no mention, no number of an issue. */
+    /** Escapes prose so that GitHub sees no markup, mention or issue number in it. */
     static String plain(String content) {
         return line(content)
                 .replaceAll("([\\\\`*_{}\\[\\]<>|~])", "\\\\$1")

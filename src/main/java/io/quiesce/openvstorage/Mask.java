@@ -15,14 +15,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Replaces what tells whose cluster this is: names of hosts, people, vPools and virtual machines, addresses, and ids. The
- * same thing is replaced by the same word everywhere, so that texts still fit together.
+ * Anonymises texts by replacing addresses, ids and the names of hosts, people, vPools and virtual machines. A value
+ * gets the same placeholder everywhere, so the texts stay consistent.
  *
- * <p>Names are replaced if Quiesce knows them, see {@link MaskedNames}. Addresses and ids are known by their form, and
- * become those that are set aside for documents. Keeps what it has met: one mask for all texts of one report, used by one
- * thread.
+ * <p>Names are replaced if Quiesce knows them, see {@link MaskedNames}. Addresses and ids are recognised by their form;
+ * addresses become those reserved for documentation. A mask remembers its placeholders, so use one mask for all texts
+ * of a report. Not thread-safe.
  *
- * <p>Names that nobody told Quiesce stay, and so do ordinary words. So a person reads a report before publishing it.
+ * <p>Unknown names and ordinary words are not replaced. A person must therefore read a report before publishing it.
  */
 public final class Mask {
 
@@ -35,11 +35,11 @@ public final class Mask {
     private static final Pattern KEPT =
             Pattern.compile("127\\..*|0\\.0\\.0\\.0|255\\..*|::|::1", Pattern.CASE_INSENSITIVE);
 
-    /** What nobody listed is known by its form. */
+    /** Kinds of values that are recognised by a pattern, not by a list of names. */
     private enum Form {
-        /** Volumes, virtual machines and tasks have one. */
+        /** The id of a volume, a virtual machine or a task. */
         UUID("(?<![0-9a-f])" + Mask.UUID, "00000000-0000-4000-8000-%012x"::formatted),
-        /** The disk or the settings of a virtual machine. */
+        /** The name of a virtual machine's disk file or settings file. */
         DISK("(?<![^\\s/\"'])[^\\s/\"']{1,100}?(?=\\.(?:raw|vmdk|vmx|qcow2)(?![A-Za-z0-9]))", "disk-%d"::formatted),
         MAC("(?<![\\w:])(?:[0-9a-f]{2}[:-]){5}[0-9a-f]{2}(?![\\w:])", n -> "00:00:5E:00:53:%02X".formatted(n & 0xFF)),
         IPV4("(?<![\\d.])(?:" + OCTET + "\\.){3}" + OCTET + "(?!\\d|\\.\\d)", Mask::forDocuments),
@@ -47,7 +47,7 @@ public final class Mask {
                 "(?<![\\w:])(?=[0-9a-f:]*::|(?:[0-9a-f]{1,4}:){7})[0-9a-f]{0,4}"
                         + "(?::[0-9a-f]{0,4}){2,7}(?:%\\w+)?(?![\\w:])",
                 "2001:db8::%x"::formatted),
-        /** A node that says nothing itself is told by others. Its id stands where {@link MaskedNames} has found it. */
+        /** The id of a node that did not answer, in other nodes' output. See {@link MaskedNames#beforeAnId}. */
         SILENT(MACHINE_ID, "silent-machine-%d"::formatted);
 
         private final String regex;
@@ -67,7 +67,7 @@ public final class Mask {
     private final Map<Form, Map<String, String>> met = new EnumMap<>(Form.class);
     private final Pattern pattern;
 
-    /** A mask for a cluster of which nothing is known but the inventory and the nodes' answers. */
+    /** Creates a mask that knows only the names in the inventory and in the nodes' answers. */
     public Mask(Cluster cluster, Map<Target, NodeFacts> facts) {
         this(cluster, facts, KnownNames.NONE);
     }
@@ -82,7 +82,7 @@ public final class Mask {
                 Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
     }
 
-    /** The text with everything replaced. A text that is only the name of a node, a vPool or the cluster is replaced whole. */
+    /** Masks the text. A text that is just a node, vPool or cluster name is masked even if it is an ordinary word. */
     public String apply(String text) {
         return names.whole(text).orElseGet(() -> {
             Matcher matcher = pattern.matcher(text);
@@ -90,7 +90,7 @@ public final class Mask {
         });
     }
 
-    /** What stands for somebody in all texts. */
+    /** Returns the placeholder for this person, which is the same in all texts. */
     public String person(String login) {
         return names.person(login);
     }
@@ -118,7 +118,7 @@ public final class Mask {
         return ofForm.computeIfAbsent(text.toLowerCase(Locale.ROOT), first -> form.mask.apply(next));
     }
 
-    /** RFC 5737 sets three networks aside. */
+    /** Returns an address from the three networks that RFC 5737 reserves for documentation. */
     private static String forDocuments(int number) {
         List<String> networks = List.of("192.0.2.", "198.51.100.", "203.0.113.");
         int network = (number - 1) / 254;

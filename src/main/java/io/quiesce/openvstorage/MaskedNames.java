@@ -23,10 +23,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Every name that Quiesce knows of a cluster and its people, with what stands for it in a masked text.
+ * Maps every known name of a cluster and its people to its placeholder in masked texts.
  *
- * <p>{@linkplain OrdinaryWords Ordinary words} are no names in most places. Whoever is called so is replaced only where
- * nothing but a name can stand.
+ * <p>A name that is an {@linkplain OrdinaryWords ordinary word} is replaced only where the context shows it to be a
+ * name, such as after {@code @}.
  */
 final class MaskedNames {
 
@@ -40,23 +40,23 @@ final class MaskedNames {
     private final List<String> vpools;
     private final Set<String> hosts = new LinkedHashSet<>();
 
-    /** What stands for the name of a thing. */
+    /** Placeholders by lower-case name, for everything except people. */
     private final Map<String, String> words = new HashMap<>();
-    /** Names that replace a text that has nothing else. */
+    /** Placeholders for texts that consist of one name only. */
     private final Map<String, String> whole = new HashMap<>();
-    /** The login behind everything that people are called. */
+    /** Maps each login, e-mail address and name of a person to the login. */
     private final Map<String, String> logins = new HashMap<>();
-    /** People are numbered when they are met, so that nobody sees how many there are. */
+    /** Placeholders by login. They are numbered on first use, so a report does not reveal the number of users. */
     private final Map<String, String> people = new HashMap<>();
 
-    /** Parts of other words, too. */
+    /** Ids that are replaced even inside longer words. */
     private final Set<String> ids = new TreeSet<>();
-    /** Words of their own. */
+    /** Names that are replaced as whole words, ignoring case. */
     private final Set<String> telling = new HashSet<>();
-    /** Words of their own, if they are written like this. */
+    /** First and last names. They are replaced as whole words, and only if the case matches. */
     private final Set<String> partsOfPeople = new LinkedHashSet<>();
 
-    /** @param address what stands for an address */
+    /** @param address returns the placeholder for an IP address */
     MaskedNames(Cluster cluster, Map<Target, NodeFacts> facts, KnownNames known, UnaryOperator<String> address) {
         this.address = address;
         this.vpools = cluster.vpools().stream().map(VPool::name).toList();
@@ -106,7 +106,7 @@ final class MaskedNames {
         }
     }
 
-    /** A name with a domain gives away the domain as well, and is written without it too. */
+    /** Registers a host name. Its short name and its domain are registered too, because each may appear alone. */
     private void host(String name, String mask) {
         if (name.isEmpty()) {
             return;
@@ -115,14 +115,14 @@ final class MaskedNames {
         hostWord(name, mask);
         if (dot > 0) {
             hostWord(name.substring(0, dot), mask);
-            // a domain of one word, such as local, is a word of the language too
+            // a one-word domain such as "local" is also an ordinary word, so it is not masked
             if (name.indexOf('.', dot + 1) > 0) {
                 always(name.substring(dot + 1), "example.invalid");
             }
         }
     }
 
-    /** However short it is, reports are about nodes. */
+    /** Masks even very short host names, because reports are about nodes. */
     private void hostWord(String name, String mask) {
         words.putIfAbsent(lower(name), mask);
         hosts.add(lower(name));
@@ -131,7 +131,7 @@ final class MaskedNames {
         }
     }
 
-    /** Addresses are written with other separators in names of hosts and of announcements. */
+    /** Registers an address with "_" and "-" for its dots, as host names and announcements spell it. */
     private void listed(String listed) {
         String masked = address.apply(listed);
         for (String separator : List.of("_", "-")) {
@@ -139,7 +139,7 @@ final class MaskedNames {
         }
     }
 
-    /** A long id stands inside of other words, such as that of a storagedriver; a host's name is a word of its own. */
+    /** Registers an id. A long id is also replaced inside other words, such as the id of a storagedriver. */
     private void id(Optional<String> id, String mask) {
         id.ifPresent(text -> {
             always(text, mask);
@@ -168,14 +168,14 @@ final class MaskedNames {
         if (name.isBlank()) {
             return;
         }
-        // a name that two people share is neither's
+        // a name that two people share gets a placeholder of its own
         logins.merge(lower(name), person.login(), (one, other) -> one.equals(other) ? one : lower(name));
         if (tells) {
             telling.add(lower(name));
         }
     }
 
-    /** What to look for, the most certain first. */
+    /** Returns the regular expressions that find the names, the most reliable first. */
     List<String> patterns() {
         List<String> patterns = new ArrayList<>();
         if (!ids.isEmpty()) {
@@ -196,14 +196,14 @@ final class MaskedNames {
         return patterns;
     }
 
-    /** What stands before the id of a node: a vPool's name in that of a storagedriver, or the beginning of a queue's. */
+    /** Returns a lookbehind for the prefix of a node id: the vPool in a storagedriver id, or "ovs_" in a queue name. */
     String beforeAnId() {
         List<String> all = new ArrayList<>(vpools);
         all.add("ovs_");
         return "(?<=" + BEGINNING + oneOf(all) + ")";
     }
 
-    /** Where names begin alike, the beginning is tried once: a log has many words, and a thousand names may be known. */
+    /** Builds an alternation that tests common prefixes once. Logs are long, and there may be a thousand names. */
     static String oneOf(Collection<String> names) {
         String beginning = names.stream().reduce(MaskedNames::common).orElse("");
         boolean isWhole = false;
@@ -236,7 +236,7 @@ final class MaskedNames {
         return Optional.ofNullable(whole.get(lower(text)));
     }
 
-    /** What stands for a name that was found. */
+    /** Returns the placeholder for a name that one of the {@link #patterns} matched. */
     String of(String found) {
         String word = words.get(lower(found));
         return word == null ? person(logins.getOrDefault(lower(found), found)) : word;

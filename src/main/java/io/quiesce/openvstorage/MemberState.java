@@ -4,24 +4,24 @@ import io.quiesce.command.Sections.Section;
 import java.util.Set;
 
 /**
- * How a member of an Arakoon cluster says that it is.
+ * The state that a member of an Arakoon cluster reports.
  *
- * @param proved false if the member did not speak of itself: an older Arakoon only says who leads the cluster
- * @param said the program's own word, or why there is none
+ * @param proved false if the state was inferred from {@code --who-master}, as it is for an older Arakoon
+ * @param said Arakoon's name for the state, or why there is none; the leader's name if {@code proved} is false
  */
 public record MemberState(Standing standing, boolean proved, String said) {
 
-    /** What a member's word means. Source: {@code src/paxos/multi_paxos_type.ml} of Arakoon. */
+    /** The meaning of a reported state. Source: {@code src/paxos/multi_paxos_type.ml} of Arakoon. */
     public enum Standing {
-        /** It is the master. */
+        /** The member is the master. */
         LEADS,
-        /** It has all that the master has. */
+        /** The member has all of the master's data. */
         FOLLOWS,
-        /** It knows the master, and lacks some of what that has. */
+        /** The member knows the master, but lacks some of its data. */
         CATCHES_UP,
         /** The members elect a master, or too few of them are there. */
         SEEKS_A_MASTER,
-        /** It said nothing that tells. */
+        /** The member gave no answer, or reported an unknown state. */
         UNKNOWN
     }
 
@@ -39,13 +39,13 @@ public record MemberState(Standing standing, boolean proved, String said) {
     private static final String LEADS = "master ";
     private static final String FOLLOWS = "follows ";
 
-    /** Reads what a member says, or what an older program says of the leader. */
+    /** Parses the answer to {@code --node-state}, or to the fallback {@code --who-master}. */
     static MemberState of(Section answer) {
         String text = answer.text().strip();
         if (!answer.ok()) {
             return new MemberState(Standing.UNKNOWN, true, why(answer, text));
         }
-        // a library may have warned before
+        // use the last line, because a library may have printed warnings first
         String word = text.substring(text.lastIndexOf('\n') + 1);
         if (word.startsWith(LEADS)) {
             return new MemberState(Standing.LEADS, false, word.substring(LEADS.length()));
@@ -56,7 +56,7 @@ public record MemberState(Standing standing, boolean proved, String said) {
         return new MemberState(standing(word), true, word.isEmpty() ? "no word" : word);
     }
 
-    /** A client asks the configuration store who leads it, and ends when nobody does. */
+    /** Explains a failure. The client first looks up the configuration store's master, and exits if there is none. */
     private static String why(Section answer, String text) {
         if (answer.killed()) {
             return "no answer in time";
@@ -79,17 +79,17 @@ public record MemberState(Standing standing, boolean proved, String said) {
         return standing == Standing.LEADS;
     }
 
-    /** Whether the cluster can count on it. */
+    /** Whether the member counts towards the quorum. */
     boolean inStep() {
         return standing == Standing.LEADS || standing == Standing.FOLLOWS;
     }
 
-    /** Whether time alone may bring it in step. */
+    /** Whether the member may get in step without a repair. */
     boolean mayPass() {
         return standing == Standing.CATCHES_UP || standing == Standing.SEEKS_A_MASTER;
     }
 
-    /** What is wrong, as the end of a sentence about the member. */
+    /** Describes the standing, as the end of a sentence about the member. */
     String trouble() {
         return switch (standing) {
             case LEADS -> "leads";

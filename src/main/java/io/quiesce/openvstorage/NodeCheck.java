@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All that one node said in a health check. What its role does not call for is empty; what was called for and did not
- * answer is not read, which is never the same.
+ * The answers of one node in a health check. A part is empty if it does not apply to the node. A part that applies but
+ * got no answer is present, and not read.
  *
- * @param quick who and what it is, its services, clock, disks and mounts
+ * @param quick the node's identity, role, services, clock, disks and mounts
  * @param queues on a master, the first sample of the queues
- * @param rabbit on a master, RabbitMQ as it sees it
- * @param arakoon on a node with a member, how it is in each cluster
+ * @param rabbit on a master, its view of the RabbitMQ cluster
+ * @param arakoon on a node with Arakoon members, their states by cluster name
  * @param volumes on a node that serves a vPool, the volumes it sees
  */
 public record NodeCheck(
@@ -23,7 +23,7 @@ public record NodeCheck(
         Optional<Reading<Map<String, MemberState>>> arakoon,
         Optional<Reading<Seen>> volumes) {
 
-    /** What the node said of itself, if it answered. */
+    /** Returns the node's facts; empty if they could not be read. */
     public Optional<NodeFacts> facts() {
         return quick.asOptional().map(Quick::facts);
     }

@@ -8,22 +8,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What one node is and how it fares, as it said itself a moment ago.
+ * The identity and state of one node, as the node itself just reported them.
  *
- * @param machineId what identifies the box: {@code /etc/openvstorage_id}, or {@code /etc/machine-id} where that file is
- *     not there; empty when neither could be read
- * @param osId {@code /etc/machine-id}, where there is one
- * @param hostname what the node calls itself; empty when it would not say
+ * @param machineId {@code /etc/openvstorage_id}, or else {@code /etc/machine-id}; empty if neither could be read
+ * @param osId {@code /etc/machine-id}, if there is one
+ * @param hostname the output of {@code hostname}; empty if that command failed
  * @param init the init system
  * @param era where this release keeps its configuration
  * @param role its role, read from its configuration or its units, never from its place in a list
- * @param roleSource where the role was read, for people
+ * @param roleSource tells the operator where the role was read
  * @param services the units of Open vStorage and ALBA, without those of Open vSwitch
- * @param skew by how much its clock is off from ours at least; zero when it lies within the time the command took
- * @param rootFreePercent what is free on the root file system, 0 to 100
+ * @param skew the minimum offset of its clock from ours; zero if its time lies between the command's start and end
+ * @param rootFreePercent the free space on the root file system, 0 to 100
  * @param vpools for each vPool asked for, whether it is mounted
- * @param up how long ago it booted, where it could be read
- * @param framework what a master read of the configuration, where it was asked
+ * @param up how long ago it booted; empty if the uptime could not be read
+ * @param framework the configuration, if the node is a master and was asked for it
  */
 public record NodeFacts(
         Optional<String> machineId,
@@ -42,7 +41,7 @@ public record NodeFacts(
 
     private static final String VOLUMEDRIVER = "ovs-volumedriver_";
 
-    /** Its process is there. In the last two of upstart its start goes on beside it. */
+    /** The states in which a unit's process exists. In the last two, upstart has not finished the start yet. */
     private static final Set<String> RUNNING =
             Set.of("active", "reloading", "start/running", "start/post-start", "start/spawned");
 
@@ -54,7 +53,6 @@ public record NodeFacts(
         }
     }
 
-    /** The program that started everything else. */
     public enum Init {
         UPSTART,
         SYSTEMD
@@ -74,7 +72,7 @@ public record NodeFacts(
     public enum Mount {
         MOUNTED,
         NOT_MOUNTED,
-        /** The question itself hung or the transport is not connected: a dead FUSE process behind the mount. */
+        /** The FUSE process behind the mount is dead: the probe hung, or the transport endpoint is not connected. */
         STALE
     }
 
@@ -82,7 +80,7 @@ public record NodeFacts(
      * One unit.
      *
      * @param state the init system's own word, such as {@code active} or {@code start/running}; {@code auto-restart} if
-     *     systemd starts it again after a while, since it failed
+     *     the unit failed and systemd is going to restart it
      * @param pid 0 when there is no process
      */
     public record Service(String name, String state, long pid) {
@@ -92,8 +90,8 @@ public record NodeFacts(
         }
 
         /**
-         * Waiting for a gate, such as a watcher that waits for the masters; or for its next start in a few seconds. That of a
-         * volumedriver comes after six minutes only (RestartSec=360 in its unit).
+         * Whether the unit waits for a precondition, as a watcher waits for the masters, or for a restart within
+         * seconds. A volumedriver's restart does not count, because it takes six minutes (RestartSec=360 in its unit).
          */
         public boolean waiting() {
             return state.equals("activating")
@@ -102,12 +100,12 @@ public record NodeFacts(
         }
     }
 
-    /** The same, with what was found out about these mounts since. */
+    /** Returns a copy with these vPool mounts. */
     NodeFacts mounting(Map<String, Mount> mounts) {
         return with(mounts, framework);
     }
 
-    /** The same, with what was read of the configuration since. */
+    /** Returns a copy with this configuration. */
     NodeFacts configured(Framework read) {
         return with(vpools, read);
     }
@@ -133,7 +131,7 @@ public record NodeFacts(
         return role.equals(Optional.of(OpenVStorage.MASTER));
     }
 
-    /** Whether a broker of RabbitMQ belongs here: each master has one, unless the environment uses one elsewhere. */
+    /** Whether the node should run a RabbitMQ broker. Each master does, unless the cluster uses an external one. */
     public boolean hasBroker() {
         return isMaster() && !framework.outside().contains(RabbitHealth.SERVICE);
     }

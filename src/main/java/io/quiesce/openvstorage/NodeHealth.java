@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Judges each node for itself: whether it answers, what it is, its clock, its root disk, its disks of ALBA. */
+/** Judges each node on its own: whether it answers, its role and release, clock, root disk and ALBA disks. */
 final class NodeHealth {
 
     /**

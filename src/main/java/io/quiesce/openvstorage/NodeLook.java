@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Looks at one node: who it is, what it is, what runs on it, its clock, its root disk, its mounts. One command. */
+/** Reads a node's identity, role, services, clock, root disk and mounts with one command. */
 @Sends(value = "systemctl list-unit-files, is-active, show", source = "systemd 252, systemctl(1)", seen = "252")
 @Sends(value = "initctl list", source = "Upstart 1.12, initctl(8)")
 @Sends(value = "ovs config get", source = "openvstorage/framework 2.9, scripts/system/ovs")
@@ -53,8 +53,8 @@ public final class NodeLook {
     private static final Pattern DF = Pattern.compile("\\S.*\\s(\\d+)\\s+(\\d+)\\s+(-?\\d+)\\s+(\\d+)%\\s+/");
 
     /**
-     * The units with their states; the init system itself says which dialect. systemctl is asked once for all states
-     * and once for all processes; a unit file that is only a template has neither.
+     * Lists the units and their states, with systemd or upstart. It calls systemctl once for all states and once for
+     * all process ids. Template units have neither and are skipped.
      */
     private static final String SERVICES =
             """
@@ -126,7 +126,7 @@ public final class NodeLook {
         return probes(vpools) + Sections.END;
     }
 
-    /** The script without its end, for a look that goes on. */
+    /** Returns the script without its end marker, so that the caller can append more probes. */
     static String probes(List<VPool> vpools) {
         StringBuilder script =
                 new StringBuilder(Sections.PRELUDE).append(SERVICES).append(PROBES);
@@ -192,7 +192,9 @@ public final class NodeLook {
         return services;
     }
 
-    /** Releases 2.7.0 to 2.7.2 kept it in etcd, for which no command here is made. */
+    /**
+     * Releases 2.7.0 to 2.7.2 keep the configuration in etcd. Quiesce has no commands for etcd, so they are unknown.
+     */
     private static Era era(Sections sections, List<Service> services) {
         if (named(services, "ovs-etcd-config") && !sections.get(WHAT, "store").ok()) {
             return Era.UNKNOWN;
@@ -255,7 +257,7 @@ public final class NodeLook {
     }
 
     private static Duration skew(Section section, Instant before, Instant after) {
-        // that of BusyBox knows no %N
+        // BusyBox's date does not support %N
         Matcher date = DATE.matcher(section.firstLine());
         if (!section.ok() || !date.matches()) {
             throw new Unreadable("date +%s.%N", section.text(), "seconds and nanoseconds");
@@ -280,7 +282,7 @@ public final class NodeLook {
         throw new Unreadable("df -P /", section.text(), "a line that ends in 'NN% /'");
     }
 
-    /** 1 or 32: not a mount, by the version of util-linux. */
+    /** For a directory that is not a mount, mountpoint exits with 1 or 32, depending on the util-linux version. */
     private static Map<String, Mount> mounts(List<Section> sections, List<VPool> vpools) {
         if (sections.size() != vpools.size()) {
             throw new Unreadable(WHAT, sections.toString(), vpools.size() + " answers of mountpoint");

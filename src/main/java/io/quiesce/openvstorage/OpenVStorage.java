@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The words of the inventory for Open vStorage. */
+/** The Open vStorage stack and its roles, as the inventory names them. */
 public final class OpenVStorage {
 
     public static final Role MASTER = new Role("master");

@@ -4,12 +4,12 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Decides which names a report can go without. Somebody's machine may be called {@code backup}, and somebody's login
- * {@code monitor}. Such a word tells nothing of whose cluster it is, and a log would be hard to read without it.
+ * Decides which names are too common to mask, such as a machine {@code backup} or a login {@code monitor}. These words
+ * do not identify the cluster's owner, and masking them would make logs hard to read.
  */
 final class OrdinaryWords {
 
-    /** Shorter ones are parts of commands and of paths. */
+    /** Shorter names also occur as parts of commands and paths. */
     private static final int SHORTEST_NAME = 4;
 
     private static final Set<String> WORDS = Set.of(
@@ -47,7 +47,7 @@ final class OrdinaryWords {
         return WORDS.contains(name.toLowerCase(Locale.ROOT));
     }
 
-    /** Whether a text that has this word says whose cluster it is about. */
+    /** Whether the name is distinctive enough to identify the cluster's owner. */
     static boolean tells(String name) {
         boolean numbered = name.chars().anyMatch(Character::isDigit);
         return name.length() >= (numbered ? SHORTEST_NAME - 1 : SHORTEST_NAME) && !has(name);

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the record of a shutdown says of the time before it, or that of a stop of single servers, or of a run that stopped
- * virtual machines and was broken off then.
+ * The recorded state that a restart restores. The record comes from a shutdown, a stop of single servers, or a run that
+ * was broken off after it stopped virtual machines.
  *
- * @param run the run that shut the environment or the last of the servers down
+ * @param run the run that shut down the environment, or the last of the single servers
  * @param at when that run was started
- * @param person who started that run; empty when nobody is known
- * @param roles the role of each node that was up, by its word; empty if the environment stayed on
+ * @param person who started that run; empty if not known
+ * @param roles the role of each node that was up; empty if the environment stayed on
  * @param stopped the nodes that went down, in that order
  * @param machines the virtual machines that ran
- * @param known what did not work already, see {@link Survey#known}
- * @param unflushed volumes that were not flushed, as people call them
+ * @param known the keys of the problems that already existed, see {@link Survey#known}
+ * @param unflushed the display names of the volumes that were not flushed
  */
 public record PastShutdown(
         String run,
@@ -35,7 +35,7 @@ public record PastShutdown(
         unflushed = List.copyOf(unflushed);
     }
 
-    /** Whether the environment stayed on, at most without these servers. */
+    /** Whether the environment as a whole stayed on, and at most single servers went down. */
     public boolean isOfServers() {
         return roles.isEmpty();
     }

@@ -6,15 +6,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * One thing that is not as it should be.
+ * One deviation from the expected state, found by a health check.
  *
- * @param severity whether it stands in the way of "healthy"
- * @param where the node it is on, or the cluster if it is on none alone
- * @param subject what it is about
- * @param state how it is, in the host's words where there are any
- * @param expected how it should be
- * @param mayPass whether time alone may mend it; it is waited for before it is repaired
- * @param repairs what may be done about it; empty when only a person can
+ * @param severity decides whether the cluster still counts as healthy
+ * @param where the name of the node, or of the cluster if the problem belongs to no single node
+ * @param subject the affected component
+ * @param state the current state, as the host reports it if possible
+ * @param expected the expected state
+ * @param mayPass whether the problem may go away by itself; the run then waits before it repairs
+ * @param repairs the automatic repairs; empty if there are none
  */
 public record Problem(
         Severity severity,
@@ -31,11 +31,11 @@ public record Problem(
             .thenComparing(problem -> problem.subject().toString())
             .thenComparing(Problem::state);
 
-    /** How grave it is, the gravest first. */
+    /** Declared from most to least severe. */
     public enum Severity {
-        /** It does not work. */
+        /** The subject does not work. */
         FAULT,
-        /** Whether it works could not be found out, which is never taken for "it works". */
+        /** The check could not tell whether the subject works. This never counts as healthy. */
         UNKNOWN,
         /** Good to know; the environment is healthy all the same. */
         NOTICE
@@ -62,39 +62,39 @@ public record Problem(
         return new Problem(Severity.NOTICE, where, subject, state, expected, false, List.of());
     }
 
-    /** The same, of which it is known whether time alone may mend it. */
+    /** Returns a copy with {@code mayPass} set to this value. */
     Problem passing(boolean may) {
         return new Problem(severity, where, subject, state, expected, may, repairs);
     }
 
-    /** The same, with these repairs. */
+    /** Returns a copy with these repairs. */
     Problem with(List<Repair> others) {
         return new Problem(severity, where, subject, state, expected, mayPass, others);
     }
 
-    /** The same as a notice, since it was so before. */
+    /** Returns a copy as a notice without repairs, for a problem that already existed earlier. */
     Problem excused() {
         return new Problem(Severity.NOTICE, where, subject, state, expected, false, List.of());
     }
 
-    /** What makes it the same problem at another time: where it is and what it is about, whatever its state. */
+    /** Identifies the problem across checks by its place and subject, regardless of its state. */
     public String key() {
         return where + "/" + subject;
     }
 
-    /** The keys by which it is known again: one for each service that it is about, or its own if it is about none. */
+    /** Returns one key for each affected service, or just {@link #key} if no service is affected. */
     Set<String> keys() {
         Set<String> keys = new TreeSet<>();
         services().forEach(service -> keys.add(where + "/" + service));
         return keys.isEmpty() ? Set.of(key()) : keys;
     }
 
-    /** The keys of what is said of a node that is not there. */
+    /** Returns the keys of the problems that a check reports for a node that is down. */
     static Set<String> keysOfMissing(String node) {
         return Set.of(node + "/" + Subject.NODE, node + "/" + Subject.service(RabbitHealth.SERVICE));
     }
 
-    /** The services whose logs may tell more; none for what is no service's. */
+    /** Returns the services whose logs may explain the problem; empty if no service is affected. */
     public Set<String> services() {
         Set<String> services = new TreeSet<>();
         repairs.forEach(r -> services.add(r.service()));
@@ -102,7 +102,7 @@ public record Problem(
         return services;
     }
 
-    /** What a text about it mentions, each enough by itself; none when every text from its node may be about it. */
+    /** Returns search terms, any of which marks a text as relevant. If empty, every text from the node is relevant. */
     Set<String> words() {
         if (subject.equals(Subject.RABBITMQ)) {
             return Set.of("rabbitmq");

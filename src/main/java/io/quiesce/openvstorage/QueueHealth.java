@@ -16,16 +16,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Judges who works on the queues. One worker of each node must be connected, and the consumer of the volume router must
- * have made its queue. A queue of the framework that only grows is a sign of trouble, says docs/troubleshooting.md of
- * openvstorage/framework.
+ * Checks that the queues have consumers. One worker of each node must be connected, and the consumer of the volume
+ * router must have created its queue. A framework queue that only grows is a sign of trouble, says
+ * docs/troubleshooting.md of openvstorage/framework.
  */
 final class QueueHealth {
 
     private static final String WORKERS = "ovs-workers";
     private static final String CONSUMER = "ovs-volumerouter-consumer";
 
-    /** Work comes in waves. Only a queue that has grown for so long is one on which nobody works. */
+    /** Work comes in bursts, so a queue must grow for this long before its consumers are restarted. */
     static final Duration GROWS_FOR = Duration.ofMinutes(1);
 
     private QueueHealth() {}
@@ -42,7 +42,7 @@ final class QueueHealth {
         return problems;
     }
 
-    /** A broker that is down has no queues, which is no news; one that answers must list them. */
+    /** Reports a failed queue listing only if the broker answers. {@link RabbitHealth} reports the other brokers. */
     private static List<Problem> notListed(Checkup checkup) {
         List<Problem> problems = new ArrayList<>();
         checkup.every(NodeCheck::queues).forEach((target, reading) -> {
@@ -75,7 +75,7 @@ final class QueueHealth {
         return problems;
     }
 
-    /** The nodes where this service runs, so that one that is down is not told twice. */
+    /** Returns the nodes on which the service runs. {@link ServiceHealth} already reports it where it is down. */
     private static List<Target> running(Checkup checkup, String service) {
         return checkup.facts().entrySet().stream()
                 .filter(e -> e.getValue()
@@ -103,7 +103,7 @@ final class QueueHealth {
                 .passing(young));
     }
 
-    /** The queue of one node is its workers'; the others are everybody's. */
+    /** A node's own queue is repaired on that node. A shared queue is repaired on all nodes that consume it. */
     private static Problem growing(Checkup checkup, String queue, Queues.Sample first, Queues.Sample later) {
         String service = queue.equals("volumerouter") ? CONSUMER : WORKERS;
         List<Target> all = running(checkup, service);

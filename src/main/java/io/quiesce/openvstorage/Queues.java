@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The queues of RabbitMQ and how long they are, as one node of the cluster sees them. Whether one grows takes two
- * samples; the caller lets time pass between them.
+ * Reads the RabbitMQ queues and their lengths, as one node sees them. To detect growth, the caller takes two samples
+ * and waits between them.
  */
 @Sends(
         value = "rabbitmqctl -q list_queues name messages",
@@ -38,7 +38,7 @@ public final class Queues {
             Pattern.compile("Timeout: [0-9.]+ seconds \\.\\.\\.|Listing queues .*\\.\\.\\.|\\.\\.\\.done\\.");
     private static final Pattern CELERY = Pattern.compile("celery@(.+)\\.celery\\.pidbox");
 
-    /** The option stands before the command, since 3.2 does not know it behind. */
+    /** {@code -q} precedes the subcommand, because RabbitMQ 3.2 does not accept it afterwards. */
     private static final String SCRIPT = "timeout -s KILL 75 rabbitmqctl -q list_queues name messages\n";
 
     private final CommandRunner runner;
@@ -51,7 +51,7 @@ public final class Queues {
      * The queues at one moment.
      *
      * @param messages how many messages each queue holds
-     * @param uncounted queues that are there, but whose length nobody could tell
+     * @param uncounted queues that were listed without a length
      */
     public record Sample(Map<String, Long> messages, Set<String> uncounted) {
 
@@ -65,7 +65,7 @@ public final class Queues {
             return messages.containsKey(queue) || uncounted.contains(queue);
         }
 
-        /** The hosts whose worker is connected: each has a queue of its own as long as it is. */
+        /** Returns the hosts whose Celery worker is connected. A worker has its own queue while it is connected. */
         public Set<String> workers() {
             Set<String> hosts = new TreeSet<>();
             for (Set<String> names : List.of(messages.keySet(), uncounted)) {
@@ -83,7 +83,7 @@ public final class Queues {
         return Reading.of(runner.run(target, Command.read("rabbitmq-queues", SCRIPT, DEADLINE)), Queues::read);
     }
 
-    /** What several masters saw at one moment, put together: of two lengths the greater one. */
+    /** Merges the simultaneous samples of several masters, keeping the greatest length of each queue. */
     public static Sample together(Collection<Sample> samples) {
         Map<String, Long> messages = new TreeMap<>();
         Set<String> uncounted = new TreeSet<>();
@@ -96,8 +96,8 @@ public final class Queues {
     }
 
     /**
-     * The framework's queues that were not empty and have become longer: nobody works on them. One that only begins to
-     * fill is normal, as it is right after a start.
+     * Returns the framework's queues that were not empty and have grown, which suggests that no worker consumes them. A
+     * queue that only begins to fill is normal, for example right after a start.
      */
     public static Set<String> growing(Sample before, Sample after) {
         Set<String> growing = new TreeSet<>();
@@ -160,7 +160,7 @@ public final class Queues {
         return new Sample(messages, uncounted);
     }
 
-    /** Copies of such lists in documents have blanks for the tab; the last word is the number then. */
+    /** Splits at tabs. Listings copied from documents have spaces instead; the last word is then the count. */
     private static List<String> cells(String line) {
         return line.indexOf('\t') >= 0
                 ? List.of(line.split("\t", -1))

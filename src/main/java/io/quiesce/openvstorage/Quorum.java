@@ -4,7 +4,7 @@ package io.quiesce.openvstorage;
  * How many members a decision needs: strictly more than half. Exactly half is not enough. Source:
  * doc/getting_started.rst of Arakoon.
  *
- * @param members all that belong, up or down; at least 1
+ * @param members the number of members, up or down; at least 1
  * @param healthy how many of them work
  */
 public record Quorum(int members, int healthy) {

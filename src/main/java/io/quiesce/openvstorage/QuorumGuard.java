@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decides whether a server may be stopped without any Arakoon cluster losing its majority: without it, strictly more
- * than half of all members must stay healthy, in every cluster. Pure; what cannot be found out is refused.
+ * Decides whether a server may be stopped. Without the server, strictly more than half of the members of every Arakoon
+ * cluster must stay healthy. Refuses if that cannot be established. Pure.
  */
 public final class QuorumGuard {
 
@@ -28,9 +28,9 @@ public final class QuorumGuard {
         }
     }
 
-    /** What was decided, with the numbers it was decided by. */
+    /** The decision and the numbers behind it. */
     public sealed interface Verdict {
-        /** For each Arakoon cluster, by name. */
+        /** Returns one count for each Arakoon cluster, sorted by name. */
         List<Count> numbers();
 
         /**
@@ -45,7 +45,7 @@ public final class QuorumGuard {
             }
         }
 
-        /** The server stays on; one sentence or more for an operator. */
+        /** The server must stay on; {@code why} tells the operator the reason in full sentences. */
         record Refused(List<Count> numbers, String why) implements Verdict {
             public Refused {
                 numbers = List.copyOf(numbers);
@@ -54,10 +54,10 @@ public final class QuorumGuard {
     }
 
     /**
-     * Decides about one server, whatever its role: a cluster that has lost its majority already is no time to stop an
-     * extra either.
+     * Decides about one server, whatever its role. If an Arakoon cluster has already lost its majority, even an extra
+     * node must stay on.
      *
-     * @param clusters as {@link ArakoonHealth#count} counted them just before
+     * @param clusters a fresh result of {@link ArakoonHealth#count}
      * @param node the name of the server
      */
     public static Verdict decide(List<ArakoonCluster> clusters, String node) {
@@ -82,7 +82,7 @@ public final class QuorumGuard {
                 : new Verdict.Refused(numbers, String.join(" ", reasons));
     }
 
-    /** The numbers in words, or why not. */
+    /** Returns the counts as a sentence, or the reason for the refusal. */
     public static String sentence(Verdict verdict, String node) {
         if (verdict instanceof Verdict.Refused refused) {
             return refused.why();

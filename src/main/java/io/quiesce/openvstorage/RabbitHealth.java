@@ -23,15 +23,15 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Judges RabbitMQ by what every master says of the cluster. One may see a partition that another does not (pull request
- * 1 of rabbitmq/rabbitmq-server-release). What runs on an extra beside its role is not looked at.
+ * Judges RabbitMQ from every master's view of the cluster. One master may see a partition that another does not (pull
+ * request 1 of rabbitmq/rabbitmq-server-release). A broker on an extra node is ignored.
  *
- * <p>Where no side of a partition has a majority, the choice of a side decides which messages are lost. So a person
- * decides, and also about a partition that every member only remembers.
+ * <p>If no side of a partition has a majority, a person must choose, because the choice decides which messages are
+ * lost. A person also decides if the members see each other but still report a partition.
  */
 final class RabbitHealth {
 
-    /** While a node is this young, its broker may still wait for the one that stopped last. */
+    /** For this long after a boot, a broker may still be waiting for the broker that stopped last. */
     static final Duration BROKER_BOOT = Duration.ofMinutes(2);
 
     static final String SERVICE = "rabbitmq-server";
@@ -91,7 +91,7 @@ final class RabbitHealth {
         return Repair.restart(target, SERVICE);
     }
 
-    /** Members that others miss and that do not speak for themselves, and masters that are in no common cluster. */
+    /** Reports members that other brokers miss or see without a listener, and masters outside the common cluster. */
     private void members() {
         Map<String, Set<String>> missedBy = new TreeMap<>();
         Map<String, Set<String>> believedBy = new TreeMap<>();
@@ -122,7 +122,7 @@ final class RabbitHealth {
                 .passing(true)));
     }
 
-    /** The node of a member that says something of RabbitMQ itself, which then counts. */
+    /** Returns the member's node if that node reported its own RabbitMQ state, which overrides the others' view. */
     private Optional<Target> speaks(String member) {
         return target(member).filter(t -> Optional.ofNullable(checkup.nodes().get(t))
                 .flatMap(NodeCheck::rabbit)
@@ -140,8 +140,8 @@ final class RabbitHealth {
     }
 
     /**
-     * Who is together with whom. The remedy for a split, restarting the brokers that are not trusted, is safe by itself
-     * only where one side has more than half of all members and is the one that is trusted.
+     * Reports partitions. The remedy is to restart the brokers outside the trusted side. It runs automatically only if
+     * one side has more than half of all members; that side is then trusted.
      */
     private void sides() {
         Map<String, Target> speaking = new TreeMap<>();
@@ -179,7 +179,7 @@ final class RabbitHealth {
                         .toList();
     }
 
-    /** Without a partition, views that differ were taken a moment apart. */
+    /** Reports differing views as temporary. Without a partition, they differ because they were read moments apart. */
     private void doubts(Map<String, Target> speaking) {
         List<String> doubts = new ArrayList<>();
         for (String member : speaking.keySet()) {
@@ -194,7 +194,7 @@ final class RabbitHealth {
         }
     }
 
-    /** The members that speak, grouped so that within a group each believes the other to run. */
+    /** Groups the members that answered. Two members are on the same side if each lists the other as running. */
     private List<Set<String>> sides(Map<String, Target> speaking) {
         List<Set<String>> sides = new ArrayList<>();
         Set<String> left = new LinkedHashSet<>(speaking.keySet());

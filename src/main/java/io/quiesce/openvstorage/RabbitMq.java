@@ -74,12 +74,12 @@ public final class RabbitMq {
         return new Read<>(exited.ok() ? answering(out) : failed(WHAT, exited, out));
     }
 
-    /** Without the bold headings that newer versions print even to a pipe. */
+    /** Strips ANSI escapes. Newer versions print bold headings even to a pipe. */
     static String plain(Output output) {
         return ANSI.matcher(output.text()).replaceAll("");
     }
 
-    /** What an error of rabbitmqctl tells of the node it was asked on. */
+    /** Derives the state of the local broker from an error of rabbitmqctl. */
     static RabbitState failed(String what, Exited exited, String out) {
         String err = plain(exited.err());
         String said = firstLine(err).or(() -> firstLine(out)).orElse("exit code " + exited.code());
@@ -87,7 +87,7 @@ public final class RabbitMq {
         if (both.contains("Only root or rabbitmq")) {
             return new NotAllowed("Only root or rabbitmq should run rabbitmqctl");
         }
-        // its process runs: to start it would change nothing
+        // not Down: the broker's process runs, so starting it would not help
         if (both.contains("TCP connection succeeded but Erlang distribution failed")) {
             return new NotAllowed(
                     "its broker refuses rabbitmqctl; check whether /var/lib/rabbitmq/.erlang.cookie has changed, the Erlang cookie of all brokers");
@@ -175,7 +175,7 @@ public final class RabbitMq {
         return answering(nodes, running, silent, partitions, alarms);
     }
 
-    /** A node that is down stands among the alarms of 3.6 and 3.7, and has none. */
+    /** RabbitMQ 3.6 and 3.7 list a stopped node among the alarms, although it has no alarm. */
     private static boolean isDown(String alarm) {
         return alarm.contains("nodedown");
     }
@@ -186,7 +186,7 @@ public final class RabbitMq {
         return names;
     }
 
-    /** 4.1.0 to 4.1.3 run the names together in one string; the members' names take it apart again. */
+    /** RabbitMQ 4.1.0 to 4.1.3 join the names without a separator. The known member names are used to split them. */
     private static Set<String> running(JsonNode value, Set<String> nodes) {
         if (!value.isTextual()) {
             return names(value);
@@ -232,7 +232,7 @@ public final class RabbitMq {
         return answering(nodes, running, silent, partitions, alarms);
     }
 
-    /** What stands between the brackets of {@code {key,[…]}}. */
+    /** Returns the text between the brackets of {@code {key,[…]}}. */
     private static Optional<String> value(String term, String key) {
         int at = term.indexOf("{" + key + ",[");
         return at < 0 ? Optional.empty() : Optional.of(inBrackets(term, at + key.length() + 2));

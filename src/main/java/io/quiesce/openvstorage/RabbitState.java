@@ -5,17 +5,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What one RabbitMQ node says about its cluster. */
+/** The state of one RabbitMQ node and, if its broker answers, its view of the cluster. */
 public sealed interface RabbitState {
 
     /**
      * The broker answers.
      *
      * @param nodes the members, running or not
-     * @param running those it believes to be running
-     * @param silent of the running ones, those without a listener or a version: dead for less than about a minute, and believed alive
-     * @param partitions for each node, whom it cannot talk to; views differ from node to node
-     * @param alarms what it says of memory and disk
+     * @param running the members that this broker lists as running
+     * @param silent running members without a listener or a version; a dead member looks like this for about a minute
+     * @param partitions for each member, the members it cannot reach; views differ from node to node
+     * @param alarms the memory and disk alarms
      */
     record Answering(
             Set<String> nodes,
@@ -50,12 +50,12 @@ public sealed interface RabbitState {
         }
     }
 
-    /** The Erlang node is up, the broker in it is stopped or has not booted: it may wait for the last one to stop. */
+    /** The Erlang node is up, but its broker is stopped or booting. It may wait for the broker that stopped last. */
     record BrokerStopped(String why) implements RabbitState {}
 
     /** There is no RabbitMQ to talk to. */
     record Down(String why) implements RabbitState {}
 
-    /** The login user may not ask. */
+    /** The login user may not run rabbitmqctl, or the broker rejects its connection (wrong Erlang cookie). */
     record NotAllowed(String why) implements RabbitState {}
 }

@@ -4,12 +4,7 @@ import io.quiesce.command.Target;
 import java.util.Comparator;
 import java.util.regex.Pattern;
 
-/**
- * One thing that may be done about one service on one node.
- *
- * @param verb what is done
- * @param service the name of the service
- */
+/** A start or restart of one service on one node. */
 public record Repair(Target target, Verb verb, String service) implements Comparable<Repair> {
 
     private static final Pattern SERVICE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9@._-]{0,150}");
@@ -18,11 +13,10 @@ public record Repair(Target target, Verb verb, String service) implements Compar
             .thenComparing(Repair::service)
             .thenComparing(Repair::verb);
 
-    /** What is done. */
     public enum Verb {
-        /** Started, unless it runs. */
+        /** Starts the service unless it is running. */
         START,
-        /** Stopped and started, also if it runs. */
+        /** Stops and starts the service, even if it is running. */
         RESTART
     }
 
@@ -40,7 +34,7 @@ public record Repair(Target target, Verb verb, String service) implements Compar
         return new Repair(target, Verb.RESTART, service);
     }
 
-    /** Where it stands in the order of repair. */
+    /** Returns the service's place in the repair order. */
     public Layer layer() {
         return Layer.of(service);
     }

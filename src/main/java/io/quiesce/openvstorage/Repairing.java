@@ -18,12 +18,12 @@ import io.quiesce.openvstorage.ServiceStatus.State;
 import java.time.Duration;
 
 /**
- * Does one repair: looks, starts or restarts unless that is already so, and looks again. Only the second look decides what
- * came of it; what the start itself printed is kept for people.
+ * Runs one repair: reads the service's status, starts or restarts it if needed, and reads the status again. Only the
+ * second status decides the outcome. The output of the start command is kept for the operator.
  *
- * <p>A restart is a stop, whatever comes of it, and a start, since upstart refuses to restart a stopped job; systemd
- * has one verb for it. A watcher's start blocks until the masters are usable (docs/watchers.md of
- * openvstorage/framework). So each is killed after its time, which takes nothing back: the job goes on.
+ * <p>Upstart refuses to restart a stopped job, so there a restart is a stop, which may fail, and a start. A watcher's
+ * start blocks until the masters are usable (docs/watchers.md of openvstorage/framework). Each command is therefore
+ * killed after a timeout. That undoes nothing: the init system carries on with the job.
  */
 @Sends(value = "systemctl start, restart", source = "systemd 252, systemctl(1)", seen = "252")
 @Sends(value = "service … start, stop, status", source = "sysvinit-utils, service(8)", seen = "3.06")
@@ -41,21 +41,21 @@ public final class Repairing {
         this.runner = runner;
     }
 
-    /** What came of a repair; {@code said} is the host's own line about the service. */
+    /** The outcome of a repair; {@code said} is the status line that the host printed for the service. */
     public sealed interface Outcome {
-        /** It ran before; nothing was done. */
+        /** The service was already running; nothing was done. */
         record RanAlready(String said) implements Outcome {}
 
-        /** It runs now. */
+        /** The service runs after the repair. */
         record Runs(String said) implements Outcome {}
 
-        /** It was started, and waits for its gate, as a watcher does; nothing more can be done about it itself. */
+        /** The service is starting and waits for a precondition, as a watcher does. Another start would not help. */
         record Waits(String said) implements Outcome {}
 
         /**
-         * It does not run.
+         * The service still does not run.
          *
-         * @param start what the start printed; empty when it said nothing
+         * @param start the output of the start command; may be empty
          */
         record StillDown(String said, String start) implements Outcome {}
 
@@ -63,7 +63,7 @@ public final class Repairing {
         record NotInstalled(String said) implements Outcome {}
     }
 
-    /** Repairs; the start or restart is an act, which is done once for its id. */
+    /** Runs the repair. The start or restart is an act, so it is executed only once for its id. */
     public Reading<Outcome> repair(Repair repair) {
         Reading<ServiceStatus> before = look(repair);
         if (before instanceof NotRead<ServiceStatus> failed) {
@@ -118,8 +118,8 @@ public final class Repairing {
     }
 
     /**
-     * Prints straight into what is kept of the act: a pipe would be held open by whatever the service leaves running. What
-     * is started is to stay when the run's own processes are ended.
+     * The script writes directly to the act's stored output, because the started daemon would hold a pipe open. The
+     * daemon is launched so that it survives when the run's own processes are ended.
      */
     static String script(Repair repair) {
         String service = repair.service();
@@ -139,7 +139,7 @@ public final class Repairing {
                 + "\n";
     }
 
-    /** RabbitMQ waits 30 s for its peers and more; a volumedriver restarts its volumes; a blocked watcher is no use. */
+    /** RabbitMQ needs 30 s or more for its peers, a volumedriver restarts its volumes. A watcher would only block. */
     private static int seconds(String service) {
         if (service.equals("rabbitmq-server")) {
             return 90;

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides what is repaired next: the lowest layer first, all of it at the same time, nothing behind a gate that is
- * shut, and nothing more often than twice. Pure.
+ * Chooses the next repairs: all those of the lowest layer, to run at the same time. Skips a service that was tried
+ * twice, or whose {@linkplain Layer#gateOf gate} has a problem. Pure.
  *
- * <p>RabbitMQ that is down everywhere is thereby started on all masters at once, which is what brings it back whoever
- * stopped last. Nothing here is forceful: what only force would mend has no repair.
+ * <p>If RabbitMQ is down everywhere, it is thus started on all masters at once. That works no matter which broker
+ * stopped last. A problem that only force would solve has no repair.
  */
 public final class Repairs {
 
@@ -20,11 +20,11 @@ public final class Repairs {
     private Repairs() {}
 
     /**
-     * What comes next.
+     * The caller's next action.
      *
-     * @param batch what is done now, all at the same time; on one node in this order. Empty when nothing is left to try,
-     *     or when time comes first
-     * @param worthWaiting whether something may still mend by itself: look again in a while before asking a person
+     * @param batch the repairs to run: nodes in parallel, and on each node in this order. Empty if nothing is left to
+     *     try, or if the caller must wait first.
+     * @param worthWaiting whether a problem may still go away by itself; if so, check again before asking a person
      */
     public record Next(List<Repair> batch, boolean worthWaiting) {
         public Next {
@@ -33,9 +33,9 @@ public final class Repairs {
     }
 
     /**
-     * The next batch.
+     * Returns the next batch.
      *
-     * @param problems all problems as of now: a gate is open if nothing is said against it
+     * @param problems all current problems; a gate counts as open unless one of them is about it
      * @param tried how often each repair was tried in this run
      */
     public static Next next(List<Problem> problems, Map<Repair, Integer> tried) {
@@ -65,7 +65,7 @@ public final class Repairs {
                 .sum();
     }
 
-    /** Its gate is a problem itself: what stands behind is never started by hand before. */
+    /** Whether the service's gate has a problem too. A service must never be started before its gate. */
     private static boolean isShut(Repair repair, List<Problem> problems) {
         return Layer.gateOf(repair.service())
                 .filter(gate -> problems.stream()
@@ -74,7 +74,7 @@ public final class Repairs {
                 .isPresent();
     }
 
-    /** Something in a lower layer, of its node or of the whole cluster, may mend by itself in a moment. */
+    /** Whether a problem in a lower layer, on the same node or cluster-wide, may soon go away by itself. */
     private static boolean mustWait(Repair repair, List<Problem> problems) {
         return problems.stream()
                 .filter(Problem::mayPass)

@@ -20,9 +20,9 @@ import java.util.TreeMap;
 public final class RestartFindings {
 
     /**
-     * What was seen of a node before anything is done.
+     * The state of a node before the restart begins.
      *
-     * @param words its state as the end of a sentence: "ovs-m1 is …"
+     * @param words the state as the end of a sentence: "ovs-m1 is …"
      */
     public record State(NodePresence presence, String words) {}
 
@@ -39,8 +39,8 @@ public final class RestartFindings {
      * All findings, the gravest first.
      *
      * @param before the record that the plan was made from; empty if there is none
-     * @param usedBy the run that already brought the environment back from that record, in words; empty if none did
-     * @param states what was seen of each node
+     * @param usedBy a description of the run that already restored that record; empty if none did
+     * @param states the observed state of each node
      */
     public static List<Finding> of(
             Cluster cluster,
@@ -111,7 +111,7 @@ public final class RestartFindings {
                         node, "The node was up before the shutdown, and the inventory does not have it any more.")));
     }
 
-    /** No run took them down, so a person may have. */
+    /** Asks for consent for each node that is down. No run stopped it, so a person may be working on it. */
     private void offSince(Map<String, State> states) {
         new TreeMap<>(states).forEach((node, state) -> {
             if (state.presence() == NodePresence.DOWN) {

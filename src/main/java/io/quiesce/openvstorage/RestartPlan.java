@@ -16,13 +16,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What a restart is going to do: the backends together, the masters one by one, RabbitMQ, the extras together, then the
- * virtual machines that ran before.
+ * The plan of a restart. It starts the backends together, the masters one by one, RabbitMQ, the extras together, then
+ * the virtual machines that ran before.
  *
  * @param cluster the cluster's name
- * @param shutdown the run whose shutdown is undone; empty when there is no record of one, and the inventory has to do
+ * @param shutdown the run whose shutdown is undone; empty if there is no record and the plan relies on the inventory
  * @param backends switched on together, first
- * @param masters switched on one by one in this order, the last that went down first
+ * @param masters switched on one by one in this order, the reverse of the shutdown order
  * @param extras switched on together, after the masters
  * @param leftAlone nodes that were not up before the shutdown: they are not switched on
  * @param machines the virtual machines that ran before; these are started and no others
@@ -53,12 +53,12 @@ public record RestartPlan(
     /**
      * Makes the plan. Deterministic: the same record and inventory give the same plan.
      *
-     * <p>The master that went down last comes first: its RabbitMQ alone may start without the others, says the
-     * documentation of RabbitMQ 3.3. One that never went down counts as later still. Backend nodes are started whether
-     * they were up or not, since everything else stands on them. After a stop of single servers all nodes
-     * are in the plan: those that are on are left alone, and RabbitMQ is looked at on all masters.
+     * <p>The master that went down last starts first. Only its broker can start without the others, says the
+     * documentation of RabbitMQ 3.3. A master that never went down comes even before it. Backend nodes are started
+     * whether they were up or not, because everything else depends on them. After a stop of single servers the plan
+     * includes all nodes. Running nodes are then left alone, and RabbitMQ is checked on all masters.
      *
-     * @param before the record of the last shutdown; empty if there is none, then roles and order are the inventory's
+     * @param before the record of the last shutdown; if empty, roles and order come from the inventory
      */
     public static RestartPlan of(Cluster cluster, Optional<PastShutdown> before) {
         List<String> backends = new ArrayList<>();
@@ -98,7 +98,7 @@ public record RestartPlan(
                 List.copyOf(known));
     }
 
-    /** As the node said itself before the shutdown, or else as the inventory says. */
+    /** Returns the role that the node reported before the shutdown, or else its role in the inventory. */
     private static Role role(Node node, Optional<PastShutdown> before) {
         Optional<Role> recorded = before.map(record -> record.roles().get(node.name()))
                 .flatMap(word -> OpenVStorage.STACK.roles().stream()
@@ -110,7 +110,7 @@ public record RestartPlan(
                 .orElse(OpenVStorage.EXTRA));
     }
 
-    /** What is done, one row for each thing. */
+    /** Returns the plan as rows, one for each node and each virtual machine. */
     public List<PlannedAct> acts() {
         List<PlannedAct> acts = new ArrayList<>();
         backends.forEach(node -> acts.add(new PlannedAct(node, "switch on, or wait until it is on", Power.ON)));

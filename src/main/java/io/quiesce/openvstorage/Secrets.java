@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Removes what looks like a secret, wherever people and programs usually write one. What people paste into a tracker may be
- * read by everybody, and stays there.
+ * Removes apparent secrets from the places where people and programs usually write them. Text pasted into an issue
+ * tracker may be public, and stays there.
  *
- * <p>Each repetition has a bound, since a log may hold a word of a million letters.
+ * <p>Repetitions before a value are bounded, because a log may hold a word of a million letters.
  */
 final class Secrets {
 
@@ -16,13 +16,13 @@ final class Secrets {
 
     private static final String QUOTED = "\"[^\"\\n]*\"|'[^'\\n]*'";
 
-    /** Of each match, the first group stays. */
+    /** The first group of each match is kept, and the rest becomes asterisks. */
     private static final List<Pattern> KINDS = List.of(
-            // a key, also one that ends as many keys do, and its value: in settings, JSON and Python
+            // a key with an optional suffix, and its value, as in settings, JSON and Python
             secret("(" + KEY + "[\\w.-]{0,40}\\\\{0,2}[\"']?\\s{0,4}[:=]\\s{0,4})(?:" + QUOTED + "|[^\\s,;}\\]]+)"),
-            // a shell has its folder under the same key
+            // "pwd", unless the value is a path: a shell keeps its working directory in PWD
             secret("(pwd\\\\{0,2}[\"']?\\s{0,4}[:=]\\s{0,4})(?![\"']?[/~])(?:" + QUOTED + "|[^\\s,;}\\]]+)"),
-            // an option and its value; what names a file is no secret
+            // an option and its value, except options that end in -file or -stdin
             secret("((?<![\\w-])--?(?:[\\w-]{0,40}[_-])?(?:" + KEY
                     + "|pwd|pass)(?!\\w{0,40}-(?:file|stdin))[\\w-]{0,40}\\s{1,4})(?:" + QUOTED + "|(?!--)\\S+)"),
             secret("(<[\\w:-]{0,40}" + KEY + "[^<>\\n]{0,200}>)[^<]+"),
@@ -35,7 +35,7 @@ final class Secrets {
             secret("(\\bmysql\\w{0,20}\\s[^\\n|;]{0,100}?(?<=\\s)-p)(?:" + QUOTED + "|\\S+)"),
             secret("(\\bipmitool\\s[^\\n|;]{0,100}?(?<=\\s)-P\\s{1,4})(?:" + QUOTED + "|\\S+)"),
             secret("((?<=\\s)(?:-u|--user)[\\s=]{1,4}[\"']?(?!\\d+:|\\w+://)[^\\s:\"']{1,100}:)[^\\s\"']+"),
-            // an address with a login
+            // the password in a URL
             secret("(://[^\\s:/@]{0,100}:)[^\\s/@]++(?=@)"),
             secret("(-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----)[^-]+"),
             // the hash of a password, as in /etc/shadow

@@ -17,10 +17,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides what a survey means for stopping one server while the cluster works on. Whatever blocks keeps the server
- * online; what cannot be found out blocks. Pure.
+ * Derives from a survey the findings for stopping one server while the cluster keeps working. A blocking finding keeps
+ * the server online. A check that cannot be completed blocks. Pure.
  *
- * <p>Another node that does not answer blocks only through a quorum or a transaction log. Otherwise it needs consent.
+ * <p>If another node does not answer, that needs consent. It blocks only if it endangers a quorum or a transaction log.
  */
 public final class ServerFindings {
 
@@ -31,9 +31,9 @@ public final class ServerFindings {
     /**
      * All findings, the gravest first.
      *
-     * @param stopMachines whether virtual machines of the server may be stopped; otherwise one that runs blocks
-     * @param quorum what the live count of the masters says about the server
-     * @param engineHostIds what identifies the machine this engine runs on; see {@link SurveyFindings#of}
+     * @param stopMachines whether the server's virtual machines may be stopped; if not, a running machine blocks
+     * @param quorum the verdict for this server from a live count of the Arakoon members
+     * @param engineHostIds the ids of the machine this engine runs on; see {@link SurveyFindings#of}
      */
     public static List<Finding> of(
             Survey survey, Target server, boolean stopMachines, QuorumGuard.Verdict quorum, Set<String> engineHostIds) {
@@ -102,7 +102,7 @@ public final class ServerFindings {
         });
     }
 
-    /** The volumes of the others must not depend on what this server holds of their latest writes. */
+    /** Blocks if the volumes of other nodes may depend on this server's copy of their latest writes. */
     private static void transactionLogs(Survey survey, Target server, List<Finding> findings) {
         Dtl dtl = Dtl.of(survey.volumeSample(), server);
         List<String> silent = silentOwners(survey, server);

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Judges the services that are expected on each node. RabbitMQ is judged by what its cluster says, and here only if it
- * does not say anything.
+ * Judges the services that are expected on each node. {@link RabbitHealth} judges RabbitMQ; its service status is used
+ * here only if its cluster status could not be read.
  */
 final class ServiceHealth {
 
@@ -71,8 +71,8 @@ final class ServiceHealth {
     }
 
     /**
-     * What runs behind a gate is started by hand too once the gate is open: a watcher that bounced leaves it down, and never
-     * starts it again (issue 1709 of openvstorage/framework).
+     * A service behind a watcher also gets a repair, which runs once the watcher is up. A restarted watcher leaves the
+     * service down and never starts it again (issue 1709 of openvstorage/framework).
      */
     private Optional<Problem> unit(String name) {
         Subject subject = Subject.service(name);

@@ -9,26 +9,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How one service stands, read from what {@code service … status}, {@code systemctl} or {@code initctl} printed.
+ * The status of a service, parsed from the output of {@code service … status}, {@code systemctl} or {@code initctl}.
  *
- * <p>The text decides, since exit codes lie. upstart says 0 for a stopped job (issue 93 of aws/amazon-ecs-init). A
- * plain user gets 0 for a dead memcached.
+ * <p>The text decides, because exit codes are unreliable. Upstart exits with 0 for a stopped job (issue 93 of
+ * aws/amazon-ecs-init). An unprivileged user gets 0 for a dead memcached.
  *
- * @param service its name
- * @param state how it stands
- * @param said the line that tells so, in the host's words
+ * @param service the service's name
+ * @param state the parsed state
+ * @param said the line of the host's output that shows the state
  */
 public record ServiceStatus(String service, State state, String said) {
 
-    /** How a service stands. */
     public enum State {
         RUNNING,
-        /** Not there yet: a watcher before its gate, for example. */
+        /** Started but not running yet, such as a watcher that waits for the masters. */
         STARTING,
         STOPPED,
         /** Its process died, or its start failed. */
         FAILED,
-        /** The same, and systemd starts it again after a while. An ordinary start waits until then. */
+        /** The service failed, and systemd restarts it after a delay. A plain start command waits out that delay. */
         RESTARTS_LATER,
         NOT_INSTALLED
     }
@@ -38,14 +37,14 @@ public record ServiceStatus(String service, State state, String said) {
     private static final Pattern SHOWN = Pattern.compile("ActiveState=([a-z]+)");
     private static final Pattern JOB =
             Pattern.compile("\\S+(?: \\([^)]*\\))? (start|stop)/([a-z-]+)(?:, process \\d+)?");
-    /** In these the process of a job is there, though its start may go on beside it. */
+    /** The upstart states in which a job's process exists, even if the start has not finished. */
     private static final Set<String> UP = Set.of("running", "spawned", "post-start");
 
     private static final Pattern PROCESS = Pattern.compile("\\{pid,\\d+}");
     private static final Pattern NO_SUCH_SERVICE = Pattern.compile(
             "\\S+: unrecognized service|\\S+: Unknown job: \\S+|Unit \\S+ could not be found\\.|Loaded: not-found.*|LoadState=not-found");
 
-    /** Down, in the words of RabbitMQ's own tools: no Erlang node, or one whose broker is stopped or still boots. */
+    /** Messages of RabbitMQ's tools that mean "down": no Erlang node, or a broker that is stopped or booting. */
     private static final List<String> BROKER_DOWN = List.of(
             "nodedown",
             "unable to perform an operation on node",
@@ -105,14 +104,14 @@ public record ServiceStatus(String service, State state, String said) {
                 : Optional.empty();
     }
 
-    /** A masked unit is stopped for good, and only the line above tells. */
+    /** Appends the "Loaded: masked" line if there is one. Only that line shows that the unit cannot be started. */
     private static String said(List<String> lines, String active) {
         return first(lines, l -> l.startsWith("Loaded: masked"))
                 .map(l -> active + "; " + l)
                 .orElse(active);
     }
 
-    /** The word of {@code is-active}; old releases call a unit that they do not have {@code unknown}. */
+    /** Maps a state of {@code is-active}. Old systemd releases print {@code unknown} for a missing unit. */
     private static Optional<State> word(String word) {
         return switch (word) {
             case "active", "reloading" -> Optional.of(State.RUNNING);
@@ -136,7 +135,7 @@ public record ServiceStatus(String service, State state, String said) {
         return Optional.empty();
     }
 
-    /** The script of rabbitmq-server prints what rabbitmqctl says: a term until 3.7, then text. */
+    /** The init script of rabbitmq-server passes on rabbitmqctl's output: an Erlang term until 3.7, then text. */
     private static Optional<ServiceStatus> rabbit(String service, List<String> lines) {
         String term = String.join("", lines).replaceAll("\\s", "");
         Optional<String> down = first(lines, l -> BROKER_DOWN.stream().anyMatch(l::contains));

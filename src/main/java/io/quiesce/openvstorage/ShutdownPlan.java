@@ -18,22 +18,21 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a shutdown is going to do, node by node, in order: stop the machines, flush the pools, power off the extras
- * together, then the masters one by one, then the backends if asked for. Either of the whole environment, or of one
- * server: then nothing in it is about any other node.
+ * The plan of a shutdown, node by node. It stops the machines and flushes the pools. Then it powers off the extras
+ * together, the masters one by one and, on request, the backends. A plan for one server touches no other node.
  *
  * @param cluster the cluster's name
- * @param server the one node that is stopped; empty when it is the whole environment
- * @param machines the virtual machines that are not stopped, with what the restart needs to know of them
+ * @param server the one node to stop; empty for a shutdown of the whole environment
+ * @param machines the virtual machines to stop, with the details that the restart needs
  * @param pools which node flushes which vPool, and the volumes it owned when the plan was made
- * @param notFlushed volumes that cannot be flushed as things stand; a person is asked about them once more at the flush
+ * @param notFlushed volumes that currently cannot be flushed; a person is asked about them again at the flush
  * @param extras powered off together
- * @param masters powered off one by one in this order; the restart goes the other way round
- * @param backends powered off together at last; empty when they stay on
- * @param unknown nodes that did not answer although they are not off, or have no known role: with any of these, there is
- *     nothing to approve
- * @param disks what people call a volume, by {@code vpool/id}. They change nothing that is done, and are not in the fingerprint
- * @param leftOut what a person left out at the start: nodes, vPools, and the volumes of both as {@code vpool/id}
+ * @param masters powered off one by one in this order; the restart uses the reverse order
+ * @param backends powered off together at the end; empty if they stay on
+ * @param unknown nodes that are not off, but did not answer or reported no role or machine id. A plan with such a node
+ *     cannot be approved.
+ * @param disks the display name of each volume, by {@code vpool/id}; affects neither the acts nor the hash
+ * @param leftOut the nodes and vPools that a person excluded at the start, and their volumes as {@code vpool/id}
  */
 public record ShutdownPlan(
         String cluster,
@@ -58,7 +57,7 @@ public record ShutdownPlan(
         masters = List.copyOf(masters);
         backends = List.copyOf(backends);
         unknown = List.copyOf(unknown);
-        // a plan of an earlier release has none
+        // plans stored by an earlier release lack these two fields
         disks = disks == null ? Map.of() : Map.copyOf(disks);
         leftOut = leftOut == null ? List.of() : List.copyOf(leftOut);
     }
@@ -78,7 +77,7 @@ public record ShutdownPlan(
         this(cluster, server, machines, pools, notFlushed, extras, masters, backends, unknown, disks, List.of());
     }
 
-    /** A node and the machine it must prove to be right before it is switched off. */
+    /** A node, and the machine id that it must report just before it is switched off. */
     public record NodeEntry(String node, String machineId) {}
 
     /** A virtual machine to be stopped. */
@@ -104,10 +103,10 @@ public record ShutdownPlan(
     }
 
     /**
-     * Makes the plan from what was read just now. Deterministic: the same survey gives the same plan.
+     * Makes the plan from a fresh survey. Deterministic: the same survey gives the same plan.
      *
-     * <p>Among the masters, those that lead the fewest Arakoon clusters go first, then by the inventory's order: each
-     * master that leads costs an election.
+     * <p>The masters that lead the fewest Arakoon clusters go first, because stopping a leader causes an election. Ties
+     * keep the inventory's order.
      */
     public static ShutdownPlan of(Survey survey, boolean powerOffBackend) {
         Flush.Sample sample = survey.volumeSample();
@@ -125,8 +124,8 @@ public record ShutdownPlan(
     }
 
     /**
-     * Makes the plan for stopping one server, an extra or a master; the plan of a node whose role is another one, or not
-     * known, has nothing to power off. Deterministic, as {@link #of}.
+     * Makes the plan for stopping one extra or master. For any other or an unknown role, the plan powers nothing off.
+     * Deterministic, like {@link #of}.
      */
     public static ShutdownPlan ofServer(Survey survey, Target server) {
         ShutdownPlan whole = of(survey, false);
@@ -146,10 +145,10 @@ public record ShutdownPlan(
     }
 
     /**
-     * The same without what a person left out. Such a node stays on, and nothing of it is stopped or flushed. Of such a vPool nothing
-     * is flushed, and the nodes go off all the same.
+     * Returns a copy without the nodes and vPools that a person excluded. An excluded node stays on, and nothing on it
+     * is stopped or flushed. An excluded vPool is not flushed, but its nodes are still powered off.
      *
-     * @param names of nodes and vPools
+     * @param names the names of the excluded nodes and vPools
      */
     public ShutdownPlan without(Set<String> names) {
         if (names.isEmpty()) {
@@ -184,7 +183,7 @@ public record ShutdownPlan(
         return entries.stream().filter(entry -> !names.contains(entry.node())).toList();
     }
 
-    /** The volumes that a person left out at the start, as people call them. */
+    /** Returns the display names of the volumes that a person excluded at the start. */
     public List<String> disksLeftOut() {
         return leftOut.stream()
                 .filter(name -> name.contains("/"))
@@ -262,7 +261,7 @@ public record ShutdownPlan(
                 .toList();
     }
 
-    /** What is done, one row for each thing. */
+    /** Returns the plan as rows, one for each virtual machine, volume and node. */
     public List<PlannedAct> acts() {
         List<PlannedAct> acts = new ArrayList<>();
         machines.forEach(machine -> acts.add(new PlannedAct(
@@ -302,7 +301,7 @@ public record ShutdownPlan(
         }
     }
 
-    /** SHA-256 over everything in the plan, in lower-case hexadecimal: two plans with the same hash do the same. */
+    /** SHA-256 over the plan except {@code disks}, in lower-case hexadecimal. Plans with equal hashes do the same. */
     public String hash() {
         return Label.sha256(canonical());
     }
@@ -323,7 +322,7 @@ public record ShutdownPlan(
         nodes(text, "masters", masters);
         nodes(text, "backends", backends);
         text.list("unknown", unknown);
-        // a plan of an earlier release keeps its fingerprint
+        // an empty list is omitted, so that plans stored by an earlier release keep their hash
         return (leftOut.isEmpty() ? text : text.list("left out", leftOut)).toString();
     }
 

@@ -12,20 +12,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The start of one virtual machine: what is run after the look at it, and what the answer means. Only the state after the
- * start decides whether it runs; what libvirt said is kept for people.
+ * The script that starts one virtual machine after its state was read, and the parser for its output. Only the state
+ * after the start decides whether the machine runs. libvirt's message is kept for the operator.
  */
 final class Starting {
 
-    /** Saved memory may be large; libvirt goes on with a start whose virsh was killed. */
+    /** Restoring saved memory may take long. If virsh is killed after this time, libvirt carries on with the start. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** With a look before and one after. */
+    /** Includes the time to read the machine's state before and after the start. */
     static final Duration DEADLINE = PATIENCE.plusMinutes(2);
 
     private static final int KILLED = 137;
 
-    /** After the start: its exit code, the state that it led to, and what it said. */
+    /** After a start, prints the exit code of virsh, the machine's new state and the output of virsh. */
     static final String SCRIPT =
             """
             if [ "$state" != 'shut off' ]; then printf 'is %%s\\n' "$state"; exit 0; fi
@@ -61,7 +61,7 @@ final class Starting {
         return state.runs() ? new MachineStart.AlreadyRunning() : new MachineStart.NotOff(state);
     }
 
-    /** The exit code of the start, the state after it, and what it said, in this order. */
+    /** Parses the exit code of the start, the machine's new state and the output of virsh, in this order. */
     private static Reading<MachineStart> tried(Exited exited, List<String> lines) {
         if (lines.size() < 2 || !lines.get(0).matches("\\d{1,3}")) {
             throw new Unreadable("the start of a virtual machine", Reading.why(exited), "an exit code and a state");

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * What a {@link Problem} is about. Its text is what people read, and what records keep.
+ * The component that a {@link Problem} is about. Its text is shown to people and stored in records.
  *
- * @param name which one of its kind; empty where there is only one
+ * @param name tells subjects of the same kind apart; empty if the kind has only one subject
  */
 public record Subject(Kind kind, String name) {
 
@@ -20,7 +20,7 @@ public record Subject(Kind kind, String name) {
     static final Subject WORKER = new Subject(Kind.WORKER, "");
     static final Subject VOLUMES = new Subject(Kind.VOLUMES, "");
 
-    /** What a text begins with, or is as a whole where there is only one. */
+    /** A kind's text is the prefix of the subject's name, or the whole text of a subject without a name. */
     public enum Kind {
         NODE("node"),
         CLOCK("clock"),
@@ -35,7 +35,7 @@ public record Subject(Kind kind, String name) {
         PROBE_FILES("files of the probe on "),
         VOLUMES("volumes"),
         VOLUMES_OF("volumes of "),
-        /** The services that start when this one has started: only in the records of earlier releases. */
+        /** The services that start after the named service. Occurs only in the records of earlier releases. */
         BEHIND("services behind "),
         SERVICE("");
 
@@ -77,12 +77,12 @@ public record Subject(Kind kind, String name) {
         return new Subject(kind, text.substring(kind.isOneOfSeveral() ? kind.text.length() : text.length()));
     }
 
-    /** The same kind of thing by another name. */
+    /** Returns a subject of the same kind with another name. */
     Subject called(String other) {
         return new Subject(kind, other);
     }
 
-    /** The service whose log may tell more; empty for what is no service's. */
+    /** Returns the service whose log may explain a problem; empty if the subject belongs to no service. */
     Optional<String> service() {
         return switch (kind) {
             case SERVICE -> Optional.of(name);
@@ -93,7 +93,7 @@ public record Subject(Kind kind, String name) {
         };
     }
 
-    /** The layer it is in; empty for what other layers do not stand on. */
+    /** Returns the subject's repair layer; empty if no layer depends on the subject. */
     Optional<Layer> layer() {
         return switch (kind) {
             case SERVICE -> Optional.of(Layer.of(name));

@@ -17,15 +17,15 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * All that was read of a cluster before anything is done to it.
+ * The state of a cluster, read before a run changes anything.
  *
  * @param nodes one reading for every node of the cluster
- * @param volumes for the nodes that serve a vPool
- * @param machines for the nodes that may run virtual machines
- * @param arakoon for the nodes with an Arakoon member
- * @param rabbit for the masters
- * @param daemons for the nodes that answered, memcached, nginx and rabbitmq-server, whatever the role
- * @param disks for the nodes that answered, the disks of ALBA, and whether each is mounted
+ * @param volumes the volume listing of each node that serves a vPool
+ * @param machines the virtual machines of each node that can run any
+ * @param arakoon the member states of each node that has Arakoon members
+ * @param rabbit the RabbitMQ state of each master
+ * @param daemons the status of memcached, nginx and rabbitmq-server on each node that answered, whatever its role
+ * @param disks the ALBA disks of each node that answered, and whether each is mounted
  * @param off nodes that do not answer and whose power control says that they have no power
  */
 public record Survey(
@@ -50,7 +50,7 @@ public record Survey(
         off = Set.copyOf(off);
     }
 
-    /** Where commands for the cluster's nodes go, in the order of the inventory. */
+    /** Returns one target for each node, in the order of the inventory. */
     public List<Target> targets() {
         return cluster.nodes().stream()
                 .map(n -> new Target(cluster.name(), n.name()))
@@ -66,12 +66,12 @@ public record Survey(
         return facts;
     }
 
-    /** What one node said of itself, if it answered. */
+    /** Returns the node's facts; empty if the node did not answer. */
     public Optional<NodeFacts> fact(Target target) {
         return Optional.ofNullable(nodes.get(target)).flatMap(Reading::asOptional);
     }
 
-    /** What identifies a node's machine, if it said so. */
+    /** Returns the node's machine id; empty if the node reported none. */
     public Optional<String> machineId(Target target) {
         return fact(target).flatMap(NodeFacts::machineId);
     }
@@ -84,7 +84,7 @@ public record Survey(
                 .count();
     }
 
-    /** The nodes that answered and have this role, as they say themselves, in the order of the inventory. */
+    /** Returns the nodes that report this role themselves, in the order of the inventory. */
     public List<Target> withRole(Role role) {
         return facts().entrySet().stream()
                 .filter(e -> e.getValue().role().filter(r -> r == role).isPresent())
@@ -92,27 +92,27 @@ public record Survey(
                 .toList();
     }
 
-    /** What one node says about the volumes that it owns itself; those of others are left out. */
+    /** Returns only the volumes that this node reports as its own. */
     public Flush.Sample ownVolumes(Target target) {
         Reading<Seen> reading = volumes.get(target);
         return Flush.ownOnly(reading == null ? Map.of() : Map.of(target, reading));
     }
 
-    /** What people call the volumes of virtual machines, by {@link Volume#key()}. */
+    /** Returns the display names of the volumes of virtual machines, by {@link Volume#key()}. */
     public Map<String, String> diskNames() {
         Map<String, String> disks = new TreeMap<>();
         volumes.values().forEach(reading -> reading.asOptional().ifPresent(seen -> disks.putAll(seen.disks())));
         return disks;
     }
 
-    /** What all nodes together say about the volumes. */
+    /** Merges the volume listings of all nodes. */
     public Flush.Sample volumeSample() {
         return Flush.sample(volumes);
     }
 
     /**
-     * What does not work already, by the keys of its problems: services that do not run where they should, disks that are not
-     * mounted, nodes that are off, volumes that are stuck. A restart leaves these as they were.
+     * Returns the keys of the existing problems: stopped services that should run, unmounted disks, nodes that are off,
+     * and stuck volumes. A restart does not repair these.
      */
     public Set<String> known() {
         Map<Target, NodeCheck> checks = new LinkedHashMap<>();

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /** Decides what a survey means for a shutdown, of the whole environment or of one server. Pure. */
 public final class SurveyFindings {
 
-    /** From here on a clock is worth a decision: services fail on large adjustments after the restart. */
+    /** A larger clock offset needs consent. Services fail if the clock jumps far after the restart. */
     static final Duration CLOCK_LIMIT = Duration.ofSeconds(5);
 
     /** Below this much free space on the root file system an operator is told. */
@@ -56,8 +56,8 @@ public final class SurveyFindings {
     /**
      * All findings, the gravest first.
      *
-     * @param engineHostIds what identifies the machine this engine runs on: its own {@code /etc/openvstorage_id} and
-     *     {@code /etc/machine-id}, as far as they exist; never addresses
+     * @param engineHostIds the ids of the machine this engine runs on: its {@code /etc/openvstorage_id} and
+     *     {@code /etc/machine-id}, if they exist; never addresses
      */
     public static List<Finding> of(Survey survey, Set<String> engineHostIds) {
         SurveyFindings all = new SurveyFindings(survey, survey.targets(), engineHostIds);
@@ -74,8 +74,8 @@ public final class SurveyFindings {
     }
 
     /**
-     * The findings about one server that is going to be stopped, the gravest first; what the others must be able to do
-     * without it is {@link ServerFindings}.
+     * Returns the findings about one server that is going to be stopped, the gravest first. {@link ServerFindings}
+     * checks whether the other nodes can do without the server.
      */
     static List<Finding> about(Survey survey, Target server, Set<String> engineHostIds) {
         SurveyFindings one = new SurveyFindings(survey, List.of(server), engineHostIds);
@@ -376,7 +376,7 @@ public final class SurveyFindings {
             }
         });
         for (ArakoonCluster cluster : ArakoonHealth.count(survey.cluster(), survey.nodes(), survey.arakoon())) {
-            // of a node that does not answer another finding tells
+            // skip members on nodes that did not answer: another finding reports those nodes
             Set<String> troubles = new TreeSet<>();
             cluster.members().stream()
                     .filter(member -> member.state().isPresent())

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Judges the vPools: mounted where they are served, what a probe met, and what the volumes are like. */
+/** Judges the vPools by their mounts, the outcomes of their probes and the states of their volumes. */
 final class VPoolHealth {
 
     private static final int NAMED = 5;
@@ -59,7 +59,7 @@ final class VPoolHealth {
         return new Subject(Kind.VOLUMES_OF, vpool);
     }
 
-    /** Without its volumedriver it cannot be mounted, and that the services tell. */
+    /** Reports a missing mount only if the volumedriver runs. {@link ServiceHealth} reports a stopped volumedriver. */
     private void mounted(String node, NodeFacts facts, String vpool) {
         boolean driver = facts.service("ovs-volumedriver_" + vpool)
                 .filter(Service::running)
@@ -73,7 +73,7 @@ final class VPoolHealth {
         }
     }
 
-    /** Unmounting what others may still use is a person's decision. */
+    /** Offers no repair. The mount may still be in use, so a person decides about unmounting it. */
     private static Problem stale(String node, String vpool, String why) {
         return fault(node, subject(vpool), "stale: " + why, "mounted and answering");
     }
@@ -136,7 +136,7 @@ final class VPoolHealth {
                 "OK_SYNC or OK_STANDALONE"))));
     }
 
-    /** Without its volumedriver a node lists nothing, and that the services tell. */
+    /** Reports a failed listing only if the volumedriver runs. {@link ServiceHealth} reports a stopped one. */
     private void listing(Target target, PoolFault found) {
         boolean driver = checkup.facts(target)
                 .flatMap(f -> f.service("ovs-volumedriver_" + found.vpool()))

@@ -22,18 +22,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Tries a vPool where it is mounted: makes a volume and a file on it, writes and waits until what was written is safe,
- * and removes both. On a full disk {@code truncate} and {@code touch} succeed, and only a write that is waited for
- * fails.
+ * Tests a mounted vPool: creates a volume and a file, writes to the volume with fsync, and removes both. On a full disk
+ * {@code truncate} and {@code touch} succeed, and only a synced write fails.
  *
- * <p>The mount comes first, since on a directory that is not mounted everything succeeds, on the root disk, and what lies
- * there then keeps the vPool from being mounted. Each step is killed after its time; a process that hangs in the kernel
- * cannot be killed, so the whole runs detached and this side stops waiting by itself.
+ * <p>The mount is checked first. Without it, every step would succeed on the root disk, and the files there would keep
+ * the vPool from being mounted. Each step is killed after a timeout. A process that hangs in the kernel cannot be
+ * killed, so the script runs detached and Quiesce has its own deadline.
  *
- * <p>The files are called {@code quiesce-<run>-<node>.raw} and {@code .xml}. The first is a volume of 10 GiB for a moment;
- * the second has the form that the framework of 2.6 takes for the definition of a virtual machine, and a file of the name
- * of a machine that exists would be taken for its new definition. No machine is called by the run and the node; the
- * names of the vendor's own check, {@code ovs-healthcheck-test-*}, are never used.
+ * <p>The files are called {@code quiesce-<run>-<node>.raw} and {@code .xml}. The first is a short-lived volume of 10
+ * GiB. The framework of 2.6 takes an XML file for the definition of a virtual machine. A file named after an existing
+ * machine would redefine that machine, but no machine is named after a run and a node. The names of the vendor's own
+ * check, {@code ovs-healthcheck-test-*}, are never used.
  */
 @Sends(
         value = "truncate, touch, rm",
@@ -56,9 +55,9 @@ public final class VPoolProbe {
     }
 
     /**
-     * A probe with another patience.
+     * Creates a probe with a custom timeout.
      *
-     * @param patience how long one step may take, at least a second; whole seconds count
+     * @param patience how long one step may take; at least one second, rounded down to whole seconds
      */
     public VPoolProbe(CommandRunner runner, Duration patience) {
         if (patience.toSeconds() < 1) {
@@ -68,10 +67,9 @@ public final class VPoolProbe {
         this.patience = patience;
     }
 
-    /** What became of a probe. */
     public sealed interface Outcome {
 
-        /** The files that are there still, or may be: to be removed again later. */
+        /** Returns the probe files that may still exist. They must be removed later. */
         default List<String> left() {
             return List.of();
         }
@@ -79,10 +77,10 @@ public final class VPoolProbe {
         /** A volume could be made, written and removed. */
         record Works() implements Outcome {}
 
-        /** It is not mounted here; nothing was written. */
+        /** The vPool is not mounted on this node; nothing was written. */
         record NotMounted() implements Outcome {}
 
-        /** Its FUSE process is gone or does not answer; nothing was written. */
+        /** The vPool's FUSE process is gone or does not answer; nothing was written. */
         record Stale(String text) implements Outcome {}
 
         /** A step did not end in time; whether it will take effect later is not known. */
@@ -92,14 +90,14 @@ public final class VPoolProbe {
             }
         }
 
-        /** A step failed, in the words of its program. */
+        /** The step {@code what} failed; {@code text} is its error message. */
         record Failed(String what, String text, List<String> left) implements Outcome {
             public Failed {
                 left = List.copyOf(left);
             }
         }
 
-        /** It works, but files of the probe could not be removed. */
+        /** The vPool works, but the probe files could not be removed. */
         record LeftBehind(List<String> left, String text) implements Outcome {
             public LeftBehind {
                 left = List.copyOf(left);
@@ -108,9 +106,9 @@ public final class VPoolProbe {
     }
 
     /**
-     * Tries a vPool on a node. An act: run twice with the same id, it is done once.
+     * Tests a vPool on a node. A repeated act with the same id is not executed again.
      *
-     * @param run what makes the names unique: letters, digits, {@code .}, {@code _} and {@code -}
+     * @param run makes the file names unique; may contain letters, digits, {@code .}, {@code _} and {@code -}
      */
     public Reading<Outcome> probe(Target target, VPool vpool, String run) {
         Files files = files(target, vpool, run);
@@ -126,9 +124,9 @@ public final class VPoolProbe {
     }
 
     /**
-     * Removes what a probe of this run may have left on a vPool, and looks whether it is gone; may be repeated.
+     * Removes this run's probe files from a vPool and checks that they are gone. May be repeated.
      *
-     * @return the files that are there still; not read while the vPool is not mounted, since nobody sees them then
+     * @return the files that still exist; not read if the vPool is not mounted, because its files are invisible then
      */
     public Reading<List<String>> remove(Target target, VPool vpool, String run) {
         Files files = files(target, vpool, run);
@@ -141,7 +139,7 @@ public final class VPoolProbe {
         return Reading.of(runner.run(target, command), exited -> removed(exited));
     }
 
-    /** What a probe writes. */
+    /** The base name and the paths of a probe's two files. */
     private record Files(String name, String raw, String xml) {
         List<String> both() {
             return List.of(raw, xml);
@@ -157,7 +155,7 @@ public final class VPoolProbe {
         return new Files(name, path + ".raw", path + ".xml");
     }
 
-    /** Stops at the first step that fails, and removes in any case; more quickly after one that had to be killed. */
+    /** Stops at the first failed step, but still removes the files. After a killed step, uses the mount timeout. */
     private String script(VPool vpool, Files files) {
         return Sections.PRELUDE
                 + "failed=; step() { [ -z \"$failed\" ] || return 0; section \"$@\"; [ \"$rc\" = 0 ] || failed=$rc; }\n"
@@ -213,7 +211,7 @@ public final class VPoolProbe {
         return left.isEmpty() ? new Outcome.Works() : new Outcome.LeftBehind(left, said(sections.get(WHAT, "remove")));
     }
 
-    /** What is there after the removal; a look that failed has seen nothing, so both may be there. */
+    /** Returns the files found after the removal. If {@code find} failed, both may still exist. */
     private static List<String> left(Sections sections, Files files) {
         Section found = sections.get(WHAT, "left");
         return found.ok() ? found.lines().stream().filter(l -> !l.isBlank()).toList() : files.both();

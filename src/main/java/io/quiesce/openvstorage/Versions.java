@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What is installed on a node, for a bug report: operating system, kernel, packages. */
+/** Reads the versions of a node's operating system, kernel and packages for a bug report. */
 @Sends(value = "dpkg-query -W", source = "dpkg 1.21, dpkg-query(1)", seen = "1.21")
 @Sends(value = "rpm -qa", source = "rpm 4.11, rpm(8)")
 @Sends(value = "uname -r", source = "coreutils 9.1, uname(1)", seen = "9.1")
@@ -57,12 +57,12 @@ public final class Versions {
     }
 
     /**
-     * What a node has.
+     * The software on one node.
      *
-     * @param system the operating system's name for itself; empty when it would not say
-     * @param kernel the running kernel; empty when it would not say
+     * @param system the name and version of the operating system; empty if they could not be read
+     * @param kernel the running kernel; empty if it could not be read
      * @param packages versions by package
-     * @param fault why packages are not known, if they are not
+     * @param fault why no packages were found; empty if some were
      */
     public record Installed(
             Optional<String> system, Optional<String> kernel, Map<String, String> packages, Optional<String> fault) {
@@ -71,7 +71,7 @@ public final class Versions {
         }
     }
 
-    /** Looks; what a node cannot tell is left empty. */
+    /** Reads the versions. A value that the node cannot provide stays empty. */
     public Reading<Installed> look(Target target) {
         String script = Sections.PRELUDE + PACKAGES
                 + "section kernel uname -r\n"
@@ -105,7 +105,7 @@ public final class Versions {
                         : Optional.empty());
     }
 
-    /** Older releases have a name and a version, but none that is put together. */
+    /** Falls back to NAME and VERSION, because older releases have no PRETTY_NAME. */
     private static Optional<String> system(Section release) {
         Map<String, String> names = new TreeMap<>();
         for (String line : release.lines()) {

@@ -7,9 +7,9 @@ import java.util.Arrays;
  * A virtual machine on one node, as libvirt sees it.
  *
  * @param name its name in libvirt, any text without a line end
- * @param uuid what tells it from another of that name, and stays the same wherever it is moved; empty if libvirt did not say
+ * @param uuid tells machines of the same name apart, and survives a migration; empty if libvirt printed none
  * @param autostart whether libvirt starts it when the node boots
- * @param managedSave whether its memory was saved to disk instead of shutting it down: it is off, but not at rest
+ * @param managedSave whether its memory was saved to disk; the machine is then off, but its guest did not shut down
  */
 public record VirtualMachine(String name, String uuid, State state, boolean autostart, boolean managedSave) {
 
@@ -35,7 +35,7 @@ public record VirtualMachine(String name, String uuid, State state, boolean auto
             return word;
         }
 
-        /** Whether its guest is at work; libvirt's {@code idle} is a domain that waits for something and runs. */
+        /** Whether the guest is running. In libvirt, {@code idle} is a running domain that waits for something. */
         public boolean runs() {
             return this == RUNNING || this == IDLE;
         }
@@ -49,8 +49,8 @@ public record VirtualMachine(String name, String uuid, State state, boolean auto
     }
 
     /**
-     * Whether nothing of it runs. Paused, in shutdown, suspended and unknown states count as running, and so does a
-     * crashed domain that libvirt still lists with a process.
+     * Whether the machine is shut off. Paused, in shutdown, suspended and unknown states do not count as stopped. Nor
+     * does a crashed domain, which libvirt still lists with a process.
      */
     public boolean stopped() {
         return state == State.SHUT_OFF;

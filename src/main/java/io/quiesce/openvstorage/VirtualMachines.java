@@ -25,10 +25,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The virtual machines of a node: which there are, asking one to shut down, cutting one off, starting one.
+ * Lists, shuts down, destroys and starts the virtual machines of a node.
  *
- * <p>Always by {@code qemu:///system}: without it a plain user sees an empty list and success. libvirt takes a name for the
- * number of a running domain first. A machine that is called like another one's number is asked by its UUID.
+ * <p>Always connects to {@code qemu:///system}; otherwise an unprivileged user gets an empty list and no error. libvirt
+ * first tries a name as the numeric id of a running domain. A machine whose name equals another machine's id is
+ * therefore addressed by its UUID.
  */
 @Sends(value = "virsh list, dominfo, shutdown, destroy, start", source = "libvirt 9.0, virsh(1)", seen = "9.0")
 public final class VirtualMachines {
@@ -37,7 +38,7 @@ public final class VirtualMachines {
     private static final Duration ACT_DEADLINE = Duration.ofMinutes(2);
     private static final String WHAT = "the list of virtual machines";
 
-    /** {@code look} leaves what libvirt says in {@code one} and {@code rc}, and in {@code id} by what it knows the machine. */
+    /** {@code look} sets {@code one} and {@code rc} to dominfo's output and exit code, {@code id} to name or UUID. */
     private static final String VIRSH =
             """
             v() { timeout -s KILL 30 virsh -c qemu:///system "$@"; }
@@ -57,7 +58,7 @@ public final class VirtualMachines {
             }
             """;
 
-    /** The connections to port 2049 that are open; kernel and Ganesha are asked alike. Without IPv6 there is no {@code tcp6}. */
+    /** Finds NFS clients (kernel or Ganesha) by open connections to port 2049. {@code tcp6} exists only with IPv6. */
     private static final String LIST =
             """
             section nfs awk '$4 == "01" && $2 ~ /:0801$/ {print $3}' /proc/net/tcp*
@@ -72,7 +73,7 @@ public final class VirtualMachines {
             fi
             """;
 
-    /** Looks before it acts; exit 0 with one word and a reason. */
+    /** Reads the machine's state before an act. If the lookup fails, prints a keyword and a reason and exits with 0. */
     private static final String LOOK_FIRST =
             """
             look "$domain"
@@ -102,10 +103,10 @@ public final class VirtualMachines {
     }
 
     /**
-     * What a node answered.
+     * The virtual machines and NFS clients of one node.
      *
-     * @param libvirt false when the node has no {@code virsh} at all, as a pure storage node may
-     * @param nfsClients the addresses of those who use its storage over NFS, as ESXi does with release 2.6
+     * @param libvirt false if the node has no {@code virsh}, which is possible on a pure storage node
+     * @param nfsClients the addresses of the hosts that use the node's storage over NFS, as ESXi does with release 2.6
      */
     public record Listed(boolean libvirt, List<VirtualMachine> machines, Reading<Set<String>> nfsClients) {
         public Listed {
@@ -117,15 +118,15 @@ public final class VirtualMachines {
         }
     }
 
-    /** What became of a request to one machine. */
+    /** The outcome of a request to shut down or destroy one machine. */
     public enum Outcome {
-        /** The guest was asked; whether it listens, only a later look tells. */
+        /** The guest was asked to shut down. Only a later probe shows whether it does. */
         ASKED,
         /** It was off already; nothing was done. */
         ALREADY_OFF,
         /** It is not there any more; nothing was done. */
         GONE,
-        /** It is paused or suspended and cannot hear: a person decides. */
+        /** The machine is paused or suspended and cannot react to the request, so a person decides. */
         ASLEEP,
         /** libvirt said no; the answer is in {@link Answer#said()}. */
         REFUSED,
@@ -133,10 +134,10 @@ public final class VirtualMachines {
         DESTROYED
     }
 
-    /** What became of a request, with libvirt's own words. */
+    /** The outcome of a request, with libvirt's message. */
     public record Answer(Outcome outcome, String said) {}
 
-    /** All machines of a node, on or off. A daemon that does not answer is not "no machines". */
+    /** Lists all machines of a node, on or off. If libvirt does not answer, the result is not read, never empty. */
     public Reading<Listed> list(Target target) {
         String script = Sections.PRELUDE + VIRSH + LIST + Sections.END;
         return Reading.of(runner.run(target, Command.read("vm-list", script, LIST_DEADLINE)), VirtualMachines::listed);
@@ -153,8 +154,8 @@ public final class VirtualMachines {
     }
 
     /**
-     * Starts a machine that is off, and looks whether it runs; an act. One whose memory was saved is restored by it. An
-     * attempt that led to nothing is forgotten, so that the same piece of work may make another.
+     * Starts a machine that is off, restoring any saved memory, and checks that it runs; an act. The runner forgets a
+     * failed attempt, so that the same piece of work can try again.
      */
     public Reading<MachineStart> start(Target target, String name) {
         String id = Label.of("vm-start", name);
@@ -270,7 +271,6 @@ public final class VirtualMachines {
         };
     }
 
-    /** Those that are not yet at rest. */
     public static List<VirtualMachine> notStopped(Collection<VirtualMachine> machines) {
         return machines.stream().filter(m -> !m.stopped()).toList();
     }

@@ -7,15 +7,15 @@ import java.util.OptionalLong;
 /**
  * A volume as one node sees it.
  *
- * @param vpool the vPool it lies in
+ * @param vpool the name of its vPool
  * @param id its volume id
- * @param owner the storagedriver id ({@code <vpool><machine id>}) of its owner; empty when it could not be asked
- * @param state how it stands
+ * @param owner the storagedriver id ({@code <vpool><machine id>}) of its owner; empty if not known
+ * @param state its state as this node reports it
  * @param dtl the state of its distributed transaction log, such as {@code OK_SYNC}; empty when unknown
  * @param sizeBytes its size, where known
- * @param waitingBytes the size of the snapshot that is on its way: an upper bound of what is left
+ * @param waitingBytes the size of the snapshot being written to the backend: an upper bound of the unflushed data
  * @param snapshots its snapshots with the prefix that was asked for
- * @param why the fault in the volumedriver's words, if there was one
+ * @param why the volumedriver's error message, if there was one
  */
 public record Volume(
         String vpool,
@@ -32,7 +32,7 @@ public record Volume(
         snapshots = List.copyOf(snapshots);
     }
 
-    /** What identifies a volume in its cluster: {@code vpool/id}. */
+    /** Returns {@code vpool/id}, which identifies the volume in its cluster. */
     public String key() {
         return vpool + "/" + id;
     }

@@ -5,25 +5,25 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * How a volume stands, seen from one node. The order is from "at rest" to "in trouble"; where two owners answer, the
- * later one wins.
+ * The state of a volume, seen from one node. The constants are ordered from "at rest" to "in trouble". If two nodes
+ * answer as the owner, the state that is declared later wins.
  */
 public enum VolumeState {
     /** It was deleted meanwhile: nothing to flush. */
     GONE,
     /** A template: never written, never flushed. */
     TEMPLATE,
-    /** The snapshot is not there any more, looked up after the deletion. */
+    /** The snapshot was deleted, and a check confirmed that it is gone. */
     CLEANED,
     /** The snapshot, and with it all that was written before, is in the backend. */
     FLUSHED,
-    /** It is there and works; nothing was asked of it. */
+    /** The volume exists and works; no flush was requested. */
     PRESENT,
-    /** The snapshot is made; its way to the backend has begun. */
+    /** The snapshot was just created, and its transfer to the backend has begun. */
     BEGUN,
     /** The snapshot is on its way to the backend. */
     PENDING,
-    /** An earlier snapshot is still on its way, whoever made it: later. */
+    /** An earlier snapshot, possibly not ours, has not reached the backend yet. Ours must be created later. */
     RETRY,
     /** The snapshot that a sample looked for is not there. */
     MISSING,
@@ -31,7 +31,7 @@ public enum VolumeState {
     LEFT,
     /** It refuses I/O until a person restarts it. */
     HALTED,
-    /** A fault that we do not know by name; the reason says it. */
+    /** An error without a state of its own; {@link Volume#why()} has the message. */
     ERROR,
     /** Another node owns it. */
     NOT_LOCAL,
@@ -49,17 +49,17 @@ public enum VolumeState {
         return this == GONE || this == TEMPLATE || this == CLEANED || this == FLUSHED;
     }
 
-    /** Time alone may bring it to rest. */
+    /** Whether the flush can still finish without a person's help. */
     public boolean outstanding() {
         return compareTo(PRESENT) >= 0 && compareTo(MISSING) <= 0;
     }
 
-    /** Time alone will not bring it to rest: a person decides. */
+    /** Whether waiting will not finish the flush, so that a person must decide. */
     public boolean stuck() {
         return !atRest() && !outstanding();
     }
 
-    /** Said by the volume's owner, or by whoever knows the volume itself. */
+    /** Whether the state describes the volume itself, as opposed to an owner that is elsewhere or unreachable. */
     boolean local() {
         return compareTo(NOT_LOCAL) < 0;
     }

@@ -28,30 +28,30 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The volumes of the vPools that a node serves, and their flush to the backend by a snapshot of our own name.
+ * Lists the volumes of the vPools that a node serves, and flushes them to the backend with a snapshot.
  *
- * <p>One command per call, for all vPools of the node: the volumedriver serialises these calls anyway
+ * <p>Each call sends one command for all vPools of the node. The volumedriver serialises these calls anyway
  * (src/filesystem/XMLRPC.cpp of openvstorage/volumedriver). Each phase works on the volumes that the node owns at that
- * moment, and says so of the others. A client of volumedriver 5 asks the owner of each volume and waits for it without
- * a limit. So the script bounds each question, and a hung owner hides only what it owns.
+ * moment, and reports the others as not local. A client of volumedriver 5 waits for each volume's owner without a
+ * timeout. The script therefore limits each request, so a hung owner hides only its own volumes.
  */
 @Sends(
         value = "python2.7 with volumedriver.storagerouter.storagerouterclient",
         source = "openvstorage/volumedriver 5.4 and 6.1, src/filesystem-python-client/StorageRouterClient.cpp")
 public final class Volumes {
 
-    /** What all our snapshots begin with. */
+    /** The prefix of the names of all snapshots that Quiesce creates. */
     public static final String PREFIX = "quiesce-";
 
-    /** For a node with few volumes; the script takes more time for each volume that it has to ask about. */
+    /** The script's time limit on a node with few volumes. The script extends it for each volume that it queries. */
     private static final Duration FEW = Duration.ofMinutes(5);
 
-    /** However many volumes there are. The script itself never hangs, so it ends much earlier. */
+    /** The hard limit for any number of volumes. The script itself never hangs, so it normally ends much earlier. */
     private static final Duration LONGEST = Duration.ofMinutes(30);
 
     private static final Duration MARGIN = Duration.ofSeconds(15);
 
-    /** How long a volume's owner may take to say how the volume is; a live one takes milliseconds. */
+    /** The timeout for asking the owner about one volume. A healthy owner answers in milliseconds. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final Pattern NAME = Pattern.compile("quiesce-[A-Za-z0-9._-]{1,100}");
@@ -80,7 +80,7 @@ public final class Volumes {
      *
      * @param config a file's path or a configuration URL
      * @param storagedriver the node's storagedriver id in this vPool
-     * @param mount where the vPool is mounted there; empty where nobody asks for the names of disks
+     * @param mount the vPool's mount point on the node; empty if the caller needs no disk names
      */
     public record Access(String vpool, String config, String storagedriver, String mount) {
 
@@ -89,8 +89,8 @@ public final class Volumes {
         }
 
         /**
-         * The access of the node with this machine id. Where the configuration is a URL of the node's own, the inventory
-         * writes {@code {storagedriver}} in its place.
+         * Returns the access for the node with this machine id. If each node has its own configuration URL, the
+         * inventory has the placeholder {@code {storagedriver}} in it, which this method fills in.
          */
         public static Access of(VPool vpool, String machineId) {
             String storagedriver = vpool.name() + machineId;
@@ -106,12 +106,12 @@ public final class Volumes {
     public record PoolFault(String vpool, VolumeState state, String why) {}
 
     /**
-     * What a node said about its vPools.
+     * One node's report on its vPools.
      *
-     * @param listed the vPools whose volumes it could list; {@code volumes} has all of them, whoever owns them
-     * @param clients who uses volumes of this node over the network
-     * @param tooOld the vPools whose volumedriver cannot tell who does
-     * @param disks what people call a volume, by its {@link Volume#key()}, such as {@code db01-root.raw of db01}
+     * @param listed the vPools that the node could list; {@code volumes} includes the volumes that other nodes own
+     * @param clients the network clients of this node's volumes
+     * @param tooOld the vPools whose volumedriver is too old to list its clients
+     * @param disks the display name of each volume by {@link Volume#key()}, such as {@code db01-root.raw of db01}
      */
     public record Seen(
             Set<String> listed,
@@ -139,21 +139,21 @@ public final class Volumes {
     }
 
     /**
-     * Somebody who uses a volume over the network, such as a guest on a machine without Open vStorage.
+     * A network client of the volumedriver, such as a guest on a machine without Open vStorage.
      *
-     * @param volume empty if it has opened none
+     * @param volume the volume that the client has opened; empty if there is none
      */
     public record Client(String vpool, String address, String volume) {}
 
-    /** All volumes as seen from a node; those it owns with their details and with our snapshots. */
+    /** Lists all volumes that the node sees. Its own volumes come with their details and Quiesce's snapshots. */
     public Reading<Seen> list(Target target, List<Access> pools) {
         return look(target, "list", pools, Map.of("prefix", PREFIX));
     }
 
     /**
-     * Snapshots that begin with {@code prefix} on the volumes that the node owns.
+     * Lists the snapshots that begin with {@code prefix} on the volumes that the node owns.
      *
-     * @param except ids of volumes whose owner is off: an old client would wait for it at each of them
+     * @param except ids of volumes to skip because their owner is off; an old client would wait for each of them
      */
     public Reading<Seen> leftovers(Target target, List<Access> pools, String prefix, Set<String> except) {
         return look(
@@ -168,7 +168,7 @@ public final class Volumes {
         return act(target, "begin", pools, Map.of("snapshot", checked(snapshot, snapshot)));
     }
 
-    /** Looks how far the snapshots are. */
+    /** Checks whether the snapshots have reached the backend. */
     public Reading<Seen> poll(Target target, List<Access> pools, String snapshot) {
         return look(target, "poll", pools, Map.of("snapshot", checked(snapshot, snapshot)));
     }
@@ -184,8 +184,8 @@ public final class Volumes {
     }
 
     /**
-     * Starts the volumes that their owner does not run, without force: the owner refuses where writes could be lost
-     * (docs/restartVolume.md of openvstorage/volumedriver). Tells only of these; an act that may be repeated.
+     * Starts the volumes that their owner does not run, and reports only those; an act that may be repeated. Uses no
+     * force, so the owner refuses if writes could be lost (docs/restartVolume.md of openvstorage/volumedriver).
      *
      * @param except volume ids that stay as they are
      */
@@ -211,7 +211,7 @@ public final class Volumes {
     private Reading<Seen> run(Target target, Command command) {
         CommandResult result = runner.run(target, command.withInput(SCRIPT));
         if (command.kind().isAct() && result instanceof Exited) {
-            // it looks before it acts: asked again it shall do what is left, not say once more how it went
+            // the script is safe to repeat, and the next call must do the remaining work, not replay this result
             runner.forget(target, command.id());
         }
         return Reading.of(result, Volumes::seen);
@@ -224,7 +224,7 @@ public final class Volumes {
         Map<String, Object> whole = new LinkedHashMap<>(request);
         whole.put("pools", pools);
         whole.put("domains", domains);
-        // the script says in time what it knows, so that nothing of it is lost when the limit ends it
+        // the margin lets the script print its partial results before the timeout kills it
         whole.put("seconds", FEW.minus(MARGIN).toSeconds());
         whole.put("longest", LONGEST.minus(MARGIN).toSeconds());
         whole.put("patience", patience.toSeconds());

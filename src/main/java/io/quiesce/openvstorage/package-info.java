@@ -1,9 +1,9 @@
 /**
- * What an operator asks of Open vStorage, and the decisions that follow from the answers.
+ * The commands that Quiesce sends to Open vStorage nodes, and the decisions that follow from the answers.
  *
  * <p>A verb, such as {@link io.quiesce.hosts.PowerOff}, sends commands to one node and reads its answers. A decision, such as
- * {@link QuorumGuard}, is a pure function. The package knows {@code command}, {@code inventory}, {@code plan} and
- * Jackson. It knows neither the engine nor a database, so its tests need neither.
+ * {@link QuorumGuard}, is a pure function. The package knows {@code command}, {@code hosts}, {@code inventory},
+ * {@code plan} and Jackson. It knows neither the engine nor a database, so its tests need neither.
  *
  * <table>
  * <caption>Every program that Quiesce runs on a node. The stand-ins lie in
@@ -54,10 +54,10 @@
  * <ul>
  *   <li>A missing answer never counts as a good one. Quiesce tells people that it is missing.
  *   <li>An answer in an unknown form is {@link io.quiesce.command.Unreadable}. The message shows the line.
- *   <li>A node's own word about its role counts more than the inventory's.
+ *   <li>The role that a node reports overrides its role in the inventory.
  *   <li>A health check starts services without asking a person, because a start forces nothing.
- *   <li>A problem that time may mend is not repaired at once. A start does not help a watcher that waits for the
- *       masters, and it uses up one of the two tries.
+ *   <li>A problem that may go away by itself is not repaired at once. A start does not help a watcher that waits for
+ *       the masters, and it uses up one of the two tries.
  * </ul>
  */
 @NullMarked
