@@ -11,7 +11,7 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.Application;
 import java.time.Duration;
 
-/** Looks at, halts and starts applications on nodes, with the command lines of the inventory. Acts are started once. */
+/** Probes, halts and starts applications with the inventory's command lines. An act runs only once for its id. */
 public final class Applications {
 
     private static final Duration LOOK_DEADLINE = Duration.ofSeconds(30);
@@ -24,8 +24,8 @@ public final class Applications {
     }
 
     /**
-     * Whether it runs: its line {@code running} exits 0. Any other code means that it does not, unless it is {@linkplain
-     * io.quiesce.command.CommandResult.Exited#isAnswer no answer}.
+     * Whether the application's {@code running} command exits with 0. Any other exit code means "not running", unless
+     * the code is {@linkplain io.quiesce.command.CommandResult.Exited#isAnswer no answer}.
      */
     public Reading<Boolean> runs(Target target, Application application) {
         Command look =
@@ -40,12 +40,11 @@ public final class Applications {
                                 exited));
     }
 
-    /** Halts it. */
     public Reading<Asked> halt(Target target, Application application) {
         return act(target, Label.of("application-halt", application.name()), application.halt());
     }
 
-    /** Starts it; what it leaves behind is meant to stay. */
+    /** Starts the application. Its processes survive when the run's own processes are ended. */
     public Reading<Asked> start(Target target, Application application) {
         String line = CommandLine.leavingDaemon("sh", "-c", application.start());
         return act(target, Label.of("application-start", application.name()), line);

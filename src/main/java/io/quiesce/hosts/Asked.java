@@ -8,10 +8,10 @@ import io.quiesce.command.Target;
 import java.util.stream.Stream;
 
 /**
- * The answer of a node that was asked to do something. Whether it did so, only a later look tells.
+ * A node's answer to an act. Only a later probe shows whether the act took effect.
  *
- * @param accepted whether the program ended with 0
- * @param said its last words, for a person; empty if it said nothing
+ * @param accepted whether the program exited with 0
+ * @param said the last line of stderr, or else of stdout, for the operator; empty if the program printed nothing
  */
 public record Asked(boolean accepted, String said) {
 
@@ -23,8 +23,8 @@ public record Asked(boolean accepted, String said) {
     }
 
     /**
-     * The same of a program whose end is no answer if it was killed: what it had asked for may go on without it. A shell
-     * says so by a code above 128.
+     * Like {@link #by}, but the result is not read if the program was killed (exit code above 128). The operation that
+     * the program requested may continue without it.
      */
     public static Reading<Asked> unlessKilled(CommandRunner runner, Target target, Command act) {
         return Reading.of(

@@ -12,16 +12,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Who the machine is that answered at the address of a node.
+ * The identity of the machine that answered at a node's address.
  *
- * @param name what it calls itself; empty if it would not say
- * @param ids what identifies it, first that by which it is known; none if it has nothing of the kind
+ * @param name its host name; empty if it reported none
+ * @param ids its machine ids, the primary id first; empty if it has none
  */
 public record Identity(String node, String name, List<String> ids) {
 
     /**
-     * Lines for a shell that put into {@code $id} by what a machine is known: the id of its stack, or else that of its system. A survey and
-     * a guard that read it in two ways would take one machine for two.
+     * Shell lines that set {@code $id} to the machine's primary id: the stack's id, or else the operating system's. The
+     * survey and the guard must read the id the same way, or they would take one machine for two.
      */
     public static final String READ_ID =
             """
@@ -34,11 +34,11 @@ public record Identity(String node, String name, List<String> ids) {
     }
 
     /**
-     * Why nodes must not be told to shut down. Pure.
+     * Returns the findings that forbid shutting these nodes down. Pure.
      *
-     * @param seen all that answered
-     * @param going the names of those that are to go off
-     * @param engineHostIds what identifies the machine on which this engine runs
+     * @param seen the identities of all nodes that answered
+     * @param going the names of the nodes to shut down
+     * @param engineHostIds the ids of the machine on which this engine runs
      */
     public static List<Finding> beforeOff(
             Collection<Identity> seen, Collection<String> going, Set<String> engineHostIds) {
@@ -46,7 +46,7 @@ public record Identity(String node, String name, List<String> ids) {
         Map<String, Set<String>> nodesByMachine = new TreeMap<>();
         for (Identity one : seen) {
             if (!one.ids.isEmpty()) {
-                // cloned machines share their ids, and not their names
+                // the key includes the host name, because cloned machines share their ids
                 String machine =
                         "%s with the id %s".formatted(one.name.isEmpty() ? "a machine" : one.name, one.ids.get(0));
                 nodesByMachine.computeIfAbsent(machine, any -> new TreeSet<>()).add(one.node);

@@ -11,10 +11,10 @@ import io.quiesce.command.Target;
 import java.time.Duration;
 
 /**
- * Switches a node off from inside, after it has proved to be the one that is meant.
+ * Shuts a node down from its own shell, after checking that its machine id is the expected one.
  *
- * <p>The shutdown is delayed and detached, so that the answer arrives before the line is cut; that it was asked for
- * proves nothing, only {@link io.quiesce.command.NodePresence} does.
+ * <p>The shutdown is delayed and detached, so that the answer arrives before the connection drops. An accepted request
+ * does not prove that the node went off; only {@link io.quiesce.command.NodePresence} does.
  */
 @Sends(value = "shutdown -h now", source = "systemd 252, shutdown(8); Upstart 1.12, shutdown(8)", seen = "252")
 public final class PowerOff {
@@ -34,23 +34,23 @@ public final class PowerOff {
         record Requested() implements Answer {}
 
         /**
-         * Another box answered at this address: nothing was done.
+         * Another machine answered at this address; nothing was done.
          *
-         * @param found who it says it is; empty when it would not say
+         * @param found the id of that machine; empty if it reported none
          */
         record WrongNode(String found) implements Answer {}
     }
 
     /**
-     * Asks a node to shut down. An act: run twice with the same id, it is started once.
+     * Asks a node to shut down. A repeated act with the same id is not started again.
      *
-     * @param expectedMachineId what the id of the machine was when the plan was made; never blank
+     * @param expectedMachineId the node's machine id when the plan was made; never blank
      */
     public Reading<Answer> request(Target target, String expectedMachineId) {
         Command command = Command.lastAct("power-off", script(expectedMachineId), DEADLINE);
         CommandResult result = runner.run(target, command);
         if (result instanceof Exited exited && !exited.ok()) {
-            // or else the same answer would come again without another attempt
+            // otherwise a retry would replay this failure instead of running the command again
             runner.forget(target, command.id());
         }
         return Reading.of(result, exited -> {

@@ -1,6 +1,5 @@
 /**
- * What an operator asks of any host, whatever storage it serves: to shut down, and to halt and start the applications of the
- * inventory.
+ * Operations on any host, whatever its storage: shutting it down, and halting and starting its applications.
  *
  * <p>The package may know {@code command}, {@code inventory} and {@code plan}, and neither the engine nor the database.
  */
