@@ -7,12 +7,12 @@ import java.time.Duration;
 interface Control {
 
     /**
-     * Asks it once. Takes about as long as {@code limit} at most; an interrupt ends the wait, and its flag is set again.
+     * Sends one request and waits up to about {@code limit}. An interrupt ends the wait, and the flag is restored.
      *
-     * @param id names what is asked, for those who must find it again on another host
-     * @return {@code Exited(0)} with a {@link Word} if it answered, or with what it shows if it was asked for a UUID;
-     *     {@code Exited} with another code and the reason on standard error if it refused; everything else as with a
-     *     command. Nothing is thrown for what a control or a network does
+     * @param id the command id, which identifies the request if it runs on a management host
+     * @return on success, {@code Exited(0)} with a {@link Word} or the requested UUID. On refusal, {@code Exited} with
+     *     another code and the reason on stderr. Other results mean the same as for a shell command. Failures of the
+     *     control or the network are returned, never thrown.
      */
     CommandResult ask(PowerRequest request, String id, Duration limit);
 }

@@ -29,15 +29,15 @@ final class IpmiController implements Control {
     private static final String NO_SESSION = "Unable to establish";
 
     /**
-     * What it prints when the controller answered that it does not do it, or when it did not even ask (its source:
-     * lib/ipmi_chassis.c, lib/ipmi_main.c). After anything else the request may have been heard.
+     * Messages of ipmitool which prove that the request was refused or never sent (lib/ipmi_chassis.c,
+     * lib/ipmi_main.c). After an unknown error the controller may have received the request.
      */
     private static final Pattern NOTHING_DONE =
             Pattern.compile("Set Chassis Power Control to .* failed:|is longer than \\d+ bytes|Username is too long");
 
     /**
-     * Half way between a refused login (0.1 s) and a controller that is not there (20 s), of which {@code ipmitool} prints
-     * the same; the way to a management host takes part of it.
+     * {@code ipmitool} prints the same error for a refused login (after 0.1 s) and an absent controller (after 20 s).
+     * This threshold lies halfway, which leaves time for the connection to a management host.
      */
     private static final Duration LONGEST_REFUSAL = Duration.ofSeconds(10);
 
@@ -48,7 +48,7 @@ final class IpmiController implements Control {
     private final Ipmitool ipmitool;
     private final LongSupplier nanoTime;
 
-    /** @param nanoTime the scale in which it is measured how long {@code ipmitool} takes */
+    /** @param nanoTime the clock, in nanoseconds, that measures how long {@code ipmitool} takes */
     IpmiController(Ipmi control, Map<String, String> environment, Ipmitool ipmitool, LongSupplier nanoTime) {
         this.control = control;
         this.environment = environment;
@@ -81,7 +81,7 @@ final class IpmiController implements Control {
                 String.valueOf(control.cipherSuite()),
                 "-E"));
         if (control.privilege() != IpmiPrivilege.ADMINISTRATOR) {
-            // ipmitool asks for administrator by itself
+            // administrator is ipmitool's default
             arguments.addAll(List.of("-L", control.privilege().name()));
         }
         arguments.addAll(
@@ -118,10 +118,7 @@ final class IpmiController implements Control {
         throw NotDone.notSent(notStarted.reason(), notStarted.why());
     }
 
-    /**
-     * What it prints on standard error when all went well is about other things, such as "Get HPM.x Capabilities
-     * request failed".
-     */
+    /** Ignores stderr, which on success holds only noise such as "Get HPM.x Capabilities request failed". */
     private Word answered(PowerRequest request, Exited exited, Secret password) throws NotDone {
         Map<String, Word> known =
                 switch (request) {
@@ -176,7 +173,7 @@ final class IpmiController implements Control {
         return refusal ? NotDone.loginRefused(why) : NotDone.notSent(Reason.UNREACHABLE, why);
     }
 
-    /** A state that was not read is not known; an act that ended oddly may have been done. */
+    /** After an unexpected result a read has simply failed, but an act may have taken effect. */
     private static NotDone unknown(PowerRequest request, String why) {
         return request.isRead() ? NotDone.refused(why) : NotDone.unclear(why);
     }
@@ -185,7 +182,7 @@ final class IpmiController implements Control {
         return Shown.of(password.hiddenIn(output.text()), LONGEST_SAYING);
     }
 
-    /** The controller in the words of a sentence. */
+    /** Names the controller in messages for the operator. */
     @Override
     public String toString() {
         return "the controller at " + control.address();

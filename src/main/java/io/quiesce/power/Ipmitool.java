@@ -4,7 +4,7 @@ import io.quiesce.command.CommandResult;
 import java.time.Duration;
 import java.util.List;
 
-/** The program {@code ipmitool} on some host. Thread-safe; prints as that host, in the words of a sentence. */
+/** Runs {@code ipmitool} on some host. Thread-safe; {@code toString} names that host for messages. */
 interface Ipmitool {
 
     /** The exit code of a shell when a program cannot be started. */
@@ -14,11 +14,11 @@ interface Ipmitool {
     int NO_PROGRAM = 127;
 
     /**
-     * Runs it once, with the password in its environment only.
+     * Runs ipmitool once. The password is passed only in its environment.
      *
-     * @param id names the run where it must be found again
-     * @param limit after this it is killed, with everything that it has started
-     * @return {@link #NO_PROGRAM} as its exit code where it is not installed, {@link #NO_START} where it cannot be started
+     * @param id the command id, which identifies the call on a management host
+     * @param limit the timeout, after which ipmitool and its child processes are killed
+     * @return the result, with exit code {@link #NO_PROGRAM} or {@link #NO_START} if ipmitool did not start
      */
     CommandResult run(String id, List<String> arguments, Secret password, Duration limit);
 }

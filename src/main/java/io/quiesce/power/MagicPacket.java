@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.HexFormat;
 
 /**
- * Wakes a node by a packet for its network card: six bytes of ones and sixteen times its address (AMD's white paper 20213
- * on the magic packet). Nobody answers.
+ * Wakes a node with a wake-on-LAN packet: six 0xFF bytes, then its MAC address sixteen times (AMD's white paper 20213
+ * on the magic packet). The packet is never acknowledged.
  */
 final class MagicPacket implements Control {
 

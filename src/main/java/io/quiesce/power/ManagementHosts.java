@@ -4,15 +4,15 @@ import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.inventory.SshAccess;
 
-/** Hosts that are no nodes, and on which {@code ipmitool} runs. Thread-safe. */
+/** Runs {@code ipmitool} commands on management hosts, which are not nodes of a cluster. Thread-safe. */
 @FunctionalInterface
 public interface ManagementHosts {
 
     /**
-     * Runs a read there and says how it ended; nobody writes it down, for its input is a secret.
+     * Runs a read command on the host. The transcript does not record it, because its input is a password.
      *
-     * @param host where, and who logs in
-     * @param like the access of the node in question, whose identity and known hosts are used
+     * @param host the management host and the login user
+     * @param like the SSH access of the controlled node, whose identity and known hosts are used
      */
     CommandResult run(SshAccess.Jump host, SshAccess like, Command command);
 }

@@ -10,8 +10,8 @@ import io.quiesce.command.Output;
 import java.time.Duration;
 
 /**
- * Why a power control did not do what it was asked, and whether it may have done it all the same. Its message is shown to
- * the operator: one clause without a full stop. Never leaves the package.
+ * A failed request to a power control. The result tells whether the request may still have taken effect. The message is
+ * shown to the operator: one clause without a full stop. Never leaves the package.
  */
 final class NotDone extends Exception {
 
@@ -31,14 +31,14 @@ final class NotDone extends Exception {
         return new NotDone(why, new NotStarted(reason, why));
     }
 
-    /** This engine stood still, or cannot reach the database. */
+    /** Not sent, because this engine stalled or lost the database, and another engine may have taken over. */
     static NotDone overtaken() {
         return notSent(
                 Reason.BROKEN,
                 "not sent, since another engine may be at it by now: this one stood still or cannot reach the database");
     }
 
-    /** The control answered, and did nothing; or what answered is no control that may be believed. */
+    /** The control answered and did nothing, or the server that answered cannot be trusted as the control. */
     static NotDone refused(String why) {
         return new NotDone(why, new Exited(REFUSED, Output.EMPTY, Output.of(why)));
     }
@@ -48,7 +48,7 @@ final class NotDone extends Exception {
         return new NotDone(why, new Exited(LOGIN_REFUSED, Output.EMPTY, Output.of(why)));
     }
 
-    /** Whether a request ended so because nobody could log in, here or at the control. */
+    /** Whether the login failed: the control or the management host refused it, or the password is unavailable. */
     static boolean isLoginRefused(CommandResult result) {
         return result instanceof Exited exited && exited.code() == LOGIN_REFUSED
                 || result instanceof NotStarted notStarted && notStarted.reason() == Reason.LOGIN_REFUSED;
@@ -59,12 +59,12 @@ final class NotDone extends Exception {
         return new NotDone(why, new TimedOut(after, Output.EMPTY, Output.of(why), -1));
     }
 
-    /** The connection broke, or what came is no answer. */
+    /** The effect is unknown: the connection broke, or the response was not understood. */
     static NotDone unclear(String why) {
         return new NotDone(why, new ConnectionLost(why, Output.EMPTY, Output.EMPTY));
     }
 
-    /** The same, for a question that came before the act itself: the act was not sent, so nothing is unclear. */
+    /** Converts the failure of a query that precedes an act. The act was not sent, so its effect is not in doubt. */
     NotDone beforeTheAct() {
         if (result instanceof TimedOut) {
             boolean stopped = Thread.currentThread().isInterrupted();

@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 final class OwnIpmitool implements Ipmitool {
 
     private static final int MOST_BYTES = 64 * 1024;
-    /** How Java hands on the error ENOENT. */
+    /** The text by which Java's exception message reports ENOENT. */
     private static final String NO_SUCH_FILE = "error=2,";
 
     private static final Duration GRACE = Duration.ofSeconds(1);
 
-    /** What a program is given of our environment, where other passwords may stand. */
+    /** The only environment variables that ipmitool inherits. The others may hold passwords. */
     private static final Set<String> HARMLESS = Set.of("PATH", "HOME");
 
     private final String program;
@@ -76,7 +76,7 @@ final class OwnIpmitool implements Ipmitool {
         try {
             input.close();
         } catch (IOException e) {
-            // it has ended, and reads nothing any more
+            // the process has already exited and needs no input
         }
     }
 
@@ -99,13 +99,13 @@ final class OwnIpmitool implements Ipmitool {
         return text;
     }
 
-    /** A child in the background may hold a stream open after the end: it is not waited for. */
+    /** Waits only briefly for the output, because a background child may keep the stream open after the exit. */
     private static Output output(CompletableFuture<String> text) {
         return Output.of(text.completeOnTimeout("", GRACE.toMillis(), TimeUnit.MILLISECONDS)
                 .join());
     }
 
-    /** Ends the program and what it has started; none of them can refuse. */
+    /** Forcibly kills the process and all its descendants. */
     private static void kill(Process process) {
         Stream.concat(process.descendants(), Stream.of(process.toHandle()))
                 .toList()

@@ -13,11 +13,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Switches nodes on and off through their power controls, and reads whether they have power. As thread-safe as its runner.
+ * Switches nodes on and off through their power controls, and reads their power state. As thread-safe as its runner.
  *
- * <p>Every request is a command with a line in the transcript. Switching on what is on, or off what is off, changes
- * nothing; some controllers refuse it then. So look before, to leave alone what is right already, and after, since
- * {@link Switched.Accepted} says only that somebody took the request.
+ * <p>Every request is a command with a line in the transcript. Read the state before switching: a request for the
+ * current state changes nothing, and some controllers refuse it. Read the state afterwards too, because
+ * {@link Switched.Accepted} does not prove that the node was switched.
  */
 public final class Power {
 
@@ -32,14 +32,14 @@ public final class Power {
         this.runner = runner;
     }
 
-    /** Asks whether a node has power; {@link PowerState.Unknown} for every failure, and where nobody can be asked. */
+    /** Reads a node's power state. Returns {@link PowerState.Unknown} on any failure, or without a readable control. */
     public PowerState read(Target target) {
         return state(run(target, PowerRequest.STATE, READING));
     }
 
     /**
-     * Asks for the UUID of the machine that a node's power control belongs to. Empty where it shows none, or one that proves
-     * nothing, and for every failure.
+     * Reads the UUID of the machine that a node's power control belongs to. Returns empty on any failure, and if the
+     * control reports no UUID or a placeholder.
      */
     public Optional<SystemUuid> uuid(Target target) {
         CommandResult result = run(target, PowerRequest.UUID, READING);
@@ -48,17 +48,16 @@ public final class Power {
                 : Optional.empty();
     }
 
-    /** Switches a node on. */
     public Switched on(Target target) {
         return switched(run(target, PowerRequest.ON, SWITCHING));
     }
 
-    /** Asks the system of a node to shut itself down. It stays on until it has done so, which it may never do. */
+    /** Asks the node's operating system to shut down. The node stays on until it complies, which it may never do. */
     public Switched askOff(Target target) {
         return switched(run(target, PowerRequest.SOFT_OFF, SWITCHING));
     }
 
-    /** Cuts the power of a node: what is not on its disks is lost. A person's decision, never a second try. */
+    /** Cuts a node's power, so unwritten data is lost. Needs a person's decision; never use it as a fallback. */
     public Switched forceOff(Target target) {
         return switched(run(target, PowerRequest.FORCE_OFF, SWITCHING));
     }

@@ -17,10 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
-/**
- * Knows how the power control of each node is spoken to, where the inventory says whom to ask. Thread-safe; sends nothing
- * before it is asked to.
- */
+/** Creates each node's power control from its entry in the inventory. Thread-safe; sends nothing by itself. */
 public final class PowerControls {
 
     private static final Duration CONNECT = Duration.ofSeconds(5);
@@ -34,42 +31,42 @@ public final class PowerControls {
     private final String ipmitool;
     private final BooleanSupplier mayAct;
 
-    /** One client for each set of authorities: it keeps threads and connections. */
+    /** One client per certificate file. Clients are reused because each holds threads and connections. */
     private final Map<Optional<Path>, HttpClient> clients = new ConcurrentHashMap<>();
 
     /**
-     * Power controls with the usual time limits: 5 s for a connect, 10 s for a question to a management controller.
+     * Uses the default timeouts: 5 s to connect, and 10 s for one query to a Redfish controller.
      *
-     * @param environment where passwords are looked up that the inventory says are in a variable
-     * @param hosts where {@code ipmitool} runs for nodes whose controllers are only reached from there
-     * @param mayAct asked at the last moment before a control is told to switch anything: an engine that stood still for long
-     *     has been taken for dead, and another may have switched the node off and on since
+     * @param environment the environment variables, for passwords that the inventory takes from a variable
+     * @param hosts runs {@code ipmitool} for controllers that are reachable only from a management host
+     * @param mayAct checked just before each switch request. An engine that stalled for long is presumed dead, and
+     *     another engine may have switched the node off and on since.
      */
     public PowerControls(Map<String, String> environment, ManagementHosts hosts, BooleanSupplier mayAct) {
         this(environment, hosts, CONNECT, REQUEST, IPMITOOL, mayAct);
     }
 
-    /** Power controls of an engine that is never taken for dead. */
+    /** For an engine that may always act, because no other engine takes over its work. */
     public PowerControls(Map<String, String> environment, ManagementHosts hosts) {
         this(environment, hosts, () -> true);
     }
 
-    /** Power controls where no management host is reached. */
+    /** For use without management hosts. Requests that need one fail as unreachable. */
     public PowerControls(Map<String, String> environment) {
         this(environment, CONNECT, REQUEST);
     }
 
     /**
-     * As {@link #PowerControls(Map)} with other time limits.
+     * Like {@link #PowerControls(Map)}, with other timeouts.
      *
-     * @param connect how long a connect may take
-     * @param request how long one question may take, from its connect to the last byte of its answer
+     * @param connect the timeout for connecting
+     * @param request the timeout for one query, from connecting to the last byte of the response
      */
     PowerControls(Map<String, String> environment, Duration connect, Duration request) {
         this(environment, PowerControls::unreached, connect, request, IPMITOOL, () -> true);
     }
 
-    /** @param ipmitool what the program is called on this host */
+    /** @param ipmitool the name or path of the program on this host */
     PowerControls(
             Map<String, String> environment,
             ManagementHosts hosts,
@@ -122,9 +119,9 @@ public final class PowerControls {
         return clients.computeIfAbsent(certificate, file -> {
             HttpClient.Builder builder = HttpClient.newBuilder()
                     .connectTimeout(connect)
-                    // what controllers speak; an offer of HTTP/2 confuses some
+                    // controllers speak HTTP/1.1, and an offer of HTTP/2 confuses some
                     .version(HttpClient.Version.HTTP_1_1)
-                    // a password follows no redirect to another host: RedfishService looks where it leads
+                    // RedfishService checks redirects itself, so that the password never goes to another host
                     .followRedirects(HttpClient.Redirect.NEVER);
             file.map(TrustedCertificates::context).ifPresent(builder::sslContext);
             return builder.build();

@@ -3,10 +3,10 @@ package io.quiesce.power;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What a power control may be asked for, and the line by which the transcript shows it. */
+/** The requests to a power control, each with its command line for the transcript. */
 enum PowerRequest {
     STATE("state"),
-    /** Which machine it belongs to, as far as it says so. */
+    /** Reads the UUID of the controlled machine, if the control reports one. */
     UUID("uuid"),
     ON("on"),
     /** The system is asked to shut itself down, as by a short press of the button. */
@@ -20,17 +20,17 @@ enum PowerRequest {
         this.word = word;
     }
 
-    /** Whether it changes nothing: anybody may ask at any time, and again. */
+    /** Whether the request changes nothing, so that it is safe to send at any time and to repeat. */
     boolean isRead() {
         return this == STATE || this == UUID;
     }
 
-    /** What stands in the transcript; {@link #of} reads it. */
+    /** Returns the command line for the transcript; {@link #of} parses it. */
     String line() {
         return "power " + word;
     }
 
-    /** What commands that ask for this are called. */
+    /** Returns the command id for this request. */
     String id() {
         return "power-" + word;
     }

@@ -1,28 +1,27 @@
 package io.quiesce.power;
 
-/** What a power control says about its node. "Not known" is never "off". */
+/** A node's power state, as its power control reports it. An unknown state never counts as off. */
 public sealed interface PowerState {
 
     /** The node has power. Whether its system has started is another question. */
     record On() implements PowerState {}
 
-    /** The node has no power: what was running on it is over. */
+    /** The node has no power, so none of its processes is left. */
     record Off() implements PowerState {}
 
-    /** The node is on its way; for a node that should be off, that is not yet off. */
+    /** The node is powering on or off. A node that is powering off does not count as off yet. */
     record Changing(Towards towards) implements PowerState {}
 
-    /** Where a change leads. */
     enum Towards {
         ON,
         OFF
     }
 
     /**
-     * The power control did not say, or said what we do not know.
+     * The power control did not answer, or its answer was not understood.
      *
      * @param why one clause for an operator, without a full stop; it names the control, never a secret
-     * @param loginRefused whether Quiesce cannot log in there: only a person mends that, and waiting does not help
+     * @param loginRefused whether Quiesce cannot log in to the control; waiting does not help, a person must fix it
      */
     record Unknown(String why, boolean loginRefused) implements PowerState {
         public Unknown(String why) {

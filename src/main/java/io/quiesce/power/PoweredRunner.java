@@ -12,10 +12,10 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Runs what is for a node's power control there, and hands everything else on to the nodes' shells.
+ * Sends power commands to the node's power control, and passes all other commands to the shell runner.
  *
- * <p>A request to a power control is sent once at most, by the thread that asks. When it is interrupted or its deadline
- * passes, the wait ends; what was sent may take effect all the same.
+ * <p>A power request is sent at most once, on the caller's thread. An interrupt or the deadline ends the wait, but a
+ * request that was sent may still take effect.
  */
 public final class PoweredRunner implements CommandRunner {
 
@@ -33,7 +33,7 @@ public final class PoweredRunner implements CommandRunner {
     /**
      * Runs a command in the node's shell, or asks its power control.
      *
-     * @throws IllegalArgumentException if a power control is asked for what none knows
+     * @throws IllegalArgumentException if the line of a power command is not a known request
      */
     @Override
     public CommandResult run(Target target, Command command) {
@@ -60,7 +60,7 @@ public final class PoweredRunner implements CommandRunner {
         return control.ask(request, command.id(), command.deadline());
     }
 
-    /** A power control keeps nothing. */
+    /** Concerns only shell commands, because a power control stores no results. */
     @Override
     public void forget(Target target, String id) {
         shells.forget(target, id);

@@ -21,27 +21,27 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resources and actions of one management controller, as JSON (DMTF DSP0266). For one request to a power control, by
- * one thread; closing it ends the session, if one was opened.
+ * The resources and actions of one management controller, as JSON (DMTF DSP0266). An instance serves one power request
+ * on one thread. Closing it ends the session, if one was opened.
  */
 final class RedfishService implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String SERVICE = "/redfish/v1/";
 
-    /** Where sessions are by the schema; a controller that names another place has them there. */
+    /** The schema's path for sessions. It is used unless the controller's service root names another. */
     private static final String SESSIONS = SERVICE + "SessionService/Sessions";
 
     private static final Pattern TITLE = Pattern.compile("<title>([^<]*)</title>", Pattern.CASE_INSENSITIVE);
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
 
-    /** These lead elsewhere, where the same must be sent: nothing was done here. */
+    /** Redirects that ask the client to repeat the request elsewhere. The controller has not executed it. */
     private static final Set<Integer> ELSEWHERE = Set.of(307, 308);
 
     private static final int UNAVAILABLE = 503;
 
-    /** A session that is not ended in time ends by itself, some minutes later. */
+    /** The timeout for the logout. If the logout fails, the session expires some minutes later. */
     private static final Duration LOGOUT = Duration.ofSeconds(3);
 
     private final Redfish control;
@@ -51,12 +51,12 @@ final class RedfishService implements AutoCloseable {
     private final Duration timeout;
     private @Nullable Session session;
 
-    /** An open session. Its token is as good as the password; {@code place} is where it is ended, if that was said. */
+    /** An open session. The token is as secret as the password; {@code place} is the logout URI, if one was given. */
     private record Session(Secret token, Optional<URI> place) {}
 
     /**
-     * @param timeout how long one question may take
-     * @param limit how long all may take together, counted from now
+     * @param timeout the timeout for one query
+     * @param limit the time for all requests together, counted from now
      */
     RedfishService(Redfish control, Secret password, HttpClient client, Duration timeout, Duration limit) {
         this.control = control;
@@ -78,8 +78,8 @@ final class RedfishService implements AutoCloseable {
     }
 
     /**
-     * Asks for an action, once: whatever comes of it, it is not sent again. It may take all the time that is left, for
-     * after an answer that was not waited for nobody knows what was done.
+     * Posts an action once and never retries it. Waits for all the remaining time, because the action's effect is
+     * unknown without a response.
      *
      * @param path encoded, beginning with a slash
      */
@@ -148,8 +148,8 @@ final class RedfishService implements AutoCloseable {
     }
 
     /**
-     * Where the service root says that its sessions are (DSP0266, "Session login"); it is read without a login. iDRAC 7 and 8
-     * have them at another place than others.
+     * Reads the path for sessions from the service root, which needs no login (DSP0266, "Session login"). iDRAC 7 and 8
+     * use a different path from other controllers.
      */
     private String sessions() throws NotDone {
         HttpResponse<String> response =
@@ -169,7 +169,7 @@ final class RedfishService implements AutoCloseable {
         return link.startsWith(SERVICE) && !link.contains("..");
     }
 
-    /** Where the session is ended: the token is sent to a session of the same controller only. */
+    /** Returns the logout URI. It must be a session of the same controller, because the token is sent there. */
     private static Optional<URI> place(URI sessions, HttpResponse<String> response) {
         String below = sessions.getRawPath().replaceFirst("/+$", "") + "/";
         return Stream.concat(
@@ -188,7 +188,7 @@ final class RedfishService implements AutoCloseable {
         }
     }
 
-    /** A controller has room for a few sessions only. */
+    /** Logs out, because a controller allows only a few open sessions. */
     @Override
     public void close() {
         Session open = session;
@@ -211,7 +211,7 @@ final class RedfishService implements AutoCloseable {
         }
     }
 
-    /** Some controllers insist on a slash at the end, and say so once. The password goes to the same place only. */
+    /** Allows a redirect within the controller only, to protect the password. Some redirect to add a trailing slash. */
     private URI elsewhere(URI uri, HttpResponse<String> response) throws NotDone {
         String location = response.headers().firstValue("Location").orElse("");
         Optional<URI> same = Optional.of(uri.resolve(uri(location)))
@@ -226,7 +226,7 @@ final class RedfishService implements AutoCloseable {
                 && String.valueOf(to.getRawAuthority()).equalsIgnoreCase(uri.getRawAuthority());
     }
 
-    /** What a resource says, for a sentence. */
+    /** Prepares the controller's text for a message, see {@link RedfishWire#shown}. */
     String shown(String text) {
         return wire.shown(text);
     }
@@ -247,7 +247,7 @@ final class RedfishService implements AutoCloseable {
                 .formatted(this, path, wire.shown(response.body())));
     }
 
-    /** A login that is let in may still lack a privilege, a licence, or a new password: the controller's words tell. */
+    /** Quotes the controller's message: a valid login may still lack a privilege, a licence or a password change. */
     private NotDone loginRefused(HttpResponse<String> response) {
         String what = response.statusCode() == FORBIDDEN
                 ? "%s forbids this to '%s' (%d)%s"
@@ -256,7 +256,7 @@ final class RedfishService implements AutoCloseable {
                 what.formatted(this, control.user(), response.statusCode(), error(response.body())));
     }
 
-    /** What the controller says about its error, as Redfish does or as a page for people. */
+    /** Extracts the error message from a Redfish error body or an HTML page. */
     private String error(String body) {
         JsonNode answer = tree(body);
         String said = answer.isContainerNode() ? messages(answer) : text(body);
@@ -281,7 +281,7 @@ final class RedfishService implements AutoCloseable {
         return title.find() ? title.group(1) : page.replaceAll("<[^<>]*>", " ");
     }
 
-    /** What is no JSON is nothing: what came instead is worth more than where the parser gave up. */
+    /** Returns a missing node for invalid JSON. Callers show the body, which helps more than the parser's error. */
     private static JsonNode tree(String text) {
         try {
             return JSON.readTree(text);
@@ -290,7 +290,7 @@ final class RedfishService implements AutoCloseable {
         }
     }
 
-    /** The controller in the words of a sentence. */
+    /** Names the controller in messages for the operator. */
     @Override
     public String toString() {
         return wire.toString();

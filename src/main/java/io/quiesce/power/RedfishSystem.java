@@ -89,8 +89,8 @@ final class RedfishSystem implements Control {
     }
 
     /**
-     * Where the system takes resets, if it takes this one. What it does not take is not tried: the emulator of
-     * openstack/sushy-tools answers 204 to every type.
+     * Returns the path of the reset action, or throws if the system does not allow this type. Just trying the type
+     * would prove nothing: the emulator of openstack/sushy-tools answers 204 to every type.
      */
     private String target(RedfishService service, String type) throws NotDone {
         try {
@@ -108,8 +108,8 @@ final class RedfishSystem implements Control {
     }
 
     /**
-     * The types that the system takes: they stand beside the action or in a resource of their own (DSP0266, "Action info
-     * annotation"), as with OpenBMC, AMI, Cray and Supermicro. Empty where the controller does not say.
+     * Returns the allowed reset types; empty if the controller lists none. They are listed in the action itself or, on
+     * OpenBMC, AMI, Cray and Supermicro, in a separate resource (DSP0266, "Action info annotation").
      */
     private static List<String> allowed(RedfishService service, JsonNode reset) throws NotDone {
         List<String> beside = texts(reset.path("ResetType@Redfish.AllowableValues"));
@@ -131,7 +131,7 @@ final class RedfishSystem implements Control {
         return texts;
     }
 
-    /** An action is sent to the system that was found, to no other. */
+    /** Requires the action's path to lie below the system's path, so that no other system is reset. */
     private static String below(RedfishService service, String system, String target) throws NotDone {
         String expected = system.replaceFirst("/+$", "") + "/";
         if (target.startsWith(expected) && !target.contains("..")) {
@@ -170,7 +170,7 @@ final class RedfishSystem implements Control {
                         collection.has("Members@odata.nextLink") ? ", …" : ""));
     }
 
-    /** A member is followed to a system of the same controller only: what answers there is believed. */
+    /** Requires the link to lead to a system of this controller, because the response from there is trusted. */
     private static String inSystems(RedfishService service, String path) throws NotDone {
         if (path.startsWith(SYSTEMS + "/") && !path.contains("..")) {
             return path;
@@ -184,7 +184,7 @@ final class RedfishSystem implements Control {
         return noSlash.substring(noSlash.lastIndexOf('/') + 1);
     }
 
-    /** The values of DSP0268 that say something about power; anything else is shown. */
+    /** Maps the four on and off states of DSP0268. Any other value is an error that quotes the value. */
     private static Word state(RedfishService service, JsonNode system) throws NotDone {
         JsonNode value = system.path("PowerState");
         return switch (value.asText("")) {

@@ -22,8 +22,8 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * Sends requests to one management controller, each once, and has the sentence for each way not to get a response. For one
- * request to a power control, by one thread.
+ * Sends HTTP requests to one management controller, without retries, and turns each transport failure into a message.
+ * An instance serves one power request on one thread.
  */
 final class RedfishWire {
 
@@ -43,12 +43,12 @@ final class RedfishWire {
         this.limit = limit;
     }
 
-    /** From now on this is left out of what the controller said. */
+    /** Registers a secret for {@link #shown} to hide. */
     void hide(Secret secret) {
         secrets.add(secret);
     }
 
-    /** What the controller wrote, for a sentence: whoever was sent a secret might repeat it. */
+    /** Shortens the controller's text for a message. Hides secrets, because the controller may echo them. */
     String shown(String text) {
         String plain = text;
         for (Secret secret : secrets) {
@@ -75,7 +75,7 @@ final class RedfishWire {
         CompletableFuture<HttpResponse<String>> response =
                 client.sendAsync(request, head -> new CappedText(MOST_BYTES));
         try {
-            // the client's own time limit ends with the head of the response
+            // the HTTP client's own timeout would cover only the headers, not the body
             return response.get(wait.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             throw NotDone.late(wait, "%s did not answer within %s".formatted(this, words(wait)));
@@ -90,8 +90,8 @@ final class RedfishWire {
     }
 
     /**
-     * Sends a last request, also for a thread that was told to stop. What becomes of it nobody is told: what was asked
-     * before has been answered, and that counts.
+     * Sends a final request, even if the thread was interrupted. Ignores the outcome, because it must not change the
+     * result of the earlier requests.
      */
     void sendLast(HttpRequest request, Duration atMost) {
         boolean interrupted = Thread.interrupted();
@@ -100,7 +100,7 @@ final class RedfishWire {
         } catch (InterruptedException e) {
             interrupted = true;
         } catch (ExecutionException | TimeoutException e) {
-            // see above
+            // the result of the earlier requests still holds
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
@@ -153,7 +153,7 @@ final class RedfishWire {
         return exact ? time.toMillis() + " ms" : (time.toMillis() + 500) / 1000 + " s";
     }
 
-    /** The controller in the words of a sentence. */
+    /** Names the controller in messages for the operator. */
     @Override
     public String toString() {
         return "the controller at " + controller;

@@ -10,8 +10,8 @@ import java.util.List;
 /**
  * {@code ipmitool} on a management host.
  *
- * <p>Arguments are seen by everybody there, standard input by nobody: the password goes that way. The other variable is
- * unset because {@code ipmitool} prefers it.
+ * <p>The password is sent on standard input, because every user of the host can see arguments.
+ * {@code IPMITOOL_PASSWORD} is unset because it would override {@code IPMI_PASSWORD}.
  */
 record RemoteIpmitool(ManagementHosts hosts, SshAccess.Jump host, SshAccess like) implements Ipmitool {
 

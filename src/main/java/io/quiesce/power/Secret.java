@@ -15,7 +15,7 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 
-/** A password, read where the inventory says. Prints as {@code ****}. */
+/** A password from the file or environment variable that the inventory names. Prints as {@code ****}. */
 final class Secret {
 
     private final String value;
@@ -39,7 +39,7 @@ final class Secret {
         return new Secret(value);
     }
 
-    /** Without a password nobody is asked; trying again does not help. */
+    /** Treats a missing password as a refused login: no request is sent, and a retry would not help. */
     private static NotDone none(String why) {
         return NotDone.notSent(Reason.LOGIN_REFUSED, why);
     }
@@ -51,7 +51,7 @@ final class Secret {
                 throw none("the first line of the password file %s is empty".formatted(file));
             }
             if (line.indexOf('\0') >= 0) {
-                // no environment can hold it, and Java's complaint about that would show the password
+                // an environment variable cannot hold NUL, and Java's exception would show the password
                 throw none("the first line of the password file %s holds a NUL character".formatted(file));
             }
             return line;
@@ -63,13 +63,13 @@ final class Secret {
         }
     }
 
-    /** User and password as the header {@code Authorization} carries them, which is no less secret; RFC 7617, in UTF-8. */
+    /** Encodes user and password for Basic authentication (RFC 7617, in UTF-8). The result is a secret too. */
     Secret basicCredentials(String user) {
         byte[] pair = (user + ":" + value).getBytes(StandardCharsets.UTF_8);
         return new Secret(Base64.getEncoder().encodeToString(pair));
     }
 
-    /** What a controller is sent to open a session; DSP0266, "Session login". */
+    /** Returns the JSON body that opens a session (DSP0266, "Session login"). */
     String sessionRequest(String user) {
         return JsonNodeFactory.instance
                 .objectNode()
@@ -78,12 +78,12 @@ final class Secret {
                 .toString();
     }
 
-    /** The secret itself, for the one place where it is needed: never part of a text that anybody reads. */
+    /** Returns the clear text, for authentication only. Never put it into a message or a log. */
     String revealed() {
         return value;
     }
 
-    /** A text that somebody else wrote, without this secret in it. */
+    /** Returns the text with this secret replaced by asterisks. */
     String hiddenIn(String text) {
         return text.replace(value, toString());
     }

@@ -1,11 +1,11 @@
 package io.quiesce.power;
 
-/** What a controller said, made fit for one line of a sentence. */
+/** Formats a controller's output for a one-line message. */
 final class Shown {
 
     private Shown() {}
 
-    /** On one line, cut after so many characters. */
+    /** Joins the text into one line and cuts it after {@code longest} characters. */
     static String of(String text, int longest) {
         String line = text.strip().replaceAll("[\\p{Cntrl}\\s]+", " ");
         return line.length() <= longest ? line : line.substring(0, longest) + "…";

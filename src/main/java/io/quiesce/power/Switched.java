@@ -1,21 +1,21 @@
 package io.quiesce.power;
 
 /**
- * What became of a request to switch a node on or off. None of them says what the node is now: look afterwards.
+ * The outcome of a request to switch a node on or off. No outcome proves the power state, so read that afterwards.
  *
  * <p>Each {@code why} is one clause for an operator, without a full stop; it never holds a secret.
  */
 public sealed interface Switched {
 
-    /** The power control took it, or it was sent where nobody answers. */
+    /** The power control accepted the request, or a wake-on-LAN packet was sent, which gets no reply. */
     record Accepted() implements Switched {}
 
-    /** The power control answered that it does not do this, or nothing here can do it; trying again changes nothing. */
+    /** The power control refused the request, or Quiesce has no means to make it. A retry would not help. */
     record Refused(String why) implements Switched {}
 
-    /** It was not sent: the power control could not be reached, or the run was told to stop. */
+    /** The request was not sent, for example because the control was unreachable or the run was told to stop. */
     record NotSent(String why) implements Switched {}
 
-    /** It was sent, and nobody knows whether it was heard. */
+    /** The request was sent, but its effect is unknown. */
     record Unclear(String why) implements Switched {}
 }

@@ -13,15 +13,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The UUID that a board's maker gave to a machine. The machine's system shows it, and its management controller too.
+ * The UUID that a board's maker gave to a machine. Both its operating system and its management controller report it.
  *
- * <p>One machine has several spellings. SMBIOS stores the first three fields with their lowest byte first since version 2.6,
- * and boards differ in whether they do (DMTF DSP0134, section 7.2.1). Of two versions of one Supermicro BIOS, each made the
- * controller spell it another way (github.com/metal-stack/go-hal, issue 57). IPMI sends all sixteen bytes in reverse, many
- * controllers do not, and {@code ipmitool} guesses (github.com/ipmitool/ipmitool, issue 25). So two of these are equal if one
- * is the other in any of these orders.
+ * <p>The byte order varies. Since version 2.6, SMBIOS stores the first three fields little-endian, but not all boards
+ * comply (DMTF DSP0134, section 7.2.1). Two versions of one Supermicro BIOS made the controller report different orders
+ * (github.com/metal-stack/go-hal, issue 57). IPMI specifies all sixteen bytes in reverse, many controllers ignore that,
+ * and {@code ipmitool} guesses (github.com/ipmitool/ipmitool, issue 25). Two instances are therefore equal if they
+ * match in any of these byte orders.
  *
- * @param text the first of all spellings, in lower case and without hyphens
+ * @param text the UUID in the byte order that sorts first, in lower case and without hyphens
  */
 public record SystemUuid(String text) {
 
@@ -31,8 +31,8 @@ public record SystemUuid(String text) {
     private static final int HALF = 16;
 
     /**
-     * What makers leave in place of a UUID. Many machines share each. The last three are real ones that were copied: FreeBSD
-     * refuses them as ids of hosts (libexec/rc/rc.d/hostid).
+     * Placeholder UUIDs that board makers leave on many machines. The last three are real UUIDs that were copied;
+     * FreeBSD refuses them as host ids (libexec/rc/rc.d/hostid).
      */
     private static final Set<String> PLACEHOLDERS = Stream.of(
                     "03000200-0400-0500-0006-000700080009",
@@ -64,7 +64,7 @@ public record SystemUuid(String text) {
                 : Optional.empty();
     }
 
-    /** All zeros mean "there is none", and all ones "nobody has set it" (DSP0134). */
+    /** One repeated byte is a placeholder too. In DSP0134, all zeros mean "not present" and all ones "not set". */
     private boolean isPlaceholder() {
         String pair = text.substring(0, 2);
         return text.equals(pair.repeat(HALF)) || PLACEHOLDERS.contains(text);

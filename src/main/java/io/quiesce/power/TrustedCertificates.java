@@ -20,12 +20,12 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts what one PEM file says, and nothing else. The file is read at each handshake, so that it may be replaced while
- * Quiesce runs.
+ * Trusts only the certificates in one PEM file. The file is read at each handshake, so it can be replaced while Quiesce
+ * runs.
  *
- * <p>A controller that shows a certificate which is itself in the file is trusted by that: controllers make their own
- * certificates, for names under which nobody reaches them. Any other certificate must come from an authority in the file
- * and bear the controller's name, as usual.
+ * <p>A certificate that is itself in the file is trusted without further checks. Controllers sign their own
+ * certificates, for names that do not match their address. Any other certificate must come from an authority in the
+ * file and bear the controller's name, as usual.
  */
 final class TrustedCertificates extends X509ExtendedTrustManager {
 

@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a power control answers, as one word on the standard output of its command. */
+/** A power control's answer, as one word on the standard output of its command. */
 enum Word {
     ON("on"),
     OFF("off"),
     POWERING_ON("powering-on"),
     POWERING_OFF("powering-off"),
-    /** The control says that it does what it was asked. */
+    /** The control accepted the request. */
     ACCEPTED("accepted"),
-    /** It left here; nobody says whether it arrived. */
+    /** The request was sent, but the protocol does not confirm its arrival. */
     SENT("sent");
 
     private final String text;
@@ -34,7 +34,7 @@ enum Word {
         return Arrays.stream(values()).filter(word -> word.text.equals(said)).findFirst();
     }
 
-    /** The state that it names; empty if it answers an act. */
+    /** Returns the power state that this word names; empty for the answer to an act. */
     Optional<PowerState> state() {
         return switch (this) {
             case ON -> Optional.of(new PowerState.On());
