@@ -39,7 +39,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** Who may know whom, and what classes look like; each rule with its reason. */
+/** Rules for the dependencies between packages and for the shape of classes, each with its reason. */
 class ArchitectureTest {
 
     private static final JavaClasses PRODUCT = new ClassFileImporter()
@@ -52,7 +52,7 @@ class ArchitectureTest {
 
     private static final List<String> JDK = List.of("java..", "javax..", "jdk.net..", "org.jspecify.annotations..");
 
-    /** What steps may know of libraries. */
+    /** The libraries that steps may use. */
     private static final List<String> OF_STEPS = List.of(
             "org.camunda.bpm.engine..",
             "org.camunda.spin..",
@@ -63,9 +63,9 @@ class ArchitectureTest {
             "org.springframework.stereotype..");
 
     /**
-     * What one package may know beside itself and the JDK.
+     * The dependencies that one package may have besides the JDK.
      *
-     * @param ours packages of ours, by their last name
+     * @param ours our own packages, without the prefix {@code io.quiesce}
      * @param libraries package patterns
      */
     record Knowledge(String of, List<String> ours, List<String> libraries, String because) {
@@ -414,7 +414,7 @@ class ArchitectureTest {
         }
     }
 
-    /** The text of something kept, or the beginning or end of a field of it. */
+    /** Matches code that reads the text of a stored JSON value, or searches within one of its fields. */
     private static final Pattern SENTENCE = Pattern.compile(
             "path\\(\"text\"\\)|path\\(\"\\w+\"\\)\\.asText\\(\\)\\.(startsWith|endsWith|contains|matches)");
 

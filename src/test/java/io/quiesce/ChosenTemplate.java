@@ -24,7 +24,7 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperty;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
-/** What Camunda Modeler writes into a diagram when somebody chooses an element template and fills in its fields. */
+/** Applies an element template and its field values to a diagram, as Camunda Modeler does. */
 public final class ChosenTemplate {
 
     private final BaseElement element;
@@ -34,10 +34,10 @@ public final class ChosenTemplate {
     }
 
     /**
-     * Chooses a template.
+     * Applies a template to the element.
      *
-     * @param file without its ending
-     * @param fields what is typed, by label; the others keep what the template gives
+     * @param file the template's file name without its extension
+     * @param fields the typed values by label; other fields keep the template's defaults
      */
     public static void choose(String file, BaseElement element, Map<String, String> fields) {
         JsonNode template = read(file);
@@ -63,7 +63,7 @@ public final class ChosenTemplate {
         assertThat(open).as("fields that the template does not have").isEmpty();
     }
 
-    /** The Modeler writes what a call takes back behind what it hands over. */
+    /** The Modeler writes the output mappings of a call after its input mappings. */
     private static List<JsonNode> inOrder(JsonNode properties) {
         return StreamSupport.stream(properties.spliterator(), false)
                 .sorted(Comparator.comparing(

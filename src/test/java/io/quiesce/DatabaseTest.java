@@ -22,7 +22,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** What we rely on from the database that comes with us. */
+/** Tests the behaviour of the bundled database that Quiesce relies on. */
 class DatabaseTest {
 
     @TempDir
@@ -45,7 +45,7 @@ class DatabaseTest {
         }
     }
 
-    /** A step that is cancelled is interrupted, and writes how its command ended all the same. */
+    /** A cancelled step is interrupted, but must still record how its command ended. */
     private static void writeInterrupted(String url) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url);
                 PreparedStatement insert = connection.prepareStatement("insert into evidence values (?, ?)")) {

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** What {@link InEngine} adds to the application. */
+/** The beans that {@link InEngine} adds to the application. */
 @TestConfiguration(proxyBeanMethods = false)
 class EngineFixture {
 

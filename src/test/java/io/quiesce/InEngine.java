@@ -10,8 +10,8 @@ import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.context.annotation.Import;
 
 /**
- * The whole application with the real engine and its job executor, but with nodes that answer by rules and steps that do
- * as a test tells them; no lab. The pool is smaller than the number of steps at work. Shared by all tests that ask for it.
+ * Starts the whole application with the real engine and job executor, scripted nodes and steps, and no lab. There are
+ * fewer pooled connections than concurrent steps. All annotated tests share the application.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -27,7 +27,7 @@ import org.springframework.context.annotation.Import;
             "quiesce.work.back-off=50ms,100ms",
             "quiesce.reconcile-every=PT1S",
             "quiesce.drain.look-every=200ms",
-            // Spring Boot leaves it out of tests
+            // Spring Boot disables the export in tests
             "management.prometheus.metrics.export.enabled=true"
         })
 @Import({EngineFixture.class, TestDiagrams.class})

@@ -11,10 +11,10 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.ContextConfiguration;
 
 /**
- * Gives the application of a test a PostgreSQL instead of the H2 that it asks for.
+ * Runs the application of a test on PostgreSQL instead of the configured H2.
  *
- * <p>The application is closed with its class. At the end of the JVM the database would be gone before it, and it would wait
- * half a minute for a connection.
+ * <p>The application is closed after its test class. At JVM exit the database would stop first, and the application
+ * would wait half a minute for a connection.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

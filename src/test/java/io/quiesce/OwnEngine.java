@@ -5,10 +5,7 @@ import org.camunda.bpm.engine.ProcessEngines;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 
-/**
- * Lets the engine's own interface answer for the application of the test at hand. By itself it answers for the engine that was made
- * last in this process.
- */
+/** Points the engine's REST API at the current test's engine. By default it uses the JVM's newest engine. */
 public final class OwnEngine implements TestExecutionListener {
 
     @Override

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** A real PostgreSQL on this machine, one for all tests of a JVM; whoever asks gets a database of its own. */
+/** A real local PostgreSQL server that all tests of a JVM share. Each caller gets a database of its own. */
 public final class Postgres {
 
     private static final AtomicInteger NUMBER = new AtomicInteger();
@@ -22,7 +22,7 @@ public final class Postgres {
         this.name = name;
     }
 
-    /** Begun by the first who asks, and ended with the JVM. */
+    /** Starts on first use and stops with the JVM. */
     private static final class Server {
 
         static final EmbeddedPostgres RUNNING = begin();
@@ -54,17 +54,17 @@ public final class Postgres {
         return port;
     }
 
-    /** Its address; who logs in stands in it. */
+    /** Returns the JDBC URL, which includes the user. */
     public String url() {
         return url(port);
     }
 
-    /** Its address for who reaches it by another port, such as a wire that can be cut. */
+    /** Returns the JDBC URL with another port, such as that of a {@link Wire}. */
     public String url(int anotherPort) {
         return "jdbc:postgresql://127.0.0.1:%d/%s?user=postgres".formatted(anotherPort, name);
     }
 
-    /** Looks into it from outside. */
+    /** Returns a client that is independent of the application. */
     public JdbcClient client() {
         return JdbcClient.create(new DriverManagerDataSource(url()));
     }

@@ -77,13 +77,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Holds the diagrams and forms to the rules that the engine side and the people who edit them rely on. */
+/** Checks the diagrams and forms against the rules that the Java code and the editors rely on. */
 class ProcessModelTest {
 
     private static final Path PROCESSES = Path.of("processes");
     private static final Path FORMS = Path.of("forms");
 
-    /** What a step raises when it could not do its work, spelled as in the steps. */
+    /** The error code that a step raises when it fails. */
     private static final String STEP_FAILED = "StepFailed";
 
     private static final Set<String> OUTCOMES = Set.of("done", "skipped", "abandoned");
@@ -91,7 +91,7 @@ class ProcessModelTest {
     private static final Set<String> OF_EARLIER_RUNBOOKS =
             Set.of("approve-restart", "approve-leave", "resolve-services");
 
-    /** The template <i>Ask a person</i> has it. */
+    /** The form of the template <i>Ask a person</i>. */
     private static final String OF_EDITORS = "ask-a-person";
 
     private static final Pattern BEAN = Pattern.compile("\\$\\{[a-z][A-Za-z]*}");
@@ -99,7 +99,7 @@ class ProcessModelTest {
     private static final Pattern FLAGS = Pattern.compile("\\$\\{[a-z][A-Za-z]*( \\|\\| [a-z][A-Za-z]*)*}");
     private static final Pattern GENERATED_ID = Pattern.compile("_[0-9a-z]{7}$");
 
-    /** What form-js 1.8.7, the version in Tasklist 7.24, shows without trouble. */
+    /** The field types that work in form-js 1.8.7, the version in Tasklist 7.24. */
     private static final Set<String> FIELD_TYPES =
             Set.of("text", "html", "table", "radio", "select", "checkbox", "textfield", "textarea", "separator");
 
@@ -171,7 +171,7 @@ class ProcessModelTest {
         Set<String> phases =
                 all(Process.class).stream().map(Process::getId).collect(Collectors.toCollection(TreeSet::new));
         phases.removeAll(startable);
-        // the guide to runbooks of one's own calls it
+        // the guide to writing runbooks calls this phase
         phases.remove("run-command");
 
         assertThat(called()).containsAll(phases);
@@ -224,7 +224,7 @@ class ProcessModelTest {
         });
     }
 
-    /** Held beyond this by {@code tools/modeler-check}: applying a template again changes nothing. */
+    /** {@code tools/modeler-check} also checks that applying a template again changes nothing. */
     @Test
     void everyServiceTaskHasTheNewestTemplateOfItsStepAndGivesWhatThatAsksFor() {
         assertThat(all(ServiceTask.class)).allSatisfy(task -> {
@@ -252,7 +252,7 @@ class ProcessModelTest {
         return task.getCamundaDelegateExpression().replaceAll("[${}]", "");
     }
 
-    /** What a task is given, in the order of the file. */
+    /** Returns the input parameters of a task in file order. */
     private static Map<String, String> inputs(Task task) {
         Map<String, String> inputs = new LinkedHashMap<>();
         task.getChildElementsByType(ExtensionElements.class).stream()
@@ -340,7 +340,7 @@ class ProcessModelTest {
                 .isEmpty());
     }
 
-    /** The gateways right behind a node at which a way is chosen. */
+    /** Returns the branching exclusive gateways that directly follow a node. */
     private static List<ExclusiveGateway> questionsAfter(FlowNode node) {
         return node.getOutgoing().stream()
                 .map(SequenceFlow::getTarget)
@@ -451,7 +451,7 @@ class ProcessModelTest {
         assertThat(all(UserTask.class)).allSatisfy(task -> {
             CamundaInputOutput io = extension(task, CamundaInputOutput.class);
 
-            // one that is empty beside these keeps whoever answers from writing the variable of that name further up
+            // any further empty input keeps an answer from overwriting that variable in an outer scope
             assertThat(io.getCamundaInputParameters())
                     .extracting(CamundaInputParameter::getCamundaName)
                     .contains("decision", "comment", "cluster")
@@ -669,7 +669,7 @@ class ProcessModelTest {
                 .toList();
     }
 
-    /** A pattern that is not met is shown as it is written: what is wrong is said by the start, in a sentence. */
+    /** The form would show the raw pattern as its error. Starting the run explains a bad limit in a sentence. */
     @ParameterizedTest
     @MethodSource("startForms")
     void theDrainLimitIsNotHeldAgainstAPattern(String form) {
@@ -679,7 +679,7 @@ class ProcessModelTest {
         assertThat(validate.has("pattern")).isFalse();
     }
 
-    /** How a called process may end: a phase by a word, a runbook by the id of its end. */
+    /** Returns the outcomes of a called process: fixed words for a phase, end event ids for a runbook. */
     private static Set<String> outcomes(String called) {
         Process process = MODELS.get(called + ".bpmn").getModelElementById(called);
         return !process.isCamundaStartableInTasklist()
@@ -729,7 +729,7 @@ class ProcessModelTest {
         }
     }
 
-    /** All elements of a kind in all diagrams; a rule that finds none proves nothing, so none is a failure. */
+    /** Returns the elements of a type in all diagrams. Fails if there are none, as the rule would prove nothing. */
     private static <T extends ModelElementInstance> List<T> all(Class<T> type) {
         List<T> found = MODELS.values().stream()
                 .flatMap(model -> model.getModelElementsByType(type).stream())
@@ -776,7 +776,7 @@ class ProcessModelTest {
         return "Task";
     }
 
-    /** Joins and forks ask nothing; everything else is read by a person. */
+    /** Joins and forks ask no question, so they need no name. */
     private static boolean isUnnamedByRule(FlowNode node) {
         return node instanceof Gateway gateway
                 && (!(gateway instanceof ExclusiveGateway)

@@ -14,10 +14,10 @@ import org.camunda.bpm.engine.task.Task;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Runs of small diagrams: deploys, starts and watches them. */
+/** Deploys small diagrams, starts them and watches their runs. */
 public final class Runs {
 
-    /** How long anything may take here; the machine may be busy. */
+    /** The timeout of every wait. It allows for a busy machine. */
     public static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private final RuntimeService runtime;
@@ -40,7 +40,7 @@ public final class Runs {
                 .deploy();
     }
 
-    /** Deploys a diagram and starts it with this script; answers the run's id. */
+    /** Deploys a diagram, starts it with this script and returns the run's id. */
     public String start(BpmnModelInstance diagram, String script) {
         return start(diagram, script, Map.of());
     }

@@ -4,16 +4,16 @@ import io.quiesce.Wire.Phase;
 import java.nio.ByteBuffer;
 
 /**
- * Reads one direction of an SSH connection as far as it can be read: lines up to the identification, then packets up to
- * NEWKEYS (RFC 4253, 4.2, 6 and 7.3). What follows is encrypted, and nothing can be told from it.
+ * Parses the unencrypted start of one direction of an SSH connection: lines up to the identification, then packets up
+ * to NEWKEYS (RFC 4253, 4.2, 6 and 7.3).
  */
 final class SshPrologue {
 
     private static final int NEWKEYS = 21;
-    // the length of a packet, how much of it is padding, and of what type it is
+    // packet length, padding length and message type
     private static final int HEAD = 6;
     private static final int LENGTH = 4;
-    // nothing but SSH has shorter lines
+    // an SSH identification line is never longer
     private static final int LONGEST_LINE = 255;
 
     private Phase phase = Phase.CONNECT;
@@ -22,7 +22,7 @@ final class SshPrologue {
     private int read;
     private int length;
 
-    /** Takes what was sent next, one byte or more; the phase to which the last of it belongs. */
+    /** Consumes the next bytes, at least one, and returns the phase of the last byte. */
     Phase read(byte[] bytes, int count) {
         Phase reached = phase;
         for (int i = 0; i < count; i++) {

@@ -23,29 +23,29 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A way to a port of this machine on which things go wrong: now, or each time that an SSH connection has come so far.
+ * A TCP proxy to a local port that injects faults, at once or whenever an SSH connection reaches a given phase.
  *
- * <p>It may be a long way: what is sent, in either direction, arrives half a round trip later, in its order, and nothing
- * waits for what was sent before it. Opening a connection takes one round trip then, as TCP does.
+ * <p>It can add latency. Data arrives in order, half a round trip later in either direction, and delays do not add up.
+ * Opening a connection then takes one round trip, as in TCP.
  */
 public final class Wire implements AutoCloseable {
 
-    /** What goes wrong; until the wire is mended it befalls what is opened, too. */
+    /** A fault. It also affects new connections until the wire is mended. */
     public enum Trouble {
         NONE,
         /** Both sides are reset at once. */
         CUT,
-        /** Only the near side is reset: what it had open stays open on the far side. */
+        /** Only the near side is reset. The connection stays open on the far side. */
         TORN,
-        /** Nobody hears anything of the other side, and nobody is told. What is sent arrives when the wire is mended. */
+        /** No data passes, and neither side gets an error. The data arrives when the wire is mended. */
         SILENT,
-        /** As {@link #SILENT}, but what is sent is lost, also after the wire is mended. */
+        /** Like {@link #SILENT}, but the connection loses its data, even after the wire is mended. */
         BLACK_HOLE,
-        /** As {@link #BLACK_HOLE}, and nothing is taken either: whoever sends much waits for room. */
+        /** Like {@link #BLACK_HOLE}, but the wire also stops reading, so a large write blocks. */
         DEAF,
-        /** The near side is told that nothing more will come; what it sends still arrives. */
+        /** The near side reads the end of the stream, but can still send. */
         ENDED_FOR_NEAR,
-        /** The far side is told that nothing more will come; what it sends still arrives. */
+        /** The far side reads the end of the stream, but can still send. */
         ENDED_FOR_FAR,
         /** Whatever is sent arrives {@link #DELAY} later. */
         DELAYED,
@@ -61,13 +61,13 @@ public final class Wire implements AutoCloseable {
         }
     }
 
-    /** How far a connection has come, as can be seen from what goes over it. */
+    /** The phase of an SSH connection, as far as its traffic shows. */
     public enum Phase {
-        /** It is accepted. */
+        /** The connection is accepted. */
         CONNECT,
         /** One side begins the key exchange of SSH. */
         KEY_EXCHANGE,
-        /** The near side sends the first that cannot be read. */
+        /** The near side sends its first encrypted bytes. */
         LOGIN
     }
 
@@ -100,10 +100,9 @@ public final class Wire implements AutoCloseable {
         this(farPort, Duration.ZERO);
     }
 
-    /** @param roundTrip how long the way there and back takes */
     public Wire(int farPort, Duration roundTrip) throws IOException {
         this.door = new ServerSocket();
-        // so that whoever sends much to a deaf wire waits soon
+        // a small buffer makes a large write to a deaf wire block soon
         door.setReceiveBufferSize(RECEIVE_BYTES);
         door.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
         this.farPort = farPort;
@@ -111,7 +110,7 @@ public final class Wire implements AutoCloseable {
         threads.execute(this::accept);
     }
 
-    /** The near end. */
+    /** Returns the port of the near side, to which clients connect. */
     public int port() {
         return door.getLocalPort();
     }
@@ -121,23 +120,23 @@ public final class Wire implements AutoCloseable {
         return connections.get();
     }
 
-    /** From now on, for what is open and for what is opened. */
+    /** Applies the fault to all open and future connections. */
     public void meets(Trouble trouble) {
         troubles.put(Phase.CONNECT, trouble);
         links.forEach(link -> link.meets(trouble));
     }
 
-    /** Each connection that comes so far. */
+    /** Applies the fault to each connection that reaches the phase. */
     public void meets(Trouble trouble, Phase when) {
         troubles.put(when, trouble);
     }
 
-    /** The connection on which the near side sends something next, and before that is passed on. */
+    /** Applies the fault to the next connection on which the near side sends, before the data is forwarded. */
     public void meetsWhenNextIsSent(Trouble trouble) {
         whenNextIsSent = trouble;
     }
 
-    /** What is opened from now on meets no trouble. What was cut or lost before stays so. */
+    /** Lets new connections work normally. Connections that were cut or lose data stay broken. */
     public void mend() {
         whenNextIsSent = Trouble.NONE;
         troubles.clear();
@@ -218,7 +217,7 @@ public final class Wire implements AutoCloseable {
                     awaitHearing();
                 }
             } catch (IOException gone) {
-                // what had arrived is still delivered
+                // the data already received is still delivered
             } catch (InterruptedException ending) {
                 Thread.currentThread().interrupt();
             }
@@ -276,7 +275,7 @@ public final class Wire implements AutoCloseable {
             }
         }
 
-        /** A side that reads no more is gone, unless it is only said to be. */
+        /** Resets the sender after a failed write, unless the fault hides the failure or ended the stream itself. */
         private void tellThatNobodyReads(Socket from, Socket to) {
             Trouble now = trouble();
             boolean onlySaid = now == Trouble.ENDED_FOR_NEAR && to == near || now == Trouble.ENDED_FOR_FAR && to == far;
@@ -339,7 +338,7 @@ public final class Wire implements AutoCloseable {
                     to.shutdownOutput();
                 }
             } catch (IOException gone) {
-                // it has heard of the end already
+                // the stream has already ended
             }
         }
 
@@ -362,7 +361,7 @@ public final class Wire implements AutoCloseable {
             try {
                 socket.close();
             } catch (IOException gone) {
-                // it is of no use either way
+                // the socket is no longer needed
             }
         }
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 
-/** What everybody sends by, as the application puts it together. */
+/** Tests the bean {@code wire}, the runner that sends all commands, as the application assembles it. */
 @InEngine
 class WireIT {
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The wire is what the contract of everything that sends rests on, and the benchmark of the health check. */
+/** The contract tests of the runners and the benchmark of the health check depend on {@link Wire}. */
 class WireTest {
 
     private static final Duration ROUND_TRIP = Duration.ofMillis(20);
@@ -49,7 +49,7 @@ class WireTest {
         try (caller) {
             caller.getInputStream().transferTo(caller.getOutputStream());
         } catch (IOException cut) {
-            // as it is meant here and there
+            // some tests cut the connection on purpose
         }
     }
 
@@ -174,7 +174,7 @@ class WireTest {
         }
         wire.mend();
         try (Socket socket = openedAnd(Trouble.ENDED_FOR_FAR)) {
-            // the echo ends with what it hears
+            // the echo server closes when its input ends
             socket.setSoTimeout(10_000);
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
         }
