@@ -302,7 +302,7 @@ class AccessIT {
                                     : List.of());
         }
 
-        /** As Tasklist does by the cross beside the name. */
+        /** Tasklist sends this request when a person clicks the cross beside the assignee. */
         @ParameterizedTest
         @CsvSource({"approver, 204", "auditor, 403", "editor, 403", "admin, 204"})
         void freesTheTaskOfSomebodyElse(String login, int status) {
@@ -595,7 +595,7 @@ class AccessIT {
     @Nested
     class InCamundasPages {
 
-        /** They put the sentence into the page as HTML. */
+        /** Camunda's web applications insert the message into the page as HTML. */
         @Test
         void aRefusalIsText() {
             startedRun();
@@ -708,7 +708,7 @@ class AccessIT {
             identities.deleteUser("mover");
         }
 
-        /** The page of a run is told what is new for five minutes. */
+        /** The event stream of a run page stays open for five minutes. */
         @Test
         void anAnswerThatGoesOnEndsWithTheRight() {
             newcomer("watcher", "a-password");
@@ -824,7 +824,7 @@ class AccessIT {
                     .contains("\"userId\":\"operator\"");
         }
 
-        /** Braces are a variable to Spring. */
+        /** Spring treats braces as a URI variable. */
         @Test
         void theLoginLeadsBackToAnySearch() {
             Browser browser = Browser.anonymous(port);
@@ -946,7 +946,7 @@ class AccessIT {
 
         @Test
         void ourPagesAndProgramsDo() {
-            // 400: it reached the page, which misses its body
+            // 400 means that the request reached the handler, which requires a body
             Browser browser = Browser.anonymous(port);
             browser.logIn("tasklist", "operator");
 
@@ -1011,7 +1011,7 @@ class AccessIT {
         }
     }
 
-    /** Counts its objects. */
+    /** Counts its instances. */
     static final class Built {
 
         static final AtomicInteger TIMES = new AtomicInteger();

@@ -41,7 +41,7 @@ import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.annotation.Import;
 
-/** The proxy of {@code docs/operations.md}, on another port than 443 and with a path before ours. */
+/** Tests the proxy setup of {@code docs/operations.md}, with a port other than 443 and a path prefix. */
 @Tag("matrix")
 @Tag("ci")
 @SpringBootTest(

@@ -16,7 +16,7 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What a browser or a program does over HTTP: keeps cookies, follows no redirect, sends Basic when told a login. */
+/** An HTTP client that keeps cookies, follows no redirect, and uses Basic authentication if given a login. */
 final class Browser {
 
     private final String root;
@@ -92,7 +92,7 @@ final class Browser {
                 .POST(BodyPublishers.ofString(body)));
     }
 
-    /** Logs in to one of Camunda's applications, as its page does; the lab's password is that of everybody. */
+    /** Logs in to a Camunda application as its page does. All users have the lab's password. */
     HttpResponse<String> logIn(String application, String login) {
         get("/camunda/app/" + application + "/default/");
         return form(

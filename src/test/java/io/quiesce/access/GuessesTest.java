@@ -70,7 +70,7 @@ class GuessesTest {
         assertThat(pauses).containsExactly(Duration.ofMillis(250));
     }
 
-    /** Each attempt comes while all before it still wait. */
+    /** Each attempt arrives while all earlier attempts are still waiting. */
     @ParameterizedTest
     @CsvSource({"8, 1, true", "9, 1, false", "40, 40, true", "41, 41, false"})
     void onlySomeWaitAtTheSameTimeAndFewOfOneAddress(int attempts, int addresses, boolean lastIsLookedAt) {

@@ -10,7 +10,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.context.annotation.Import;
 
-/** The whole application with one person in each group, behind its real doors; no job runs. Shared by all tests that ask for it. */
+/** The whole application with real access control, one user per group and no jobs. Annotated tests share it. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @SpringBootTest(
@@ -22,7 +22,7 @@ import org.springframework.context.annotation.Import;
             "quiesce.inventory=src/test/resources/engine/inventory.yml",
             "quiesce.lab=true",
             "camunda.bpm.job-execution.enabled=false",
-            // Spring Boot leaves it out of tests
+            // Spring Boot disables the export in tests
             "management.prometheus.metrics.export.enabled=true"
         })
 @Import({TestDiagrams.class, Evaluations.class})

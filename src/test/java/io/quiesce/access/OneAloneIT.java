@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** One person who is in every group chooses force, and then tries each door of the engine to be the second person too. */
+/** A person in every group chooses force, then tries each engine endpoint to act as the second person too. */
 @InEngine
 @Tag("matrix")
 @Tag("ci")
@@ -126,7 +126,7 @@ class OneAloneIT {
         return run;
     }
 
-    /** Says that the force is confirmed, or jumps to what comes after the confirmation. */
+    /** Returns a request body that confirms the force or jumps past the confirmation. */
     private static String body(ChangeDoor door, String run) {
         if (door.path().contains("modification")) {
             return "{\"processInstanceIds\":[\"%s\"],\"instructions\":[{\"type\":\"startBeforeActivity\",\"activityId\":\"Task_Destroy\"}]}"
@@ -135,7 +135,7 @@ class OneAloneIT {
         return door.body().replace("{\"plan\":{\"value\":\"forged\"}}", CONFIRM).replace("auditor", ALONE);
     }
 
-    /** Whether the run is over, waits for its confirmation, or has come to what a refused step leads to. */
+    /** Whether the run is over, waits for its confirmation, or waits at the task after a refused step. */
     private boolean isAtRest(String run) {
         return runs.isOver(run)
                 || runtime.getActiveActivityIds(run).stream()
@@ -149,7 +149,7 @@ class OneAloneIT {
         leases.release(run);
     }
 
-    /** What the confirmation leads to acts. */
+    /** Returns a diagram in which the confirmation leads to a real act. */
     private static BpmnModelInstance diagram() {
         String acts =
                 """

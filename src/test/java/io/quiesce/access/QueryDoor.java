@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * A request that can bring an expression into the engine, found in the engine's own description of its REST interface.
+ * A request that can bring an expression into the engine, found in the engine's description of its REST API.
  *
- * @param body around the query, which is {@code %s}; empty where the query is in the address
+ * @param body a template with {@code %s} for the query; empty if the query is in the URL
  * @param expressions the fields, or parameters, that take an expression
  */
 record QueryDoor(String method, String path, String body, List<String> expressions) {
@@ -51,7 +51,7 @@ record QueryDoor(String method, String path, String body, List<String> expressio
         return Stream.of();
     }
 
-    /** Any object: the description does not say which fields it has. */
+    /** Whether the schema is an object with unspecified fields. */
     private static boolean isOpen(JsonNode schema) {
         return schema.path("type").asText().equals("object")
                 && !schema.has("properties")

@@ -19,7 +19,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** An administrator asks: whatever is refused here, no missing right refuses it. */
+/** An administrator sends the requests, so no refusal here is due to a missing right. */
 @InAccess
 class QueryDoorsIT {
 
@@ -137,7 +137,7 @@ class QueryDoorsIT {
 
         assertThat(evaluations).as(expression).hasValue(0);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(400);
-        if (!door.path().endsWith("/singleResult")) { // it has one sentence for whatever went wrong
+        if (!door.path().endsWith("/singleResult")) { // this endpoint has one message for all errors
             assertThat(answer.body()).containsIgnoringCase("expression");
         }
     }
