@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What every caller of a {@link CommandRunner} may rely on, whatever is behind it. */
+/** The guarantees that every {@link CommandRunner} gives its callers. */
 public abstract class CommandRunnerContract {
 
     protected static final Duration PATIENT = Duration.ofSeconds(20);
 
-    /** What can be wrong with a node before a command is sent. */
+    /** A fault of a node that occurs before a command is sent. */
     protected enum Trouble {
         SILENT(Reason.SILENT),
         PORT_CLOSED(Reason.REFUSED),
@@ -41,13 +41,12 @@ public abstract class CommandRunnerContract {
 
     protected abstract CommandRunner runner();
 
-    /** A node that does what it is told. */
+    /** A healthy node. */
     protected abstract Target node();
 
-    /** A node with this trouble. */
     protected abstract Target nodeWith(Trouble trouble) throws Exception;
 
-    /** A node whose line is cut as soon as a command has been started. */
+    /** A node whose connection is cut as soon as a command has started. */
     protected abstract Target nodeThatCutsTheLine() throws Exception;
 
     protected static String newId() {

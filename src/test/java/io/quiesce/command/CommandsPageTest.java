@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Writes the page of all commands, and fails where the one in the repository is another. */
+/** Generates the page of all commands, and fails if the committed page differs. */
 class CommandsPageTest {
 
     private static final Path PAGE = Path.of("docs/commands.md");
@@ -37,7 +37,7 @@ class CommandsPageTest {
             """
                     .formatted(COMMAND);
 
-    /** These pass on what another class says, or what editors and the inventory have written. */
+    /** These classes only forward commands from other classes, from editors or from the inventory. */
     private static final Set<String> OF_OTHERS = Set.of(
             "CommandOrder", "CommandTurns", "SampleCommand", "Applications", "Recorded", "Guarded", "RemoteIpmitool");
 

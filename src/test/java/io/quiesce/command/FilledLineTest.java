@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FilledLineTest {
 
-    /** What a real shell makes of a line, each argument in brackets. */
+    /** Returns the arguments into which a real shell splits the line, each in brackets. */
     private static String arguments(String line) throws IOException {
         Process shell = new ProcessBuilder("sh", "-c", "show() { printf '[%s]' \"$@\"; }; " + line)
                 .redirectErrorStream(true)

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a runner owes when there is a real shell behind it. Uses only harmless programs. */
+/** The further guarantees of a runner with a real shell behind it. Uses only harmless programs. */
 public abstract class RealNodeContract extends CommandRunnerContract {
 
     private static final int HUNDRED_MB = 100 * 1024 * 1024;
@@ -30,12 +30,11 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     /** How much of a stream the runner under test keeps. */
     protected abstract int outputCapBytes();
 
-    /** How long a huge output is. */
     protected int hugeBytes() {
         return HUNDRED_MB;
     }
 
-    /** Cuts every line to {@link #node} now; the node itself goes on. */
+    /** Cuts every connection to {@link #node}. The node keeps running. */
     protected abstract void cutLines() throws Exception;
 
     /** The names in the directory where {@link #node} keeps acts. */
@@ -136,7 +135,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
         return "yes 0123456789abcde | head -c " + HUNDRED_MB;
     }
 
-    /** How long the file is in which {@link #node} keeps what an act printed. */
+    /** Returns the size of the file in which {@link #node} keeps an act's output. */
     private int keptOfOutput(String id) {
         return Integer.parseInt(
                 ((Exited) read("wc -c < .quiesce/" + id + "/out")).out().text().strip());
@@ -286,7 +285,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
     @Test
     final void anActThatWasKilledWithoutAnExitCodeIsLost() throws Exception {
-        // the shell that would have kept the exit code is the parent of the act's own
+        // kills the parent shell, which would have stored the exit code
         Command act = Command.act(newId(), "kill -KILL $PPID; sleep 0.2", PATIENT);
 
         assertThat(runner().run(node(), act)).isInstanceOfSatisfying(ConnectionLost.class, e -> assertThat(e.why())
@@ -312,7 +311,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
         Command act = Command.lastAct(newId(), "sleep 1000", PATIENT);
         runner().run(node(), act);
 
-        // systemd sends more than one signal to what a login has left
+        // systemd sends several signals to the leftover processes of a login
         String end = "until [ -s .quiesce/ID/pid ]; do sleep 0.1; done; read p < .quiesce/ID/pid; kill -TERM -$p;"
                 + " while kill -HUP -$p 2>&-; do :; done";
         runner().run(node(), Command.read(newId(), end.replace("ID", act.id()), PATIENT));
@@ -452,7 +451,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
         assertThat(kept()).doesNotContain(act.id());
     }
 
-    /** Runs a command on a thread that is interrupted once {@code when} holds, or before it runs if there is none. */
+    /** Runs a command and interrupts its thread once {@code when} holds, or beforehand if {@code when} is null. */
     private CommandResult interrupted(Command command, Callable<Boolean> when) throws Exception {
         AtomicReference<CommandResult> result = new AtomicReference<>();
         AtomicReference<Boolean> flag = new AtomicReference<>();
@@ -473,7 +472,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
         return result.get();
     }
 
-    /** What an act runs that ends when the test wants it to. */
+    /** Returns a command line that blocks until {@link #goOn} is called. */
     private static String untilToldToGoOn(String act) {
         return "until [ -e .quiesce/" + act + "/go ]; do sleep 0.1; done";
     }
@@ -483,7 +482,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
                 .until(() -> read("touch .quiesce/" + act + "/go").equals(new Exited(0, Output.EMPTY, Output.EMPTY)));
     }
 
-    /** The processes on {@link #node} that sleep for so long. Another node of this machine may be tried in the same way just now. */
+    /** Lists the matching sleep processes of {@link #node} only. Other local nodes may be running the same test. */
     private Output processes(String seconds) {
         String line = "ps axww -o pid=,command= | while read -r pid command; do"
                 + " if [ \"$command\" = 'sleep SECONDS' ] && [ \"$(readlink /proc/$pid/cwd)\" = \"$(pwd -P)\" ]; then"

@@ -49,12 +49,12 @@ public final class ScriptedCommandRunner implements CommandRunner {
     private final Map<Named, CommandResult> ended = new HashMap<>();
     private int leftAfterStop;
 
-    /** What happens when the whole line matches this pattern, on any node. */
+    /** Starts a rule for command lines that fully match this pattern, on any node. */
     public Answer when(String line) {
         return new Answer(target -> true, line);
     }
 
-    /** What happens when the whole line matches this pattern, on the node of this name. */
+    /** Starts a rule for command lines that fully match this pattern, on the named node. */
     public Answer when(String node, String line) {
         return new Answer(target -> target.node().equals(node), line);
     }
@@ -85,13 +85,13 @@ public final class ScriptedCommandRunner implements CommandRunner {
             return answers(new ConnectionLost("scripted: the line was cut", Output.EMPTY, Output.EMPTY));
         }
 
-        /** Takes as long as it may; nothing is left of a read, nothing is known of an act. */
+        /** Times out. A read leaves no process behind; for an act that is unknown. */
         public ScriptedCommandRunner hangs() {
             return by((target, command) -> new TimedOut(
                     command.deadline(), Output.EMPTY, Output.EMPTY, command.kind() == Command.Kind.READ ? 0 : -1));
         }
 
-        /** Answers one after the other; the last one for ever. */
+        /** Returns these results in order, and then repeats the last one. */
         public ScriptedCommandRunner answers(CommandResult... results) {
             Deque<CommandResult> left = new ArrayDeque<>(Arrays.asList(results));
             return by((target, command) -> {
@@ -101,7 +101,7 @@ public final class ScriptedCommandRunner implements CommandRunner {
             });
         }
 
-        /** Answers what this function says; it runs on the caller's thread and may block. */
+        /** Answers with this function, which runs on the caller's thread and may block. */
         public ScriptedCommandRunner by(BiFunction<Target, Command, CommandResult> answer) {
             synchronized (ScriptedCommandRunner.this) {
                 rules.addFirst(new Rule(node, line, answer));

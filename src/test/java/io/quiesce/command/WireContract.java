@@ -23,11 +23,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /**
- * What a runner owes when the wire goes wrong, however it does and wherever the command is then: not started as long as
- * the command cannot have been sent, unknown from then on, never half an answer; and afterwards, through the mended wire,
- * everything as it should be.
+ * The guarantees of a runner for each network fault in each phase of a command. The result is "not started" while the
+ * command cannot have been sent, "unknown" afterwards, and never half an answer. Once the wire is mended, the runner
+ * works normally again.
  *
- * <p>Each case has a node of its own, all are the same server. They run beside each other, for most of them wait.
+ * <p>Each case has its own node, all on one server. The cases run in parallel, because most of them wait.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class WireContract {
@@ -50,7 +50,7 @@ public abstract class WireContract {
         }
     }
 
-    /** One node and what befalls it. */
+    /** One test case, with a node of its own. */
     protected record Case(Phase phase, Trouble trouble, Command.Kind kind) {
 
         /** The node's name. */
@@ -92,13 +92,13 @@ public abstract class WireContract {
     private final ExecutorService threads = Executors.newFixedThreadPool(24);
     private final Map<Case, CompletableFuture<Seen>> seen = new LinkedHashMap<>();
 
-    /** With a cap of at least 200,000 bytes of output. */
+    /** Returns a runner whose output cap is at least 200,000 bytes. */
     protected abstract CommandRunner runner();
 
     /** A node on which a command prints {@code first half}, a lot, and {@code second half}. */
     protected abstract Target node(Case one) throws Exception;
 
-    /** From now on the node's wire meets the trouble when a command has come so far. */
+    /** Arms the node's wire to inject the case's fault when a command reaches the case's phase. */
     protected abstract void prepare(Case one) throws Exception;
 
     protected abstract void mend(Case one);
@@ -106,10 +106,10 @@ public abstract class WireContract {
     /** Whether this command has arrived at the server. */
     protected abstract boolean hasArrived(Command command);
 
-    /** A line that does something each time it runs. */
+    /** Returns a command line that has a countable effect each time it runs. */
     protected abstract String lineWithEffect(Case one);
 
-    /** How often it did so. */
+    /** Returns how often {@link #lineWithEffect} has run. */
     protected abstract int effects(Case one) throws Exception;
 
     @BeforeAll
@@ -173,12 +173,12 @@ public abstract class WireContract {
         }
     }
 
-    /** What the near side still sends may be heard. */
+    /** The near side can still send, so the request may arrive. */
     private static boolean mayArrive(Case one) {
         return one.phase() == Phase.REQUEST && one.trouble() == Trouble.ENDED_FOR_NEAR;
     }
 
-    /** A server that is told of the end may hand over the rest before it hangs up. */
+    /** A server that reads the end of the stream may still send the remaining output before it closes. */
     private static boolean mayStillBeHeard(Case one) {
         return one.trouble() == Trouble.ENDED_FOR_FAR && one.phase().compareTo(Phase.OUTPUT) >= 0;
     }
