@@ -25,7 +25,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Stands around every step, every delegate and the wire, and tells {@link Reaper} where each run is. */
+/** Wraps every step, every delegate and the {@code wire} bean, and tells {@link Reaper} where each run is. */
 @AutoConfiguration
 public class CrashHook {
 
@@ -49,7 +49,7 @@ public class CrashHook {
         };
     }
 
-    /** What the ids of a run's commands begin with. */
+    /** Returns the prefix of the run's command ids. */
     private static String run(String rootId) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(rootId.getBytes(StandardCharsets.UTF_8));
@@ -72,7 +72,7 @@ public class CrashHook {
         return text(database, "select PROC_DEF_KEY_ from ACT_HI_PROCINST where ID_ = ?", rootId);
     }
 
-    /** Takes away that an engine frees what it, or a dead one, has held, to see whether anybody notices. */
+    /** Stops the engine from freeing jobs and work that it or a dead engine held, to prove that tests notice. */
     private static final boolean NOBODY_TAKES_BACK = Boolean.getBoolean("crash.nobody-takes-back");
 
     private static final List<String> TAKE_BACK = List.of(
@@ -104,7 +104,7 @@ public class CrashHook {
             String name = runbook(database, assignment.rootId()) + "/" + process + "/" + assignment.step();
             reaper.begins(run, name);
             Outcome outcome = step.run(assignment);
-            // what is going to be looked at again is not over
+            // a step that will be polled again has not ended
             if (!(outcome instanceof Outcome.Again)) {
                 reaper.ended(run, name);
             }
@@ -140,7 +140,7 @@ public class CrashHook {
 
     private record WatchedWire(CommandRunner wire, Reaper reaper) implements CommandRunner {
 
-        /** Takes the guard of launches away, to see whether anybody notices: each act gets an id of its own each time. */
+        /** Gives an act a new id on every send. This disables the launch guard, to prove that tests notice. */
         private static final boolean UNGUARDED = Boolean.getBoolean("crash.unguarded");
 
         private static Command another(Command command) {

@@ -24,15 +24,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kills its own process, once: at a step at which that was not done before, or at any time. Several runs may be on their
- * way; the first that is at its instant is held there for a moment, so that others die at theirs with it. Thread-safe.
+ * Kills its own process once: at a step with no earlier kill, or at a random time. The first run to reach its moment is
+ * held briefly, so that other runs can reach theirs before the kill. Thread-safe.
  *
- * <p>What happened is a line of a file each, written through before the kill: {@code visited STEP COMMANDS FIRST-ACT} when a
- * step is over, {@code killed STEP} for each run that was at a step, and {@code died TIME}.
+ * <p>Each event is written through to a file before the kill: {@code visited STEP COMMANDS FIRST-ACT} when a step ends,
+ * {@code killed STEP} for each run that was at a step, and {@code died TIME}.
  */
 final class Reaper {
 
-    /** Where in a step the engine ends. */
+    /** The point in a step at which the engine is killed. */
     enum Moment {
         NEVER,
         /** The step has its work row, and has sent nothing. */
@@ -43,7 +43,7 @@ final class Reaper {
         ANSWERED,
         /** The step is over; its outcome is not kept. */
         AFTER,
-        /** Whenever the time has come, in a step or between. */
+        /** After a delay, within a step or between steps. */
         RANDOM
     }
 
@@ -76,11 +76,11 @@ final class Reaper {
     }
 
     /**
-     * From {@code crash.moment}, {@code crash.events} (a file), {@code crash.pause} (milliseconds from the moment to the
-     * kill; with {@code RANDOM} from the start of the process, or from the first step that it begins, as {@code crash.from} says),
-     * {@code crash.gather} (milliseconds for which others may
-     * come to their moment too), {@code crash.permit} (a file that has to be there for a kill, and is used up by it),
-     * {@code crash.acting} and {@code crash.only} (steps with commas between, by their whole names or the last part).
+     * Reads the system properties {@code crash.moment} and {@code crash.events} (a file). {@code crash.pause} is the
+     * milliseconds from the moment to the kill. With {@code RANDOM} it counts from the process start or the first step,
+     * as {@code crash.from} says. {@code crash.gather} is the milliseconds to wait for other runs. {@code crash.permit}
+     * is a file that a kill requires and consumes. {@code crash.acting} and {@code crash.only} are comma-separated
+     * steps, by full name or last part.
      */
     static Reaper fromProperties() {
         Reaper reaper = new Reaper();
@@ -155,7 +155,7 @@ final class Reaper {
         }
     }
 
-    /** What it did is not committed. */
+    /** A delegate has run, but its transaction is not committed. */
     void inTheMiddle(String step) {
         if (moment == Moment.SENT || moment == Moment.ANSWERED) {
             reached(step);
@@ -184,7 +184,7 @@ final class Reaper {
         }
     }
 
-    /** The step that a command belongs to; null if it is one that is spared until it acts. */
+    /** Counts a command and returns its step. Null if there is no step, or if it is spared until it acts. */
     private synchronized @Nullable String counted(String run, Command.Kind kind) {
         At at = runs.get(run);
         if (at == null) {
@@ -208,7 +208,7 @@ final class Reaper {
         }
     }
 
-    /** Stays until the end if the engine is to be killed here, or until shortly before it. */
+    /** If the engine is to be killed at this step, blocks until the kill or shortly before it. */
     private void reached(String step) {
         synchronized (this) {
             if (rung || !only.isEmpty() && !isNamed(only, step) || spared.contains(step)) {
