@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The management controllers of the lab, met as any client meets them, with what the inventory hands over. */
+/** Tests the lab's management controllers as an ordinary client, with the access data from the inventory. */
 @ExtendWith(WhenTheLabChanges.class)
 class ControllerIT {
 
@@ -98,7 +98,7 @@ class ControllerIT {
 
     @Test
     void saysOnUntilTheNodeHasHaltedAndThenOff() throws IOException {
-        // holds it where its port is closed already, however slow this machine is
+        // keeps the node powered on with its port closed, however slow this machine is
         fault("n1", "hangs-in-shutdown", "{}");
         assertThat(n1.reset("GracefulShutdown")).isEqualTo(204);
         await().until(() -> !isReachable("n1"));

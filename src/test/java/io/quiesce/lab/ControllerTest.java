@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a management controller answers, without a port. */
+/** Tests the answers of a management controller without a network. */
 class ControllerTest {
 
     private static final String SYSTEM = "/redfish/v1/Systems/1";

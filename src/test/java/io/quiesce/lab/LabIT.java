@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The SSH half of the lab, met as any client meets it, over a cluster of two nodes. */
+/** Tests the lab's SSH servers as an ordinary client, on a cluster of two nodes. */
 @ExtendWith(WhenTheLabChanges.class)
 class LabIT {
 
@@ -108,7 +108,7 @@ class LabIT {
         for (int i = 0; i < 10; i++) {
             command.getOutputStream().write(block);
         }
-        // the client drops what it holds if the window is full when it closes
+        // the client drops buffered data if it closes while the window is full
         command.getOutputStream().flush();
         command.getOutputStream().close();
 
@@ -307,7 +307,7 @@ class LabIT {
         }
 
         assertThat(node("n1").home().resolve("ran-before")).doesNotExist();
-        // it goes on without its line
+        // the command continues without its connection
         await().untilAsserted(() ->
                 assertThat(node("n1").home().resolve("ran-during")).exists());
         assertThat(node("n1").home().resolve("ran-after")).exists();

@@ -190,7 +190,7 @@ class LabWebIT {
         assertThat(ask("GET", NODE + "/journal", "").text()).isEqualTo("[ ]");
     }
 
-    /** What is shown of the controller of ovs-e1. */
+    /** Returns the controller of ovs-e1 as the lab's API shows it. */
     private static JsonNode shown() throws Exception {
         for (JsonNode node : ask("GET", "/lab/clusters/ovs-lab", "").json().path("nodes")) {
             if (node.path("name").asText().equals("ovs-e1")) {

@@ -21,7 +21,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.yaml.snakeyaml.Yaml;
 
-/** Speaks to the management controller of a node with nothing but what the lab's inventory hands over. */
+/** A client for a node's management controller that uses only the data from the lab's inventory. */
 final class RedfishClient {
 
     static final String SYSTEM = "/redfish/v1/Systems/1";
@@ -98,7 +98,7 @@ final class RedfishClient {
         return get(SYSTEM).body().path("PowerState").asText();
     }
 
-    /** Resets and tells the status. */
+    /** Sends a reset and returns the HTTP status. */
     int reset(String type) throws IOException {
         return post(RESET, "{\"ResetType\": \"" + type + "\"}").status();
     }
@@ -116,7 +116,7 @@ final class RedfishClient {
         send(json(request(RESET).header("Authorization", login), "{\"ResetType\": \"" + type + "\"}"), limit);
     }
 
-    /** Without a login; with a token, if it is not empty. */
+    /** Sends a request without the login. Adds the token unless it is empty. */
     Answer stranger(String method, String path, String body, String token) throws IOException {
         HttpRequest.Builder request = request(path)
                 .header("Content-Type", "application/json")

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The whole lab with its clusters of VxVM, met over SSH and by its power. */
+/** Tests the lab's VxVM clusters over SSH and by switching their power. */
 @ExtendWith(WhenTheLabChanges.class)
 class VxLabIT {
 
-    /** What a node is sent before each command, and what must not lead to the machine's own programs. */
+    /** The prefix of each command. Its PATH must not lead to the programs of the test machine. */
     private static final String APPENDED =
             "LC_ALL=C PATH=\"$PATH:/etc/vx/bin:/opt/VRTS/bin:/opt/VRTSvcs/bin:/usr/sbin:/sbin\"; export LC_ALL PATH; ";
 
@@ -33,7 +33,7 @@ class VxLabIT {
     @TempDir
     static Path directory;
 
-    /** So that a look at a resynchronisation does not come too late. */
+    /** Slows a resynchronisation so that the test can observe it. */
     private static final ObjectNode SLOW = StateFile.JSON.createObjectNode().put("factor", 20);
 
     private static Lab lab;

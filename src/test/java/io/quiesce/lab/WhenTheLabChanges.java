@@ -119,14 +119,14 @@ public final class WhenTheLabChanges implements ExecutionCondition, TestWatcher,
                 .collect(Collectors.toMap(words -> words[0], words -> words[1], (one, other) -> other, TreeMap::new));
     }
 
-    /** Other classes do the same at the same time, in other processes. */
+    /** Locks the file, because test classes in other processes write it concurrently. */
     private static void writeDown(String name) {
         try (FileChannel file = FileChannel.open(
                         PASSED, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
                 FileLock alone = file.lock()) {
             ByteBuffer content = ByteBuffer.allocate((int) file.size());
             while (content.hasRemaining() && file.read(content) >= 0) {
-                // goes on to the end
+                // reads until the buffer is full
             }
             Map<String, String> passed = lines(new String(content.array(), StandardCharsets.UTF_8));
             passed.put(name, NOW);

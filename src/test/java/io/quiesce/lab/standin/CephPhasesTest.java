@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the phases for Ceph send does its work wherever an earlier run, or an earlier try, has left the hosts. */
+/** The commands of the Ceph phases work in any state in which an earlier run or attempt left the hosts. */
 class CephPhasesTest {
 
     private static final List<String> MONITORS = List.of("ce-1", "ce-2", "ce-3");
@@ -51,7 +51,7 @@ class CephPhasesTest {
         return inputs;
     }
 
-    /** Sends what a phase sends, step by step, until it waits for something; the command of that wait, or nothing at its end. */
+    /** Sends a phase's commands up to its first wait. Returns the command of that wait, or "" at the end. */
     private String begin(String phase) {
         FlowNode at = element(phase, "Start_Begun");
         while (!(at instanceof EndEvent)) {

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pretended Ceph answers as the real one did, and follows from what runs on its hosts. */
+/** The pretended Ceph answers like the real one. Its state depends on the daemons that run on its hosts. */
 @ExtendWith(WhenTheLabChanges.class)
 class CephTest {
 
-    /** The hosts on which it was recorded. */
+    /** Maps the hosts of the recording to lab hosts. */
     private static final Map<String, String> HOSTS =
             Map.of("basalt", "ce-1", "granite", "ce-2", "slate", "ce-3", "gravel", "ce-4", "clay", "ce-c1");
 
@@ -170,7 +170,7 @@ class CephTest {
         assertThat(lab.on("ce-1", "rbd status vms/ledger --format json").out()).isEqualTo("{\"watchers\":[]}\n");
     }
 
-    /** Recorded on a real one, without its numbers for object, client, cookie and nonce. */
+    /** Recorded on a real Ceph, without the numbers for object, client, cookie and nonce. */
     private static final String WATCHER =
             """
             [

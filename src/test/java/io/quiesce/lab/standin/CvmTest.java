@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who is a member, who is the master, and how one leaves and comes back; shapes are those of the reference, vxvm.md. */
+/** Tests membership, the master role, leaving and rejoining. Output formats follow the reference vxvm.md. */
 @ExtendWith(WhenTheLabChanges.class)
 class CvmTest {
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node knows the packages of its kind, and complains of what it has not as the real program does. */
+/** A node lists the packages of its kind, and reports a missing package as the real program does. */
 @ExtendWith(WhenTheLabChanges.class)
 class PackagesTest {
 

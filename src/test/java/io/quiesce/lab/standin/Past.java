@@ -6,10 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
-/**
- * What has happened to a cluster before anybody looks: times are seconds of the lab since a moment at which all was well,
- * so that a test need not wait for them.
- */
+/** Gives a cluster a history without waiting for it. Times are lab seconds since the cluster was healthy. */
 final class Past {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -17,7 +14,7 @@ final class Past {
     private final PretendedCluster cluster;
     private final double began;
 
-    /** All was well until so many seconds of the lab ago. */
+    /** The cluster was healthy until this many lab seconds ago. */
     Past(PretendedCluster cluster, double seconds) {
         this.cluster = cluster;
         cluster.settle();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pretended PostgreSQL answers as the real one did, and follows from what runs on its hosts. */
+/** The pretended PostgreSQL answers like the real one. Its state depends on the services that run on its hosts. */
 @ExtendWith(WhenTheLabChanges.class)
 class PostgreSqlTest {
 

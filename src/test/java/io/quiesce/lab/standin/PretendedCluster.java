@@ -23,7 +23,7 @@ final class PretendedCluster {
 
     static final String APPENDED = "PATH=\"$PATH:/usr/sbin:/sbin:/usr/local/sbin\"; export PATH; ";
 
-    /** So slow that some seconds of a busy machine do not count; a program that waits for a reconfiguration still ends soon. */
+    /** Slow enough that delays of a busy machine do not matter, yet a wait for a reconfiguration ends soon. */
     private static final double SLOW = 10;
 
     private final Path directory;
@@ -64,7 +64,7 @@ final class PretendedCluster {
         return seeded(directory, resource("/lab/clusters/hosts-lab.json"), 0.05);
     }
 
-    /** The same cluster, where what is begun or looked at from now on goes at another pace. */
+    /** Returns the same cluster with another pace for later commands. */
     PretendedCluster atPace(double other) {
         return new PretendedCluster(directory, other);
     }
@@ -91,7 +91,7 @@ final class PretendedCluster {
         run(directory, python("/lab/settle.py", directory.toString()), null, "");
     }
 
-    /** One of the lab's own programs, as the lab runs it; all clusters share what was compiled. */
+    /** Returns the command with which the lab runs one of its programs. All clusters share the bytecode cache. */
     private static List<String> python(String program, String... arguments) {
         Path compiled = Path.of("target/pycache").toAbsolutePath();
         return Stream.concat(
@@ -121,7 +121,7 @@ final class PretendedCluster {
         return directory;
     }
 
-    /** Runs what the product sends. */
+    /** Returns a runner that runs the product's commands on this cluster. */
     CommandRunner runner() {
         return new ScriptedCommandRunner().when(".*").by((target, command) -> {
             Answer answer = on(target.node(), command.line());
@@ -194,12 +194,12 @@ final class PretendedCluster {
         write(node(node).resolve("faults.json"), json);
     }
 
-    /** How long so many seconds of the lab take at this cluster's pace, in seconds. */
+    /** Converts lab seconds to real seconds at this cluster's pace. */
     double imposed(double seconds) {
         return seconds * pace;
     }
 
-    /** Lets so many seconds of the lab go by at once, for a cluster of VxVM. */
+    /** Advances the clock of a VxVM cluster by this many lab seconds. */
     void letPass(double seconds) {
         Answer answer = run(
                 directory,
@@ -215,12 +215,12 @@ final class PretendedCluster {
         }
     }
 
-    /** Begins something on a node that may take long, and does not wait for its end. */
+    /** Starts a command line on a node in the background. */
     void begin(String node, String line) {
         on(node, "nohup sh -c '" + line + "' >/dev/null 2>&1 </dev/null &");
     }
 
-    /** Closes all that a node of vx-lab has open of shared volumes; oradb and web must not run there. */
+    /** Closes all shared volumes on a node of vx-lab. The groups oradb and web must not run there. */
     void closeAll(String node) {
         begin(node, "collectorctl stop");
         await().until(() -> !on(node, "collectorctl status").out().equals("collector is running\n"));
@@ -228,7 +228,7 @@ final class PretendedCluster {
         letPass(10);
     }
 
-    /** Leaves as VxVM alone does, which is over at once where nothing is open. */
+    /** Makes the node leave without VCS. The leave ends at once if no volume is open. */
     void leave(String node) {
         begin(node, "vxclustadm stopnode");
         await().until(() -> effects(node).contains("leave begun " + node));
@@ -255,7 +255,7 @@ final class PretendedCluster {
         }
     }
 
-    /** What a node's effects say, one word group a line: effect and object. */
+    /** Returns a node's effects, each as "effect object". */
     List<String> effects(String node) {
         return text(node + "/effects.jsonl")
                 .lines()
@@ -263,7 +263,6 @@ final class PretendedCluster {
                 .toList();
     }
 
-    /** What a program said and how it ended. */
     record Answer(int code, String out, String err) {}
 
     /** An output that was recorded on a real host. */

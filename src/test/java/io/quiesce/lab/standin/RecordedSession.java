@@ -18,10 +18,10 @@ final class RecordedSession {
     private RecordedSession() {}
 
     /**
-     * Types all of them on a pretended cluster, which has to answer the same.
+     * Replays the commands on a pretended cluster and asserts the same answers.
      *
      * @param hosts the pretended host that plays each real one
-     * @return how many there are
+     * @return the number of commands
      */
     static int repeat(PretendedCluster lab, String resource, Map<String, String> hosts) {
         String text;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node leaves behind when it goes without leaving, and when it may come back (reference vxvm.md 1.2, 1.6, 2.7). */
+/** Tests recovery and rejoining after a node goes down without a clean leave (vxvm.md 1.2, 1.6, 2.7). */
 @ExtendWith(WhenTheLabChanges.class)
 class RecoveryTest {
 
@@ -72,7 +72,7 @@ class RecoveryTest {
 
     @Test
     void aResynchronisationIsSlowedDownAndGoesOnFromWhereItIs() {
-        // so slow that the time of a busy machine does not count
+        // slow enough that delays of a busy machine do not matter
         lab = lab.atPace(100);
         lab.faults("vx-1", "{\"slow-resync\": {\"factor\": 20}}");
         lab.settle();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** In which order masters come back decides what comes back with them (field notes 5.3, 6.3; the procedure is naive). */
+/** The boot order of the masters decides which services return (field notes 5.3, 6.3; the procedure is naive). */
 @ExtendWith(WhenTheLabChanges.class)
 class RestartOrderTest {
 
@@ -139,7 +139,7 @@ class RestartOrderTest {
                         .as(master)
                         .isZero();
             }
-            // nobody started a machine, and what was marked for it could not start
+            // no machine was started by hand, and those marked for autostart could not start
             assertThat(lab.on("ovs-m1", "virsh list --name").out()).isBlank();
         }
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Seeding lays a cluster out, and again gives the same. */
+/** Seeding creates the files of a cluster. Seeding again gives the same result. */
 @ExtendWith(WhenTheLabChanges.class)
 class SeedTest {
 
@@ -95,7 +95,7 @@ class SeedTest {
                 .containsExactly("vb-1", "vb-2");
     }
 
-    /** See Controller: it shows the same, in the order of RFC 4122. */
+    /** The lab's Controller shows the same UUID in the byte order of RFC 4122. */
     @Test
     void aNodeShowsTheUuidOfItsControllerInTheOrderOfItsBoard() throws IOException {
         PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));

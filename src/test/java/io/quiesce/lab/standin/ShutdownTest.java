@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** shutdown leaves word of when the node goes dark, once. */
+/** The pretended shutdown records, once, when the node will go down. */
 @ExtendWith(WhenTheLabChanges.class)
 class ShutdownTest {
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What VCS makes of its groups, and what it cannot; shapes are those of the reference, vxvm.md 2.9 and 3. */
+/** Tests how VCS handles its groups, and where it fails. Output formats follow vxvm.md 2.9 and 3. */
 @ExtendWith(WhenTheLabChanges.class)
 class VcsTest {
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What each fault of a node of VxVM looks like from outside; those of mounts, groups and crashes are tested beside them. */
+/** Tests the symptoms of each VxVM fault. Faults of mounts, groups and crashes are tested with those subjects. */
 @ExtendWith(WhenTheLabChanges.class)
 class VxFaultsTest {
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Gates, what hangs on them and what stays dead behind them (field notes 1.7, 5.3), with what each writes into its log (5.5). */
+/** Tests the watchers, the services that they gate (field notes 1.7, 5.3) and their logs (5.5). */
 @ExtendWith(WhenTheLabChanges.class)
 class WatcherTest {
 
