@@ -12,7 +12,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** What is kept of controllers, in a database of its own, with the leases and the transcript beside it. */
+/** The stored state of controllers in a database of its own, together with the leases and the transcript. */
 public final class ControllersInMemory {
 
     private final JdbcClient jdbc;
@@ -47,7 +47,7 @@ public final class ControllersInMemory {
                 noEngine.getBeanProvider(RepositoryService.class));
     }
 
-    /** A run holds this cluster from now on. */
+    /** Gives a run the lease on this cluster. */
     public void hold(String cluster) {
         jdbc.sql("insert into lease (cluster, root_id, runbook, person, reason, settings, taken_at, state)"
                         + " values (?, ?, 'r', 'p', '', '{}', current_timestamp, 'held')")

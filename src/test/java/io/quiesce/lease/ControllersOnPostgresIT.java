@@ -3,7 +3,6 @@ package io.quiesce.lease;
 import io.quiesce.Postgres;
 import org.junit.jupiter.api.Tag;
 
-/** The same on PostgreSQL. */
 @Tag("matrix")
 class ControllersOnPostgresIT extends ControllersTest {
 

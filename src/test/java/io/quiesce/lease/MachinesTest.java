@@ -16,7 +16,7 @@ class MachinesTest {
     private static final Machine OLD = new Machine("m1", "id-1", "storage1");
     private static final Machine NEW = new Machine("m1", "id-9", "storage9");
 
-    /** Each look at it is a second later than the one before. */
+    /** Advances by one second each time it is read. */
     private static final class Ticking extends Clock {
         private Instant now = Instant.EPOCH;
 

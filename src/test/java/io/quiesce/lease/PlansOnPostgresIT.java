@@ -4,7 +4,6 @@ import io.quiesce.Postgres;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** The same on a PostgreSQL. */
 final class PlansOnPostgresIT extends PlansTest {
 
     @Override
