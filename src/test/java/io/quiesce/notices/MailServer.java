@@ -21,7 +21,7 @@ final class MailServer {
 
     private final int port = freePort();
 
-    /** The mailboxes of each time that it was there. */
+    /** One set of mailboxes for each start of the server. */
     private final List<Managers> mailboxes = new ArrayList<>();
 
     private GreenMail server = started();
@@ -41,7 +41,7 @@ final class MailServer {
     /** A mail as it arrived. */
     record Mail(String to, String subject, String text) {}
 
-    /** What is in the mailbox of this address, the oldest first. */
+    /** Returns the mails to this address, oldest first. */
     synchronized List<Mail> to(String address) {
         List<Mail> mails = new ArrayList<>();
         try {

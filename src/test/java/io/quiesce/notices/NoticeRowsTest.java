@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Engines share the messages, and none is lost when one of them dies. */
+/** Engines share the messages, and no message is lost when an engine dies. */
 class NoticeRowsTest {
 
     private static final Way WEBHOOK = new Way(Means.WEBHOOK, List.of("operator"));

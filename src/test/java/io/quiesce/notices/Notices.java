@@ -5,7 +5,7 @@ import io.quiesce.notices.Notice.Stage;
 import java.time.Instant;
 import java.util.List;
 
-/** Notices of a run on {@code ovs-east} that waits since three. */
+/** Notices of a run on {@code ovs-east} that has been waiting since 03:00. */
 final class Notices {
 
     static final Instant THREE = Instant.parse("2026-03-01T03:00:00Z");

@@ -75,7 +75,7 @@ class NoticesIT {
 
     private static final String SECRET = "T0PS3CRET";
 
-    /** They last as long as the JVM, and so as the applications that know them. */
+    /** Both servers live as long as the JVM, like the cached applications that use them. */
     private static final MailServer MAIL = new MailServer();
 
     private static final WebhookReceiver HOOKS = new WebhookReceiver();
@@ -139,7 +139,7 @@ class NoticesIT {
         List<Mail> olga = mails("olga@example.org", task);
         assertThat(olga)
                 .extracting(Mail::subject)
-                // a busy machine may come to the next reminder
+                // on a busy machine, a further reminder may follow
                 .startsWith(
                         "test-ovs: Approve plan: approve or reject?",
                         "test-ovs: Approve plan: approve or reject? Nobody has answered yet",
@@ -338,7 +338,7 @@ class NoticesIT {
         String request = "/in-advance?cluster=test-ovs&reason=batteries&until=" + LocalDate.now();
         assertThat(post("oskar", "operator", request).statusCode()).isEqualTo(302);
 
-        // its webhook never answers, and gets one message at a time
+        // the approvers' webhook never answers, and gets one message at a time
         await().atMost(PATIENCE.multipliedBy(3)).until(() -> !asked("first").isEmpty());
         JsonNode asked = asked("first").get(0);
         assertThat(asked.get("title").asText()).isEqualTo("test-ovs: Approve a shutdown for when the power fails?");
@@ -362,7 +362,7 @@ class NoticesIT {
                 .isZero();
     }
 
-    /** What approvers were told of requests, at this stage. */
+    /** Returns the notices of this stage that approvers received about requests for approval in advance. */
     private static List<JsonNode> asked(String stage) {
         return HOOKS.at("/silent/" + SECRET).stream()
                 .filter(body -> body.get("subject").asText().startsWith("in-advance-"))
@@ -450,7 +450,7 @@ class NoticesIT {
         return diagram;
     }
 
-    /** Mails to somebody that have a text anywhere, such as the id of a run in their link. */
+    /** Returns the mails to an address whose subject or body contains the text. */
     private static List<Mail> mails(String to, String about) {
         return MAIL.to(to).stream()
                 .filter(mail -> (mail.subject() + mail.text()).contains(about))

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-/** Who is reached where, and what is wrong with settings. */
+/** Tests how settings define the receivers of notices, and how bad settings are reported. */
 class ReceiversTest {
 
     private static final String SECRET = "https://hooks.example.org/T0PS3CRET";

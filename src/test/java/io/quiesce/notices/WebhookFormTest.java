@@ -8,7 +8,7 @@ import io.quiesce.notices.Notice.Stage;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** What each receiver gets, and that no text of a user is more than a text there. */
+/** Tests the body for each kind of receiver. A user's text must never act as markup or as a mention. */
 class WebhookFormTest {
 
     private static final Notice NASTY = Notices.of(Kind.QUESTION, Stage.FIRST, "Ask <!channel> & @channel **now**");

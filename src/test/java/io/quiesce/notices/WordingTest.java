@@ -6,7 +6,7 @@ import io.quiesce.notices.Notice.Kind;
 import io.quiesce.notices.Notice.Stage;
 import org.junit.jupiter.api.Test;
 
-/** What people read on a telephone at three in the morning. */
+/** Tests the wording of notices, which people may read on a phone at three in the morning. */
 class WordingTest {
 
     @Test
