@@ -311,7 +311,7 @@ class BrokerStartTest {
 
     // ---- until the end
 
-    /** Whatever the brokers are and do, somebody is asked in the end, and no broker was started more than twice. */
+    /** For all broker states, the start ends by asking a person, and no broker is started more than twice. */
     @Test
     void alwaysEndsWithAQuestionWhenNothingHelps() {
         List<Reading<RabbitState>> states = List.of(RUNS, DOWN, WITHOUT, NOT_ALLOWED, SILENT);

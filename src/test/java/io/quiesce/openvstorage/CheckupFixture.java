@@ -91,7 +91,7 @@ final class CheckupFixture {
         return "rabbit@" + node;
     }
 
-    /** What a member says that sees only these of the three masters. */
+    /** Returns the state of a broker that sees only these of the three masters. */
     static RabbitState together(List<String> seen) {
         Set<String> running =
                 Set.copyOf(seen.stream().map(CheckupFixture::member).toList());

@@ -67,7 +67,7 @@ class ComparisonTest {
         assertThat(differences()).containsExactly(new Difference(where, subject, before, is));
     }
 
-    /** It is told, and nobody has to look after it. */
+    /** Asserts a single difference that is reported but needs no action. */
     private void isMore(String where, String subject, String before, String is) {
         assertThat(differences()).containsExactly(new Difference(where, subject, before, is, true));
     }

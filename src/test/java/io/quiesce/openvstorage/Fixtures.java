@@ -165,7 +165,7 @@ final class Fixtures {
             Map<Target, Reading<NodeFacts>> all = new LinkedHashMap<>();
             nodes.forEach((name, node) -> all.put(at(name), read(node.build())));
             all.putAll(readings);
-            // who does not answer is asked for nothing more
+            // a node that does not answer gets no further probes
             arakoon.keySet().removeIf(target -> all.get(target) instanceof Reading.NotRead<NodeFacts>);
             return new Survey(cluster(), all, volumes, machines, arakoon, rabbit, daemons, disks, off);
         }
@@ -176,7 +176,6 @@ final class Fixtures {
     static final MemberState SEEKS = new MemberState(Standing.SEEKS_A_MASTER, true, "Wait_for_promises");
     static final MemberState CATCHES_UP = new MemberState(Standing.CATCHES_UP, true, "Slave_discovered_other_master");
 
-    /** How a member is in a cluster that is led by the member on a node. */
     static MemberState led(String member, String leader) {
         return member.equals(leader) ? LEADS : FOLLOWS;
     }

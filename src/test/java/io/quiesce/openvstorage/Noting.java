@@ -6,7 +6,7 @@ import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
 import java.util.List;
 
-/** Notes what another runner is asked. */
+/** Records the commands that it passes to another runner. */
 record Noting(CommandRunner runner, List<Command> sent) implements CommandRunner {
 
     @Override

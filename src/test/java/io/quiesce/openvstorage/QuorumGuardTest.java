@@ -34,7 +34,7 @@ class QuorumGuardTest {
         return QuorumGuard.decide(clusters, node) instanceof Verdict.Allowed;
     }
 
-    /** Counts on fingers, in doubled halves, and shares nothing with the code it proves. */
+    /** Decides the quorum by plain counting, independently of the code under test. */
     private static boolean oracle(int members, int leaving, int... patterns) {
         for (int pattern : patterns) {
             int staying = 0;
@@ -66,7 +66,7 @@ class QuorumGuardTest {
         assertThat(cases).isEqualTo((1 << members) * (members + 1));
     }
 
-    /** Each of three clusters goes through every pattern: small ones in every pair, large ones beside their turned selves. */
+    /** Combines the health patterns of three clusters: all pairs for small clusters, rotations for large ones. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9})
     void agreesWithTheOracleForEveryPatternOfSeveralClusters(int members) {
@@ -94,7 +94,7 @@ class QuorumGuardTest {
         return IntStream.range(0, 1 << members).toArray();
     }
 
-    /** The pattern turned by every number of nodes, and everybody healthy. */
+    /** Returns all rotations of the pattern, plus the pattern in which all members are healthy. */
     private static int[] turned(int pattern, int members) {
         return IntStream.concat(
                         IntStream.range(0, members).map(by -> turn(pattern, by, members)),

@@ -127,7 +127,7 @@ class RabbitMqTest {
                         Down.class, d -> assertThat(d.why()).contains("unable to perform an operation on node"));
     }
 
-    /** The broker runs, so a start would not help; nobody knows how it is. */
+    /** The broker runs, so a start would not help. Its health is unknown. */
     @Test
     void aBrokerThatRefusesItsOwnToolsIsNotDown() {
         assertThat(read(exited("rabbit-cluster_status-wrong-cookie")))

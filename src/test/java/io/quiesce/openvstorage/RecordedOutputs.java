@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
-/** What the real programs answered, to the byte. */
+/** The exact recorded output of the real programs. */
 final class RecordedOutputs {
 
     private RecordedOutputs() {}

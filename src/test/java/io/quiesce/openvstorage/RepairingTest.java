@@ -145,7 +145,7 @@ class RepairingTest {
         assertThat(done()).containsExactly(word + " ovs-workers");
     }
 
-    /** Its stop alone may take two minutes. */
+    /** Stopping the service may alone take two minutes. */
     @Test
     void givesARestartBySystemdTheTimeOfAStopAndOfAStart() {
         assertThat(Repairing.script(Repair.restart(M1, "ovs-volumedriver_vp1")))
@@ -154,7 +154,7 @@ class RepairingTest {
                 .contains("KILL 120 service ovs-volumedriver_vp1 start");
     }
 
-    /** An ordinary start would wait until systemd starts it by itself: six minutes for a volumedriver. */
+    /** A plain start would wait for systemd's automatic restart, which takes six minutes for a volumedriver. */
     @Test
     void restartsWhatSystemdWouldStartLater() {
         host.file("/proc/1/comm", "systemd\n")

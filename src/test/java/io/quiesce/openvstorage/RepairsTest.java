@@ -40,7 +40,7 @@ class RepairsTest {
         assertThat(next()).isEqualTo(new Next(List.of(), false));
     }
 
-    /** One thing is broken in each layer, on nodes of their own; each round mends what the batch says. */
+    /** Each layer has one fault, each on a different node. Each round applies one batch of repairs. */
     @Test
     void goesThroughTheLayersInTheReferencesOrder() {
         cluster.daemon("m1", "nginx", State.STOPPED);

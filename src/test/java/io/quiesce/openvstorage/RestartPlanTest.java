@@ -73,7 +73,7 @@ class RestartPlanTest {
         assertThat(plan.known()).contains("e1/ovs-workers", "e2/node");
     }
 
-    /** It was off when the environment was shut down in part, came up, and was then stopped alone. */
+    /** The node was off during a partial shutdown, came up, and was then stopped alone. */
     @Test
     void aNodeThatWasStoppedIsSwitchedOnThoughTheRecordHasNoRoleOfIt() {
         roles.remove("e2");
@@ -88,7 +88,7 @@ class RestartPlanTest {
         assertThat(plan("m1").masters()).contains("e1");
     }
 
-    /** All masters are in the plan, since the broker of one alone says nothing of the others. */
+    /** All masters are in the plan, because the state of one broker says nothing about the others. */
     @Test
     void afterAStopOfOneServerAllNodesAreInThePlanAndItComesLast() {
         roles.clear();

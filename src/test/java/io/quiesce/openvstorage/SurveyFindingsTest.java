@@ -307,7 +307,7 @@ class SurveyFindingsTest {
         says(Severity.INFORMS, "m1", "Not running: ovs-workers (stop/waiting)");
     }
 
-    /** Nobody would ask for its volumes, and the nodes would go off with what was written last. */
+    /** No step would probe that vPool's volumes, and the nodes would power off with unflushed writes. */
     @Test
     void aVPoolThatTheInventoryLacksNeedsConsent() {
         survey.nodes.get("e1").services("ovs-volumedriver_vp3");

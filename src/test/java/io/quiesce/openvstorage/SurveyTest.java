@@ -19,7 +19,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a survey remembers of what was broken before, so that the restart can leave it so. */
+/** A survey records the faults that existed before the shutdown, so that the restart can leave them alone. */
 class SurveyTest {
 
     private static final Duration LONG_AGO = Duration.ofDays(3);

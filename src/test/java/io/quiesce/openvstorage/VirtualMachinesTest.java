@@ -104,7 +104,7 @@ class VirtualMachinesTest {
         assertThat(list()).isEqualTo(new Listed(true, List.of()));
     }
 
-    /** The machine of the test reads its own list of connections; here it is the host's. */
+    /** Redirects /proc to the pretended host, or the probe would read the test machine's connections. */
     private Reading<Set<String>> nfsClients() {
         CommandRunner there = new CommandRunner() {
             @Override

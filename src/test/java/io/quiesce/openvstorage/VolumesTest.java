@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The probe itself runs, under the Python of the machine, against a client without a volumedriver. */
+/** Runs the real probe script with the local Python, against a fake volumedriver client. */
 class VolumesTest {
 
     private static final Target N1 = new Target("ovs", "n1");
@@ -74,7 +74,7 @@ class VolumesTest {
                 .orElseThrow(() -> new IllegalStateException("the tests need Python 3"));
     }
 
-    /** The last release of Python 2, which all nodes have and few other machines. */
+    /** Finds Python 2.7, which all nodes have but few other machines do. */
     private static Optional<Path> python2() {
         return Stream.of("/usr", "/usr/local", System.getProperty("user.home") + "/.pyenv/versions/2.7.18")
                 .map(prefix -> Path.of(prefix, "bin/python2.7"))
@@ -108,7 +108,7 @@ class VolumesTest {
         assertThat(runner.forgotten).containsExactly("volumes-end");
     }
 
-    /** Python 2 reads ahead where Python 3 does not, and its texts are bytes, which may be cut within a character. */
+    /** Python 2 reads ahead, unlike Python 3. Its strings are bytes and may be cut within a character. */
     @Test
     void answersUnderThePythonOfTheNodesToo() {
         assumeThat(python2()).isPresent();
@@ -280,7 +280,7 @@ class VolumesTest {
                 .contains("Silence: no answer within 1.0 s");
     }
 
-    /** It looks for the master of Arakoon first, and waits for each member that hangs. */
+    /** The client first looks for the Arakoon master, and waits for each member that hangs. */
     @Test
     void aClientThatConnectsSlowlyHidesNoVolume() {
         host.file(
@@ -311,7 +311,7 @@ class VolumesTest {
         assertThat(seen.volumes().get(1).why()).isEmpty();
     }
 
-    /** What the script says if it has this many seconds at first, and this many at the most. */
+    /** Runs the script with this initial and this maximum time limit, in seconds. */
     private Reading<Seen> listWithin(int seconds, int longest, int patience) {
         String request =
                 "{\"patience\": %d, \"seconds\": %d, \"longest\": %d, \"pools\": [{\"vpool\": \"vp1\", \"config\": \"/conf/vp1.json\", \"storagedriver\": \"vp1M1\", \"mount\": \"\"}]}"

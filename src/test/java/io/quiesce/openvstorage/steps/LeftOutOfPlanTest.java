@@ -69,7 +69,7 @@ class LeftOutOfPlanTest {
         });
     }
 
-    /** Before the restart people are told where what was written last is. */
+    /** Before the restart, people are told which volumes have unflushed writes. */
     @Test
     void onlyVolumesCountAsNotFlushed() {
         assertThat(WHOLE.without(Set.of("vp2")).disksLeftOut()).containsExactly("disk of web");

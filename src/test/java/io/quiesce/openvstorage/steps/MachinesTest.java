@@ -24,7 +24,7 @@ class MachinesTest {
     private static final Target E2 = new Target("ovs", "e2");
     private static final Target M1 = new Target("ovs", "m1");
 
-    /** One runs on e1. The libvirt of e2 is dead, and m1 does not answer at all. */
+    /** One machine runs on e1. The libvirt of e2 is dead, and m1 does not answer at all. */
     private static final Machines SEEN = new Machines(
             Map.of(E1, List.of(new VirtualMachine("web01", "", State.RUNNING, true, false))),
             Map.of(

@@ -34,7 +34,7 @@ class NodesNowTest {
         threads.shutdownNow();
     }
 
-    /** What a node of an early release prints; its units tell its role. */
+    /** Returns the probe output of a node of an early release, whose role follows from its units. */
     private static String node(String unit) {
         return """
                 @clock 0

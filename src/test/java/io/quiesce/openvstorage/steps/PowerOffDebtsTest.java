@@ -269,7 +269,7 @@ class PowerOffDebtsTest {
         assertThat(debts().first(earlier(silent))).isEmpty();
     }
 
-    /** What the way to it led through may have gone off after it. Without that, nobody knows how it is. */
+    /** The node's jump host may have gone off after it. Unless the node was seen down, its state is unknown. */
     @Test
     void aNodeThatGoesBeforeAndToWhichThereIsNoWayIsOwedUnlessItWasSeenDown() {
         BeforePowerOff noWay =

@@ -40,7 +40,7 @@ class RanBeforeTest {
     private static final RanBefore THREE =
             ran(new Machine("e1", "web01"), new Machine("e1", "files01"), new Machine("e2", "web02"));
 
-    /** What a look at the machines of a node prints, each as {@code name state}. */
+    /** Returns the probe output for these machines, each given as {@code name state}. */
     private static String listed(String... each) {
         StringBuilder text = new StringBuilder("@nfs 0\n@list 0\n");
         for (String one : each) {
@@ -147,7 +147,7 @@ class RanBeforeTest {
                 .isEqualTo(Map.of(E1, "files01 is shut off", E2, "web02 is not there any more"));
     }
 
-    /** It is still defined where it ran before; started there too, it would write to one disk from two nodes. */
+    /** The machine is still defined on its old node. Starting it there would make two nodes write to one disk. */
     @Test
     void leavesAMachineAloneThatWasMovedToAnotherNodeSince() {
         String uuid = "\n|UUID: e41e3fe3-08ea-4360-aeb0-511315a5bb8e\n|State";

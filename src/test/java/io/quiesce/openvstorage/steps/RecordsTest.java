@@ -59,7 +59,7 @@ class RecordsTest {
                 .isEmpty();
     }
 
-    /** The next run finds them off and knows nothing of them; without this they would stay off after the restart. */
+    /** The next shutdown finds these machines off and does not record them. The restart must still start them. */
     @Test
     void whatAShutdownHadStoppedThatWasBrokenOffIsKnown() {
         Kept last = shutdown("last", Duration.ZERO, BOTH, machine("e2", "moved"));
@@ -75,7 +75,7 @@ class RecordsTest {
         assertThat(machines(last, atThePower, inTheFlush)).containsExactly("e1/web01", "e2/files01", "e2/moved");
     }
 
-    /** The next run finds the node off, and would leave it so. */
+    /** The next shutdown finds the node off, so its record alone would leave the node off. */
     @Test
     void aNodeThatAShutdownHadTakenDownThatWasBrokenOffComesBackToo() {
         Kept first = shutdown("at the power", Duration.ofHours(2), List.of("e2"));
@@ -157,7 +157,7 @@ class RecordsTest {
                 .toList();
     }
 
-    /** Its run had stopped them and ended in the flush. The environment never went off, and they would stay off for good. */
+    /** The run stopped the machines, but never powered off the environment. They must not stay off for good. */
     @Test
     void theMachinesOfAShutdownThatWasBrokenOffInTheFlushComeBack() {
         Kept aborted = run("aborted", Duration.ZERO, List.of(), machine("e1", "web01"), machine("e2", "wiki01"));
@@ -175,7 +175,7 @@ class RecordsTest {
         assertThat(Records.readForRestart(List.of(aborted))).containsExactly("aborted");
     }
 
-    /** The second attempt found some at work that a person had started since the first. */
+    /** A person started a machine again between the two attempts. */
     @Test
     void aSecondShutdownThatWasBrokenOffHidesNothingOfTheFirst() {
         Kept first = shutdown(
@@ -215,7 +215,7 @@ class RecordsTest {
         assertThat(names(both)).containsExactly("e1/web01", "e2/web02");
     }
 
-    /** It was moved between the two stops. Both definitions are at rest, and starting both would ruin its disk. */
+    /** The machine was moved between the two stops. Starting it on both nodes would ruin its disk. */
     @Test
     void aMachineThatTwoStoppedServersHadRunIsStartedOnTheLastAlone() {
         Kept second = run("second", Duration.ZERO, List.of("e2"), machine("e2", "web01"));
@@ -225,7 +225,7 @@ class RecordsTest {
                 .containsExactly("e2/web01");
     }
 
-    /** Who has stopped one on purpose since the restart wants it off. */
+    /** A machine that a person stopped after the restart must stay off. */
     @Test
     void whatARestartBroughtBackIsNotStartedAgainAfterTheNextShutdown() {
         Kept last = shutdown("last", Duration.ZERO, BOTH, machine("e1", "web01"));
