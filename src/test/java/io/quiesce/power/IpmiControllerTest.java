@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is made of the words of the real {@code ipmitool}, and of the time that it took. */
+/** Tests how the recorded output of {@code ipmitool} and its running time are interpreted. */
 class IpmiControllerTest {
 
     private static final Duration MOMENT = Duration.ofMillis(100);
@@ -233,7 +233,7 @@ class IpmiControllerTest {
                             () -> 0)
                     .ask(PowerRequest.STATE, "a", MOMENT);
 
-            // what ipmitool does by itself is left to it
+            // ADMINISTRATOR is the default of ipmitool, so it is not passed
             assertThat(String.join(" ", sent).contains("-L " + privilege))
                     .isEqualTo(privilege != IpmiPrivilege.ADMINISTRATOR);
         }

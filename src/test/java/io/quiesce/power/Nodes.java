@@ -36,7 +36,7 @@ final class Nodes {
         return new Inventory(List.of(new Cluster("ovs", OpenVStorage.STACK, List.of(node(power)), List.of())));
     }
 
-    /** What a power control says, each time it is asked. */
+    /** Returns a supplier that reads the power state anew on each call. */
     static Supplier<PowerState> reading(PowerControls controls, PowerControl control) {
         PoweredRunner runner = new PoweredRunner(new ScriptedCommandRunner(), with(control), controls);
         return () -> new Power(runner).read(N1);

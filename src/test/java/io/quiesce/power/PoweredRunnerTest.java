@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What is for a shell goes to the shell, whatever else this runner does. */
+/** The runner passes shell commands on, so it must meet the runner contract too. */
 final class PoweredRunnerTest extends CommandRunnerContract {
 
     private final AtomicInteger drawn = new AtomicInteger();

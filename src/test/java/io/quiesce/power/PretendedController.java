@@ -42,7 +42,7 @@ final class PretendedController implements AutoCloseable {
     /** Method and path of each request, in order. */
     final List<String> asked = new CopyOnWriteArrayList<>();
 
-    /** The type of each reset that was asked for, in order, whatever came of it. */
+    /** The type of each requested reset, in order, including failed ones. */
     final List<String> resets = new CopyOnWriteArrayList<>();
 
     /** The values of the header {@code Authorization}, in order, from the requests that had one. */
@@ -51,7 +51,7 @@ final class PretendedController implements AutoCloseable {
     /** The tokens of the sessions that are open, by the path of each. */
     final Map<String, String> sessions = new ConcurrentHashMap<>();
 
-    /** What its systems say about their power; a reset changes it. */
+    /** The power state that the systems report. A reset changes it. */
     volatile String powerState = "Off";
 
     private final AtomicInteger logins = new AtomicInteger();
@@ -115,7 +115,7 @@ final class PretendedController implements AutoCloseable {
         return this;
     }
 
-    /** Has its sessions at another place, and says so. */
+    /** Moves the sessions to another path, which the service root announces. */
     PretendedController hasSessionsAt(String path) {
         answers.put(path, exchange -> logIn(exchange, path));
         answers.remove(SESSIONS);
@@ -131,12 +131,12 @@ final class PretendedController implements AutoCloseable {
                         .collect(Collectors.joining(",", "{\"Members\": [", "]}")));
     }
 
-    /** A system that takes resets, if it says so only of these types; it does at once what it is told, but softly. */
+    /** Adds a system that accepts resets and announces these types, if any. Only On and ForceOff change its power. */
     PretendedController takesResets(String id, String... allowed) {
         return takesResets(id, exchange -> exchange.sendResponseHeaders(204, -1), allowed);
     }
 
-    /** A system whose resets are answered like this. */
+    /** Adds a system whose resets this handler answers. */
     PretendedController takesResets(String id, HttpHandler answer, String... allowed) {
         String target = SYSTEMS + "/" + id + "/Actions/ComputerSystem.Reset";
         handles(SYSTEMS + "/" + id, exchange -> json(exchange, 200, resource(target, allowed)));

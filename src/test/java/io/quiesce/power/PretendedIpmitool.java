@@ -16,7 +16,7 @@ public final class PretendedIpmitool {
     private final Path folder;
     private final Path program;
 
-    /** @param folder where the program {@code ipmitool} is put, with what it keeps */
+    /** @param folder the folder for the program {@code ipmitool} and its recorded calls */
     public PretendedIpmitool(Path folder) {
         this.folder = folder;
         this.program = folder.resolve("ipmitool");
@@ -57,7 +57,7 @@ public final class PretendedIpmitool {
         return Path.of("src/test/resources/outputs").toAbsolutePath();
     }
 
-    /** Shell commands that it runs first, in its folder. */
+    /** Sets shell commands that the program runs first, in its folder. */
     PretendedIpmitool before(String script) {
         write(folder.resolve("before"), script);
         return this;

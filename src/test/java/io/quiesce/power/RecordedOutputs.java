@@ -3,7 +3,7 @@ package io.quiesce.power;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
 
-/** What the real programs answered, to the byte. */
+/** The exact recorded output of the real programs. */
 final class RecordedOutputs {
 
     private RecordedOutputs() {}

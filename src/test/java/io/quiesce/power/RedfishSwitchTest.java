@@ -110,7 +110,7 @@ class RedfishSwitchTest {
         assertThat(controller.resets).isEmpty();
     }
 
-    /** As OpenBMC, AMI, Cray and Supermicro say it. */
+    /** OpenBMC, AMI, Cray and Supermicro announce the types this way. */
     @Test
     void readsTheAllowedTypesWhereTheyAreAResourceOfTheirOwn() {
         String info = SYSTEMS + "/1/ResetActionInfo";
@@ -322,7 +322,7 @@ class RedfishSwitchTest {
         assertThat(controller.sessions).as("the session is closed all the same").isEmpty();
     }
 
-    /** A session is a seat at the controller, and there are few. */
+    /** A controller allows only a few sessions at a time. */
     @Nested
     class Sessions {
 
@@ -344,7 +344,7 @@ class RedfishSwitchTest {
             assertThat(controller.authorizations).isEmpty();
         }
 
-        /** As iDRAC 7 and 8 have them. */
+        /** iDRAC 7 and 8 have their sessions at this path. */
         @Test
         void areOpenedWhereTheServiceSaysTheyAre() {
             String elsewhere = ROOT + "Sessions";
@@ -477,7 +477,7 @@ class RedfishSwitchTest {
         hang(PLENTY.multipliedBy(3));
     }
 
-    /** Until the test is over, or for this long. */
+    /** Blocks until the test is over, or at most this long. */
     private void hang(Duration atMost) {
         try {
             asLongAsItTakes.await(atMost.toMillis(), MILLISECONDS);
@@ -529,7 +529,7 @@ class RedfishSwitchTest {
                 login);
     }
 
-    /** @param question how long one question may take */
+    /** @param question the timeout of one request */
     private static CommandRunner runner(Redfish control, Duration question) {
         return new PoweredRunner(
                 new ScriptedCommandRunner(),

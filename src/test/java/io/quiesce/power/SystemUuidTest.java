@@ -30,7 +30,7 @@ class SystemUuidTest {
         "33221100-5544-7766-8899-aabbccddeeff",
         // as IPMI sends it
         "ffeeddcc-bbaa-9988-7766-554433221100",
-        // what ipmitool makes of either, if it guesses wrong
+        // as ipmitool prints either, if it guesses the wrong byte order
         "ccddeeff-aabb-8899-7766-554433221100",
         "ffeeddcc-bbaa-9988-6677-445500112233"
     })
@@ -38,7 +38,7 @@ class SystemUuidTest {
         assertThat(uuid(other)).isPresent().isEqualTo(uuid(SPELLED));
     }
 
-    /** What the system of one machine and its controller showed, each time. */
+    /** Each pair is the UUID of one real machine, as two sources showed it. */
     @ParameterizedTest
     @CsvSource({
         // nvme-cli against dmidecode, github.com/linux-nvme/libnvme, issue 263
