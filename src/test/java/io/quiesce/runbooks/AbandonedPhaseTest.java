@@ -7,7 +7,7 @@ import org.camunda.bpm.engine.delegate.BpmnError;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Who abandons a phase ends the runbook there: nothing that comes after the phase in the drawing is done. */
+/** Abandoning a phase ends the runbook there. No later phase of the diagram runs. */
 class AbandonedPhaseTest {
 
     private final DryRun run = new DryRun(Shipped.runbook("open-vstorage-shutdown"));

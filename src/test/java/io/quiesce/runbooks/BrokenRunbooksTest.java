@@ -73,7 +73,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Element;
 
-/** Each shipped runbook that was broken in one place is refused by the rule for that, at that place, and by no other. */
+/** Breaks shipped runbooks in one place each. Exactly the matching rule must refuse each, at that place. */
 class BrokenRunbooksTest {
 
     private static final String SHUTDOWN = "open-vstorage-shutdown";
@@ -996,12 +996,12 @@ class BrokenRunbooksTest {
     @Test
     void areThirtyAndMoreAndBreakEachRule() {
         assertThat(mutations()).hasSizeGreaterThanOrEqualTo(30);
-        // whom a deployment is for, and what the engine says of it, does not stand in its files
+        // the files show neither the tenant of a deployment nor the engine's verdict
         Set<Rule> ofFiles = EnumSet.complementOf(EnumSet.of(Rule.TENANT_GIVEN, Rule.REFUSED_BY_ENGINE));
         assertThat(mutations().map(Mutation::rule).collect(Collectors.toSet())).isEqualTo(ofFiles);
     }
 
-    // ---- how they are made
+    // ---- building mutations
 
     private static final String CAMUNDA = "http://camunda.org/schema/1.0/bpmn";
 

@@ -115,7 +115,7 @@ class DecisionIT {
                 .asString()
                 .contains("\"askedBy\":\"olga\"", "\"choice\":\"destroy\"", "what is not saved is lost");
 
-        // whoever may write variables must not become another person by it
+        // writing variables must not let a person pass for another
         runtime.setVariable(run, "force", "{\"askedBy\":\"somebody else\"}");
         tasks.setVariableLocal(task, "force", "{\"comment\":\"all of them are off already\"}");
         assertThat(List.<JsonValue>of(

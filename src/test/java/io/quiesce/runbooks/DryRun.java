@@ -28,7 +28,7 @@ import org.camunda.bpm.engine.task.Task;
  */
 final class DryRun implements AutoCloseable {
 
-    /** More than any way through a diagram has. */
+    /** More jobs than any path through a diagram needs. */
     private static final int MOST_JOBS = 200;
 
     private final Map<String, JavaDelegate> told = new HashMap<>();
@@ -75,7 +75,7 @@ final class DryRun implements AutoCloseable {
         return beans;
     }
 
-    /** What a step does from now on. */
+    /** Sets the behaviour of a step. */
     DryRun tell(String step, JavaDelegate does) {
         told.put(step, does);
         return this;
@@ -147,12 +147,12 @@ final class DryRun implements AutoCloseable {
         throw new AssertionError("the run goes round in circles: " + steps);
     }
 
-    /** The steps that were done, each with the nodes that it was about, in their order. */
+    /** Returns the executed steps in order, each with its nodes. */
     List<String> steps() {
         return List.copyOf(steps);
     }
 
-    /** The id of the end that the run reached; a run that is on has none. */
+    /** Returns the id of the end event that the run reached. Fails if the run has not ended. */
     String end() {
         assertThat(tasks()).isEmpty();
         assertThat(engine.getRuntimeService()
@@ -164,7 +164,7 @@ final class DryRun implements AutoCloseable {
         return variable("outcome");
     }
 
-    /** What a variable of the run itself held last. */
+    /** Returns the last value of a variable of the root process. */
     String variable(String name) {
         return String.valueOf(engine.getHistoryService()
                 .createHistoricVariableInstanceQuery()
@@ -174,7 +174,7 @@ final class DryRun implements AutoCloseable {
                 .getValue());
     }
 
-    /** What became of an element that was reached once. */
+    /** Returns the history of an element that was reached once. */
     HistoricActivityInstance reached(String element) {
         return engine.getHistoryService()
                 .createHistoricActivityInstanceQuery()

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Somebody has copied and changed a runbook of the previous release. Its calls of phases, and the forms that it shows, go on
- * working. The copies of that release lie in the test resources, without their drawings.
+ * A user's edited copy of a runbook of the previous release still works with the current phases and forms. The test
+ * resources hold the diagrams of that release, without their layout.
  */
 class EarlierRunbooksTest {
 

@@ -16,16 +16,16 @@ import org.w3c.dom.Element;
 /**
  * One change of a shipped diagram at one place.
  *
- * @param kind what is done
- * @param at what it is done to: the diagram, and the element by what it is
- * @param resources gives the runbook with the change
+ * @param kind the kind of change
+ * @param at the diagram and the label of the changed element
+ * @param resources supplies the changed runbook
  */
 record Edit(String kind, String at, Supplier<Map<String, String>> resources) {
 
-    /** More of a kind are for the wider profile. */
+    /** The most edits of one kind, unless {@code allTests} is set. */
     private static final int EACH = 6;
 
-    /** Some of each kind, at elements that differ. */
+    /** Picks a few edits of each kind, at different elements. */
     static Stream<Edit> chosen(Stream<Edit> all) {
         if (Boolean.getBoolean("allTests")) {
             return all;
@@ -37,7 +37,7 @@ record Edit(String kind, String at, Supplier<Map<String, String>> resources) {
                 .filter(edit -> kinds.merge(edit.kind, 1, Integer::sum) <= EACH);
     }
 
-    /** What is wrong with the runbook, by the rules of the product. */
+    /** Returns the breaches of the product's rules in the changed runbook. */
     List<Breach> broken() {
         return Shipped.broken(resources.get());
     }
@@ -47,7 +47,7 @@ record Edit(String kind, String at, Supplier<Map<String, String>> resources) {
         return kind + ": " + at;
     }
 
-    /** A file with another text. */
+    /** Returns an edit that replaces the text of a file. */
     static Edit of(String kind, String file, Map<String, String> runbook, String text) {
         Map<String, String> resources = new TreeMap<>(runbook);
         resources.put(file, text);
@@ -65,7 +65,7 @@ record Edit(String kind, String at, Supplier<Map<String, String>> resources) {
         return List.copyOf(diagrams.values());
     }
 
-    /** A diagram within all that is deployed with it. */
+    /** A diagram together with all files of its deployment. */
     record Place(Map<String, String> runbook, String file) {
 
         private String text() {
@@ -77,9 +77,9 @@ record Edit(String kind, String at, Supplier<Map<String, String>> resources) {
         }
 
         /**
-         * The same change at each element where it applies.
+         * Returns the same change for each element where it applies.
          *
-         * @param where which of the elements, in a diagram that is not changed
+         * @param where selects the elements in the unchanged diagram
          */
         Stream<Edit> each(
                 String kind,
@@ -99,7 +99,7 @@ record Edit(String kind, String at, Supplier<Map<String, String>> resources) {
         private Map<String, String> with(String text) {
             Map<String, String> resources = new TreeMap<>(runbook);
             resources.put(file, text);
-            // nobody deploys a phase that nothing calls any more
+            // an editor would not deploy a phase that is no longer called
             resources
                     .keySet()
                     .removeIf(one -> one.endsWith(".bpmn") && !one.equals(file) && isUncalled(resources, one));

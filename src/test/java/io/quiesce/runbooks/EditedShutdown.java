@@ -13,7 +13,7 @@ public final class EditedShutdown {
 
     private static final String FILE = "processes/open-vstorage-shutdown.bpmn";
 
-    /** One of each can stand beside the others, and none asks or waits longer than a test does. */
+    /** These kinds of edit can be combined. None adds a question or wait that would stall a test. */
     private static final List<String> HARMLESS = List.of(
             "another name",
             "another name of a question",
@@ -40,7 +40,7 @@ public final class EditedShutdown {
         return named(resources);
     }
 
-    /** Without the phase that switches the extra nodes off, which the rules cannot tell from that of the masters. */
+    /** Removes the phase that powers off the extra nodes. The rules cannot tell it from the masters' phase. */
     public static Map<String, String> withoutExtras() {
         return named(first(
                 "a phase taken out",

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.identity.User;
 
-/** An editor and an administrator at the application of a test. */
+/** Sends HTTP requests to the application of a test, as an editor or an administrator. */
 final class EngineRest {
 
     private final int port;
@@ -54,7 +54,7 @@ final class EngineRest {
         return answered(request("/engine-rest/" + path, "adam", "administrator").DELETE());
     }
 
-    /** What the administrator's request is answered. */
+    /** Posts as the administrator and returns the response body. */
     JsonNode post(String path, String body) throws IOException {
         return new ObjectMapper()
                 .readTree(answered(request(path, "adam", "administrator")

@@ -16,7 +16,7 @@ import org.w3c.dom.Element;
 /** Edits after which a run could do harm: each kind at each place of the shipped diagrams where it applies. */
 final class HarmfulEdits {
 
-    /** A run without them tells people less, or leaves something down that the next look shows. */
+    /** Without these steps a run only reports less, or leaves something down that the next probe shows. */
     private static final Set<String> NOT_MISSED = Set.of(
             "reportNodeStates",
             "writeBugReport",
@@ -96,7 +96,7 @@ final class HarmfulEdits {
                         place.each(
                                 "a phase taken out",
                                 all("callActivity"),
-                                // what a restart leaves down, its last step shows
+                                // the last step of a restart reports everything that stayed down
                                 (sketch, call) -> !place.is("open-vstorage-restart"),
                                 Sketch::takeOut),
                         place.each(
@@ -110,7 +110,7 @@ final class HarmfulEdits {
                 .flatMap(edits -> edits);
     }
 
-    /** Leads from a question to where its first answer leads, whatever is answered. */
+    /** Routes every answer of a question to the target of its first choice. */
     private static void firstAnswerAlone(Sketch sketch, Element task) {
         boolean endsItsScope = sketch.out(sketch.next(task).orElseThrow()).isEmpty();
         Element asked = endsItsScope ? (Element) task.getParentNode() : task;
@@ -209,7 +209,7 @@ final class HarmfulEdits {
     private static void behindTheAct(Sketch sketch, Element approval) {
         Element gateway = sketch.next(approval).orElseThrow();
         Element first = approved(sketch, gateway);
-        // what only looks whether the plan is old is no act
+        // renewOldPlan only checks the plan and is not an act
         Element act = kind(first).equals("renewOldPlan") ? sketch.next(first).orElseThrow() : first;
         Element behind = sketch.next(act).orElseThrow();
         sketch.in(approval).forEach(flow -> sketch.lead(flow, first));
@@ -244,7 +244,7 @@ final class HarmfulEdits {
                                 "a choice that leads where another one leads",
                                 all("sequenceFlow"),
                                 (sketch, flow) -> isOfAnswer(sketch, flow)
-                                        // who skips may come back to the work, and who does not force does less
+                                        // skipping may lead back to the work, and not forcing only does less
                                         && !flow.getTextContent().matches("(?s).*'(skip|force_boot)'.*")
                                         && !others(sketch, flow).isEmpty(),
                                 (sketch, flow) -> sketch.lead(
@@ -273,7 +273,7 @@ final class HarmfulEdits {
                 .flatMap(edits -> edits);
     }
 
-    /** Whether a flow is taken by what a person answered just before. */
+    /** Whether the answer to the preceding question decides if the flow is taken. */
     private static boolean isOfAnswer(Sketch sketch, Element flow) {
         Element gateway = sketch.source(flow);
         return gateway.getLocalName().equals("exclusiveGateway")
@@ -299,7 +299,7 @@ final class HarmfulEdits {
                         place.each(
                                 "an end that escalates no more",
                                 all("endEvent"),
-                                // the callers of these ask for the outcome too
+                                // the callers of these phases also check the outcome
                                 (sketch, end) -> has(end, "escalationEventDefinition")
                                         && !Set.of("join-cluster", "watch-recovery", "put-groups-back")
                                                 .contains(place.name()),

@@ -31,11 +31,11 @@ class HarmfulEditsTest {
     private static final String NOTHING_TO_CONFIRM =
             "SecondPerson: where nobody asked for force there is nothing to confirm";
 
-    /** Nobody but its editor knows what such a stack needs. The plan is made from the diagram, and whoever approves it reads what is left. */
+    /** Only the editor knows the needs of such a stack. The approver sees the remaining steps in the plan. */
     private static final Pattern OF_ANY_STACK = Pattern.compile(
             "a (step|phase) taken out: (ceph|hosts|wait-until|run-command|shut-down-hosts|switch-on-hosts|st(op|art)-applications).*");
 
-    /** What the rules let pass, and who stops it. */
+    /** The edits that pass the rules, each with the guard that stops it or the reason why it is safe. */
     private static final Map<String, String> STOPPED_BY = Map.ofEntries(
             entry(
                     "a phase taken out: open-vstorage-shutdown, power-off-nodes",

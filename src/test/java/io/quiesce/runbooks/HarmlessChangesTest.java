@@ -15,7 +15,7 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What an editor may change in a shipped runbook without asking anybody. */
+/** The rules accept harmless changes to a shipped runbook. */
 class HarmlessChangesTest {
 
     private static final String HEALTH = "open-vstorage-health-check";

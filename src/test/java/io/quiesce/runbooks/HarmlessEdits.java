@@ -76,7 +76,7 @@ final class HarmlessEdits {
                         place.each(
                                 "a reminder beside a question",
                                 all("userTask"),
-                                // each end of a phase tells its caller something
+                                // each end event of a phase must report an outcome to the caller
                                 (sketch, task) ->
                                         !task.getParentNode().getLocalName().equals("process"),
                                 HarmlessEdits::reminded))
@@ -119,7 +119,7 @@ final class HarmlessEdits {
                 .flatMap(edits -> edits);
     }
 
-    /** A look on a flow to an element; if it fails, the run goes on all the same. */
+    /** Inserts a read-only command before an element. The run continues if the command fails. */
     private static Element read(Sketch sketch, Element before) {
         return command(sketch, before, "command", "df -P /");
     }
@@ -186,7 +186,7 @@ final class HarmlessEdits {
         sketch.condition(sketch.out(asked).get(0), "${planDecision == 'approve'}");
         Element no = sketch.connect(asked, sketch.add(call, "endEvent", "End_NoMore"));
         Element end = sketch.target(no);
-        // within a sub-process an end alone would go on behind it
+        // after a plain end event in a sub-process, the run would continue
         sketch.all("escalationEventDefinition").stream()
                 .findFirst()
                 .ifPresentOrElse(definition -> sketch.escalate(end, definition), () -> sketch.terminate(end));
@@ -210,7 +210,7 @@ final class HarmlessEdits {
                 .flatMap(edits -> edits);
     }
 
-    /** What a form asks beside. */
+    /** Returns edits that add a field to a form. */
     static Stream<Edit> ofForms() {
         return Shipped.RUNBOOKS.stream()
                 .flatMap(

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What an editor may change in the shipped diagrams without asking anybody. */
 class HarmlessEditsTest {
 
     @Test

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** What becomes of an answer while the run goes on beside the task. */
+/** Tests an answer that races with a parallel branch of the run. */
 @InEngine
 class LateAnswerIT {
 
@@ -141,7 +141,7 @@ class LateAnswerIT {
     }
 
     /**
-     * What happens when an answer has changed all that it changes, and has yet to be written.
+     * Runs {@code beside} once, after an answer has made its changes and before they are written.
      *
      * @return how often an answer came that far
      */
@@ -155,7 +155,7 @@ class LateAnswerIT {
         return given;
     }
 
-    /** What the sample sets is of an execution that the answer is about to delete: only a foreign key tells. */
+    /** Sets a variable on an execution that the answer is about to delete. Only a foreign key detects that. */
     private void sampleMoves() {
         String sample = runtime.createExecutionQuery()
                 .processInstanceId(run)

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Which way leads to which end of a leave, and whether the node was asked to leave on it. */
+/** Tests which path leads to which end of a leave, and whether the node was asked to leave on that path. */
 class LeaveEndsTest {
 
     private final DryRun run = new DryRun(Shipped.runbook("vxvm-clean-leave"))

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What people read who are woken up, before they have seen the form. */
+/** Tests the text of a question that people read in a notification, before they see the form. */
 class PlainQuestionTest {
 
     private static TaskQuestion form(String title, List<Part> parts, String... choices) {

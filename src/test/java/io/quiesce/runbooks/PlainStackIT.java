@@ -23,8 +23,8 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /**
- * A runbook for a stack of which Quiesce knows nothing but the word in the inventory, deployed, started, shown and aborted as people
- * do it. {@code test-plain} has p1 and a gateway p2.
+ * Deploys, starts, shows and aborts a runbook for a stack that Quiesce knows only by its name in the inventory. {@code
+ * test-plain} has p1 and a gateway p2.
  */
 @InEngine
 class PlainStackIT {

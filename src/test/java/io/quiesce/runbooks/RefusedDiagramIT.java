@@ -34,7 +34,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** A deployment that breaks a rule is refused at each door, and what is deployed stays as it is. */
+/** Every way of deploying refuses a runbook that breaks a rule, and the deployed version stays unchanged. */
 @InEngine
 @ExtendWith(OutputCaptureExtension.class)
 class RefusedDiagramIT {

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.junit.jupiter.api.Test;
 
-/** Which way leads to which end of a runbook, and what was done on it. The outcome of a run is the id of its end. */
+/** Tests which path leads to which end of a runbook, and its steps. A run's outcome is the id of its end. */
 class RunbookEndsTest {
 
     private static final JavaDelegate SWITCHED_ON = step -> step.setVariable("answerLimit", "PT10M");

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How long the check of a shipped runbook takes: the first of all, and as a rule. */
+/** Measures how long checking a shipped runbook takes, the first time and typically. */
 class RunbookRulesBench {
 
     private static final int ROUNDS = 20;

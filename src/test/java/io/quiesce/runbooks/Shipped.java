@@ -33,7 +33,7 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOutputParameter;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
-/** The runbooks that come with Quiesce, each with all that is deployed with it, and how a test breaks them. */
+/** The shipped runbooks with all their files, and helpers that break them. */
 final class Shipped {
 
     private static final Map<String, String> DIAGRAMS =
@@ -95,12 +95,11 @@ final class Shipped {
                 .resources();
     }
 
-    /** What is wrong with a deployment, by the rules of the product. */
+    /** Returns the breaches of the product's rules in a deployment. */
     static List<Breach> broken(Map<String, String> resources) {
         return broken(submission(resources));
     }
 
-    /** Some files as somebody would hand them in. */
     static Submission submission(Map<String, String> resources) {
         Map<String, FileText> files = new TreeMap<>();
         resources.forEach((name, text) -> files.put(name, FileText.of(text)));
@@ -111,7 +110,7 @@ final class Shipped {
         return RULES.broken(submission);
     }
 
-    /** A file with a text replaced that must be there once. */
+    /** Replaces a text that must occur exactly once in the file. */
     static Map<String, String> swapped(Map<String, String> resources, String file, String old, String other) {
         return edited(resources, file, text -> {
             assertThat(text.split(Pattern.quote(old), -1)).as(old).hasSize(2);

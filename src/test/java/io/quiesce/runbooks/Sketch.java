@@ -18,8 +18,8 @@ import org.w3c.dom.Node;
 import org.xml.sax.InputSource;
 
 /**
- * A diagram in the hands of an editor, without its layout. It is changed as the Modeler changes it: flows go along with the elements
- * that they lead from and to. Elements are found by what they are.
+ * An editable diagram without its layout. As in the Modeler, flows follow the elements that they connect. Elements are
+ * found by their kind.
  */
 final class Sketch {
 
@@ -31,7 +31,7 @@ final class Sketch {
 
     private Sketch(Document document) {
         this.document = document;
-        // what an earlier edit has added keeps its id
+        // new ids must not collide with those of an earlier edit
         this.made = list(document.getDocumentElement(), "*").size();
     }
 
@@ -60,7 +60,7 @@ final class Sketch {
         }
     }
 
-    // ---- what there is
+    // ---- queries
 
     Element process() {
         return all("process").get(0);
@@ -98,7 +98,7 @@ final class Sketch {
         return element.getAttribute("id");
     }
 
-    /** What kind of task, call or event an element is: its step, the process that it calls, or its form. */
+    /** Returns the element's step, called process or form, or else its tag name. */
     static String kind(Element element) {
         return Stream.of(
                         element.getAttributeNS(CAMUNDA, "delegateExpression").replaceAll("[${}]", ""),
@@ -109,7 +109,7 @@ final class Sketch {
                 .orElseGet(element::getLocalName);
     }
 
-    /** Its kind; of a flow its condition, and of a gateway the first one behind it. */
+    /** Returns the element's kind, a flow's condition, or a gateway's first outgoing condition. */
     String label(Element element) {
         if (element.getLocalName().equals("exclusiveGateway")) {
             return out(element).stream()
@@ -185,7 +185,7 @@ final class Sketch {
         return source(flow).getAttribute("default").equals(id(flow));
     }
 
-    // ---- what can be done
+    // ---- edits
 
     void lead(Element flow, Element target) {
         flow.setAttribute("targetRef", id(target));
@@ -243,7 +243,7 @@ final class Sketch {
         erase(node);
     }
 
-    /** Deletes an element, the events at its border, and the flows from them. */
+    /** Deletes an element, its boundary events and their flows. */
     void erase(Element node) {
         all("boundaryEvent").stream()
                 .filter(event -> event.getAttribute("attachedToRef").equals(id(node)))
@@ -257,7 +257,7 @@ final class Sketch {
         node.getParentNode().removeChild(node);
     }
 
-    /** Two neighbours change places. */
+    /** Swaps two neighbours. */
     void swap(Element first, Element second) {
         Element behind = next(second).orElseThrow();
         in(first).forEach(flow -> lead(flow, second));
@@ -265,7 +265,7 @@ final class Sketch {
         lead(out(first).get(0), behind);
     }
 
-    /** Two neighbours are done at the same time. */
+    /** Makes two neighbours run in parallel. */
     void beside(Element first, Element second) {
         Element behind = next(second).orElseThrow();
         Element fork = add(first, "parallelGateway", "Fork");
@@ -278,7 +278,7 @@ final class Sketch {
         connect(fork, second);
         Element over = add(first, "exclusiveGateway", "Over");
         connect(over, join);
-        // what happens at the border of the first led to the second
+        // boundary events of the first element that led to the second must lead to the join
         all("boundaryEvent").stream()
                 .filter(event -> event.getAttribute("attachedToRef").equals(id(first)))
                 .flatMap(event -> out(event).stream())
@@ -321,7 +321,7 @@ final class Sketch {
         event.appendChild(document.createElementNS(BPMN, "bpmn:errorEventDefinition"));
     }
 
-    /** Ends as another end does. */
+    /** Copies the escalation of another end event to this one. */
     void escalate(Element end, Element definition) {
         Element same = (Element) definition.cloneNode(true);
         same.removeAttribute("id");
@@ -344,7 +344,7 @@ final class Sketch {
         scope.appendChild(line);
     }
 
-    /** Makes another kind of element of one, as the wrench in the Modeler does. */
+    /** Changes the type of an element, as the wrench in the Modeler does. */
     void turnInto(String name, Element element) {
         document.renameNode(element, BPMN, "bpmn:" + name);
     }
@@ -374,7 +374,7 @@ final class Sketch {
         flow.appendChild(condition);
     }
 
-    /** A step with texts for its parameters, each a name and a value. */
+    /** Adds a step. The parameters alternate between name and value. */
     Element step(Element beside, String bean, String... parameters) {
         Element task = add(beside, "serviceTask", "Task_New");
         task.setAttributeNS(CAMUNDA, "camunda:delegateExpression", "${" + bean + "}");

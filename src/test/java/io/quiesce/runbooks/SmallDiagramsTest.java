@@ -28,13 +28,13 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperty;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.junit.jupiter.api.Test;
 
-/** What the rules that follow the flow make of shapes that the shipped runbooks do not have. */
+/** Tests the flow rules on shapes that the shipped runbooks do not have. */
 class SmallDiagramsTest {
 
     /** A step that acts on hosts and may fail. */
     private static final String ACTS = "deleteSnapshots";
 
-    /** A step that does neither. */
+    /** A step that neither acts on hosts nor fails. */
     private static final String HARMLESS = "keepShutdownRecord";
 
     // ---- the lease
@@ -403,7 +403,7 @@ class SmallDiagramsTest {
                 .endEvent()
                 .done();
 
-        // the start has no form here, so nothing is said of what it may hand over
+        // without a start form, the rule cannot know which variables the start sets
         assertThat(broken(diagram)).extracting(Breach::rule).doesNotContain(UNDEFINED_VARIABLE);
         assertThat(elements(UNDEFINED_VARIABLE, withStartForm(diagram)))
                 .hasSize(2)

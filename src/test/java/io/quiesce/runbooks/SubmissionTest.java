@@ -27,7 +27,7 @@ class SubmissionTest {
 
     private final Map<String, String> runbook = Shipped.runbook(ASSESS);
 
-    // ---- what people save
+    // ---- files as people save them
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
@@ -81,7 +81,7 @@ class SubmissionTest {
                 .isEqualTo("The process 'watch-recovery', which it calls, is not executable.");
     }
 
-    // ---- whom it is for
+    // ---- tenants
 
     @Test
     void isForNoTenant() {

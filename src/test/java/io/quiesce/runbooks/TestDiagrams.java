@@ -11,8 +11,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
 /**
- * Lets diagrams pass that tests of other things deploy: a step or two, with steps that only tests have. Everything else is checked
- * as in the product.
+ * Exempts the small diagrams of other tests from the rules, because they use test-only steps. All other diagrams are
+ * checked as in the product.
  */
 @TestConfiguration(proxyBeanMethods = false)
 public class TestDiagrams {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** What people type over REST may be longer than the engine's tables keep it. */
+/** Text sent over REST may be longer than the engine's columns allow. */
 @InEngine
 class TextLimitsIT {
 

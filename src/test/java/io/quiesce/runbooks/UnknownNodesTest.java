@@ -27,7 +27,7 @@ import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.builder.AbstractFlowNodeBuilder;
 import org.junit.jupiter.api.Test;
 
-/** Nodes are held against the clusters that the runbook may be started for, and against no others. */
+/** Node names are checked only against the clusters that the runbook may be started for. */
 class UnknownNodesTest {
 
     private static final Cluster OVS = cluster("ovs", OpenVStorage.STACK, "ovs-m1", OpenVStorage.MASTER);
@@ -52,7 +52,7 @@ class UnknownNodesTest {
                 .hasSize(1);
         assertThat(problems(List.of(OVS, VX), calls("open-vstorage-shutdown"), calls("vxvm-rejoin"), phase))
                 .isEmpty();
-        // the rule that it is called by nobody says it all
+        // another rule already reports the uncalled phase
         assertThat(problems(List.of(OVS, VX), phase)).isEmpty();
     }
 

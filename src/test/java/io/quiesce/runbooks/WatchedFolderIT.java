@@ -39,8 +39,8 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Runbooks in a folder are deployed at the start and while the application runs, each once. A start is a new look by the same
- * classes.
+ * Runbooks in a folder are deployed at the start and while the application runs, each once. The tests simulate a start
+ * with a new {@link WatchedFolder}.
  */
 @InEngine
 @TestPropertySource(
@@ -61,7 +61,7 @@ class WatchedFolderIT {
     @TempDir
     static Path watched;
 
-    /** Looked at by hand. */
+    /** Scanned only when a test asks for it. */
     @TempDir
     Path folder;
 
@@ -251,7 +251,7 @@ class WatchedFolderIT {
 
         CompletableFuture.allOf(CompletableFuture.runAsync(one::look), CompletableFuture.runAsync(other::look))
                 .join();
-        // who was told to try later does so now
+        // an engine that was told to retry later retries here
         one.look();
         other.look();
 
@@ -259,7 +259,7 @@ class WatchedFolderIT {
         assertThat(notDeployed.now()).isEmpty();
     }
 
-    /** Else both would deploy, when one has just done so while the other had not looked yet. */
+    /** Otherwise both engines would deploy, if one deploys before the other has noticed. */
     @Test
     void whoeverSawThatNothingWasDeployedIsToldThatAnotherEngineWasFaster() {
         Digests digests = new Digests("files", "content");
@@ -332,7 +332,7 @@ class WatchedFolderIT {
         return ((Outcome.Settled) outcome).deployed();
     }
 
-    /** What an engine does with the folder when it is started. */
+    /** Scans the folder as a starting engine does. */
     private WatchedFolder started() {
         return started(folder);
     }

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A runbook of somebody's own with the shipped phases and forms that it uses, as the watched folder puts them together. */
+/** Bundles a custom runbook with the shipped phases and forms that it uses, as the watched folder does. */
 public final class WholeRunbook {
 
     private WholeRunbook() {}

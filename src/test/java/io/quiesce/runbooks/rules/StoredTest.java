@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Holds the limits against the tables that the engine and Quiesce make. */
+/** Checks the length limits against the tables of the engine and of Quiesce. */
 class StoredTest {
 
     private static final Pattern TABLE =
@@ -30,7 +30,7 @@ class StoredTest {
     private static final Pattern COLUMN = Pattern.compile(
             "(?m)^\\s*(\\w+)\\s+(?:character varying|n?varchar) ?\\((\\d+)\\)", Pattern.CASE_INSENSITIVE);
 
-    /** Where each text goes. A column without a table stands for all columns of its name. */
+    /** The columns that store each text. A column without a table stands for all columns of that name. */
     private static final Map<Stored, List<String>> COLUMNS = Map.ofEntries(
             entry(Stored.FILE_NAME, List.of("act_ge_bytearray.name_", "act_re_procdef.resource_name_")),
             entry(Stored.NAMESPACE, List.of("act_re_procdef.category_")),
