@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What can be started on a cluster now, and why the rest makes no sense. */
+/** Tests which runbooks a cluster offers in its current state, and the reasons given for the others. */
 class ClusterNowTest {
 
     private static final Instant THEN = Instant.parse("2026-03-14T03:00:00Z");

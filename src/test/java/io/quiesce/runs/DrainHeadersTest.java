@@ -17,7 +17,7 @@ class DrainHeadersTest {
 
     private static final Path SCRIPT = Path.of("src/main/resources/static/assets/runs/drain.js");
 
-    /** Who reads the form and the page beside it finds the same words over the same column. */
+    /** People read the form and the run page side by side, so the column headers must match. */
     @ParameterizedTest
     @CsvSource({
         "'virtual-machines', decide-long-vm-drain",

@@ -30,7 +30,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** What is left of runs that ended long ago. */
+/** Tests the clean-up of runs that ended long ago. */
 @InEngine
 class OldRunsIT {
 
@@ -123,7 +123,7 @@ class OldRunsIT {
         old.remove(NOW.minus(Duration.ofDays(days)));
     }
 
-    /** The tables that have rows of a run, whoever has made them. */
+    /** Returns the tables, ours or the engine's, that have rows of the run. */
     private List<String> tablesWith(String run) {
         record Column(String table, String name) {}
         List<Column> columns = jdbc.sql(
@@ -184,7 +184,7 @@ class OldRunsIT {
                 .isLessThanOrEqualTo(bytes);
     }
 
-    /** Whoever adds a table with evidence of runs adds it to the clean-up, too. */
+    /** Fails if a new table with evidence of runs is missing from the clean-up. */
     @Test
     void everyTableWithEvidenceOfRunsIsCleanedUp() {
         assertThat(jdbc.sql("select lower(table_name) from information_schema.columns"

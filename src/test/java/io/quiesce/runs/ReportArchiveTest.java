@@ -37,7 +37,7 @@ class ReportArchiveTest {
         assertThat(new String(zip.readAllBytes(), StandardCharsets.UTF_8)).isEqualTo(text);
     }
 
-    /** Changes only when the format does: then nobody can tell any more that a file is the one which a record names. */
+    /** The digest changes only with the format. Archives would then no longer match the digests in old records. */
     @Test
     void isTheSameByteForByteWhereverItIsMade() {
         TimeZone here = TimeZone.getDefault();

@@ -512,7 +512,7 @@ class RunsIT {
                 .toList();
     }
 
-    /** The words of commands can be searched a moment after the commands. */
+    /** Commands become searchable a moment after they have run. */
     private void awaitWords() {
         await().atMost(PATIENCE)
                 .until(() -> jdbc.sql("select count(*) from unread_command")
@@ -819,7 +819,7 @@ class RunsIT {
         assertThat(get("olga", "/runs/no-such-run/events").statusCode()).isEqualTo(404);
     }
 
-    /** What an onlooker is told; each event is awaited for long enough. */
+    /** Reads the event stream of a run page, with a generous timeout for each event. */
     private final class Events implements AutoCloseable {
 
         private static final String OVER = "";
@@ -858,7 +858,7 @@ class RunsIT {
             try {
                 line.close();
             } catch (IOException closedAlready) {
-                // whoever told has gone first
+                // the server closed the stream first
             }
         }
     }
@@ -1282,7 +1282,7 @@ class RunsIT {
         String run = start("because", "ovs-lab/ovs-m1");
         runtime.createIncident("stepOutcome", task(run, "Task_Ask").getExecutionId(), "", "no broom <b>anywhere</b>");
 
-        // other tests leave questions that wait longer
+        // other tests leave older questions open
         String front = get("olga", "/?all=true").body();
 
         assertThat(front)
@@ -1407,7 +1407,7 @@ class RunsIT {
     void breaksOffARecordThatCannotBeReadToItsEnd() {
         String run = start("because");
         sent(run, new ScriptedCommandRunner().when("df").prints("4096"), "df");
-        // so much that the beginning has left the server when the outputs are asked for
+        // enough data that the response has begun before the server queries the outputs
         for (int note = 0; note < 5; note++) {
             transcript.note(run, "x".repeat(4000));
         }
@@ -1451,7 +1451,7 @@ class RunsIT {
         assertThat(live.at("/decisionCount").asInt()).isEqualTo(1);
     }
 
-    /** A page that names none makes a browser ask for {@code /favicon.ico}, which is not there. */
+    /** Without an icon link, a browser requests {@code /favicon.ico}, which does not exist. */
     @ParameterizedTest
     @ValueSource(strings = {"/", "/login", "/runs", "/runs/no-such-run"})
     void namesAnIconOnEachPage(String page) {

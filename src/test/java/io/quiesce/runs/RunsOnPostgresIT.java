@@ -2,6 +2,5 @@ package io.quiesce.runs;
 
 import io.quiesce.OnPostgres;
 
-/** The run pages, on a PostgreSQL. */
 @OnPostgres
 final class RunsOnPostgresIT extends RunsIT {}

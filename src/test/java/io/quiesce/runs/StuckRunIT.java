@@ -44,7 +44,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Whatever breaks in a run, or after it was deleted, is seen on its page, and a person can do something about it there. */
+/** The run page shows any fault during a run or after its deletion, and lets a person act on it. */
 @InEngine
 class StuckRunIT {
 
@@ -194,7 +194,7 @@ class StuckRunIT {
         assertThat(notes(run)).contains("The run was deleted by adam: wrong cluster");
     }
 
-    /** A run that holds its cluster and is at work, and whose record cannot be read by whoever cleans up after it. */
+    /** Starts a run that holds its lease and hangs in a step. Its record is corrupt, so its clean-up will fail. */
     private String held(String script) {
         Hang hang = steps.hanging(Outcome.done());
         steps.tell(script, hang);

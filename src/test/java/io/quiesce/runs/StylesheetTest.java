@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StylesheetTest {
 
-    /** Tasklist's own page says no charset for what it loads: a letter beyond ASCII comes out as two others there. */
+    /** Tasklist declares no charset for the files that it loads, so non-ASCII characters come out garbled. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** Only so many steps are at work at the same time, and whoever looks at a run that waits learns why. */
+/** The number of concurrent steps is limited. The page of a waiting run says why it waits. */
 @InEngine
 class WaitingTurnIT {
 

@@ -25,7 +25,7 @@ class WhereaboutsTest {
         engine.close();
     }
 
-    /** Whoever catches the escalation cancels the end that raised it. */
+    /** Catching the escalation cancels the end event that raised it. */
     @Test
     void anEndThatEscalatesWasReachedAndNotInterrupted() {
         engine.getRepositoryService()
