@@ -103,7 +103,7 @@ class AbortAndDeletionIT extends ScenarioIT {
     private Run runIn(Phase phase) {
         phase.keepThere.accept(hosts);
         Run run = phase.approved ? startAndApprove() : start(SHUTDOWN);
-        // only what is broken takes so long, whatever else a machine is busy with
+        // only a broken run takes this long, even on a busy machine
         await().atMost(Duration.ofMinutes(4))
                 .pollInterval(Duration.ofMillis(50))
                 .until(() -> phase.reached.test(new Scenario(run, hosts)));

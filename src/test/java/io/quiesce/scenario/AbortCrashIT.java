@@ -26,14 +26,14 @@ import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** The engine is killed between the click that stops a run and the kill on its hosts: the next one does it, within seconds. */
+/** The engine dies before it kills the processes of a stopped run. The next engine kills them within seconds. */
 @Tag("matrix")
 class AbortCrashIT {
 
     private static final Logger log = LoggerFactory.getLogger(AbortCrashIT.class);
     private static final String SILENT = "ovs-e2";
 
-    /** How a person stops a run, and the step that then ends what runs on hosts. */
+    /** A way to stop a run, with the step that then kills the run's processes on the hosts. */
     enum Door {
         ABORT("Task_CleanUpAfterAbort", run -> run.abort("operator", "called off")),
         DECISION("Task_CleanUpAfterAbandon", run -> run.decide("operator", "Task_DecideLongVmDrain", "abandon")),
@@ -84,7 +84,7 @@ class AbortCrashIT {
         try {
             door.opens.accept(run);
         } catch (UncheckedIOException killed) {
-            // before it had answered
+            // the engine died before it answered
         }
         first.awaitEnd();
         assertThat(stubborn.alive()).as("the kill was not sent").isEqualTo(before);
@@ -111,7 +111,7 @@ class AbortCrashIT {
                 InventoryFile.read(directory.resolve("lab/inventory.yml"), Stacks.KNOWN), SshSettings.DEFAULTS);
     }
 
-    /** Is killed as soon as the step has begun, unless one before it was. */
+    /** Starts an engine that is killed when the step begins, unless an earlier engine was killed there. */
     private Forked engine(Door door) {
         return processes.own(Forked.engine(
                 directory,

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A run is stopped, by whichever door: what it has left on its hosts is gone within seconds, or the record names the host. */
+/** However a run is stopped, its processes on the hosts end within seconds, or the record names the host. */
 @Tag("matrix")
 @Tag("ci")
 class AbortOnHostsIT extends ScenarioIT {
@@ -145,7 +145,7 @@ class AbortOnHostsIT extends ScenarioIT {
                         .toList());
     }
 
-    /** A node that takes commands and never answers keeps nobody else waiting, and what it was at is not forgotten. */
+    /** A node that accepts commands and never answers delays no other node. Its open act stays on record. */
     @Test
     void anActOnANodeThatCannotBeAskedIsNamedAndKeepsTheClusterUntilAnAdministratorHasLooked() {
         hosts.fault("ovs-e1", "drops-line", Map.of("match", "v shutdown", "when", "during", "count", 100));
@@ -176,7 +176,7 @@ class AbortOnHostsIT extends ScenarioIT {
         hosts.mend("ovs-e1", "unreachable");
     }
 
-    /** It may do so at any moment, and another run must not be at the cluster then. */
+    /** The node may go off at any moment, and no other run must be working on the cluster then. */
     @Test
     void aNodeThatWasAskedToGoOffAndIsSilentKeepsTheCluster() {
         hosts.fault("ovs-e1", "ignores-shutdown", Map.of());

@@ -21,7 +21,7 @@ import org.openqa.selenium.WebElement;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** A run that needs a person finds one, in a real browser: its question is read, answered, withdrawn and taken over there. */
+/** The question of a run is read, answered, withdrawn and taken over in a real browser. */
 @InEngine
 class AskedInBrowserIT {
 
@@ -115,7 +115,7 @@ class AskedInBrowserIT {
         pages.open(port, "/runs/" + run);
         pages.sees(QUESTION, "Confirm force");
 
-        // as the step does that finds nothing left
+        // imitates the step that finds the drain finished
         runtime.setVariable(run, "drained", true);
         runtime.createMessageCorrelation("AskDrained").processInstanceId(run).correlate();
 
@@ -162,7 +162,7 @@ class AskedInBrowserIT {
         By row = By.xpath("//tr[.//a[contains(@href, '" + run + "')]]");
         pages.sees(row, "Waits for a person");
 
-        // as a step does that refuses to stop a server
+        // imitates a step that refuses to stop a server
         runtime.setVariable(run, "keptOnline", "ovs-e2 is off.");
         answer("nina", Map.of("decision", "wait"));
         tasks.complete(task());

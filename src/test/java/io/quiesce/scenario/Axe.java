@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import org.openqa.selenium.remote.RemoteWebDriver;
 
-/** Asks axe whether a page can be used by everybody. */
+/** Checks the accessibility of a page with axe. */
 final class Axe {
 
     private static final String SCRIPT = script();
@@ -18,12 +18,12 @@ final class Axe {
     private Axe() {}
 
     /**
-     * Nothing that axe calls serious or critical; what it is, and where, is said otherwise.
+     * Fails, naming the rule and the element, if axe finds a serious or critical violation.
      *
-     * @param leftOut selectors of what somebody else has made
+     * @param leftOut selectors of third-party elements to exclude
      */
     static void findsNothingSerious(RemoteWebDriver driver, String... leftOut) {
-        // not by an element: the page's policy lets no other script in
+        // the page's content security policy would block a script element
         driver.executeScript(SCRIPT);
         Object found = driver.executeAsyncScript(
                 "const [leftOut, done] = arguments; axe.run({ exclude: leftOut.map(each => [each]) }, { resultTypes: ['violations'] })"

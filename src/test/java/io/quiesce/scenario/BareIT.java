@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** A cluster of two nodes without a monitor: applications, mounts and membership are all asked for by the runbooks themselves. */
+/** Two nodes without a cluster monitor, so the runbooks control applications, mounts and membership directly. */
 @Tag("matrix")
 class BareIT extends VxScenarioIT {
 
@@ -116,7 +116,7 @@ class BareIT extends VxScenarioIT {
         assertThat(happened("left cluster")).containsExactly("vb-2");
     }
 
-    /** The one refusal that time mends: nobody is asked, and the node is asked to join anew. */
+    /** Only this refusal passes with time, so the step retries the join without asking a person. */
     @Tag("ci")
     @Test
     void aNodeThatIsTurnedAwayWhileTheOthersRecoverIsAskedAgain() {
@@ -163,7 +163,7 @@ class BareIT extends VxScenarioIT {
         awaitUntil(() -> samples(run, "leave").size() > looks && pause(run) != null);
     }
 
-    /** How long the run is put off from its last look to its next; null while it looks. */
+    /** Returns the pause between the run's last probe and its next, or null during a probe. */
     private Duration pause(Run run) {
         return jdbc
                 .sql("select due_at, (select max(ended_at) from command where root_id = work.root_id) as looked"

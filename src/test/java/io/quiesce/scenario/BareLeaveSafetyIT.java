@@ -136,9 +136,9 @@ class BareLeaveSafetyIT extends VxScenarioIT {
         assertAskedOnce("vb-2");
     }
 
-    // Before it is asked
+    // Before the node is asked to leave
 
-    /** A leave that is kept from being sent by another reconfiguration, which has begun while it drained. */
+    /** Returns a run whose leave is held back by another reconfiguration that began during the drain. */
     private Run heldUp(Map<String, Object> settings) {
         hosts.fault("vb-2", "process-holder", Map.of("target", "datadg/journal", "command", "dd"));
         Run run = leaving("vb-2", settings);
@@ -201,7 +201,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
 
         assertEnd(run, "End_NodeHasLeftNotCleanly");
         assertThat(happened("left cluster uncleanly")).containsExactly("vb-2");
-        // the lab writes an effect down a moment after the state in which a look may find it
+        // the lab records an effect a moment after a probe can see the new state
         awaitEffect("resync done");
         assertThat(happened("resync done")).containsExactly("datadg/journal");
         assertThat(lastSample(run, "recovery")).isEqualTo("[]");
@@ -328,7 +328,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
 
     // Refused by the node
 
-    /** Two people agreed that it leaves although a volume is open, and it does not. */
+    /** Two people agree to a leave with an open volume, but the node refuses. */
     private Run refused(int afterSeconds) {
         hosts.fault("vb-2", "stopnode-refuses", Map.of("seconds", afterSeconds));
         hosts.fault("vb-2", "process-holder", Map.of("target", "datadg/journal", "command", "dd"));
@@ -364,9 +364,9 @@ class BareLeaveSafetyIT extends VxScenarioIT {
         assertAskedOnce("vb-2");
     }
 
-    // What the plan says
+    // Blocked plans
 
-    /** What a plan is blocked by, where it is, and a word of the sentence that refuses it. */
+    /** A fault that blocks the plan, with its node and part of the refusal message. */
     enum Obstacle {
         NO_CONFIGURATION("vb-2", "vxconfigd-disabled", Map.of(), "vxconfigd is disabled"),
         SERVICEGUARD("vb-2", "serviceguard", Map.of(), "Serviceguard controls CVM"),
@@ -479,7 +479,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
         assertThat(hosts.effects("forced unmount")).isEmpty();
     }
 
-    // Aborted before
+    // Aborted before the leave
 
     /** Where a leave is when it is aborted, and how it is kept there. */
     enum Phase {

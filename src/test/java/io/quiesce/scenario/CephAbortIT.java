@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Somebody aborts a run on Ceph: it tells what it leaves behind, and the next run goes on from there. */
+/** An aborted Ceph run reports the state that it leaves behind, and the next run continues from there. */
 class CephAbortIT extends CephScenarioIT {
 
     private void aborted(Run run, String end) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** People decide where a run on Ceph cannot go on by itself, and just this is done. */
+/** When a Ceph run cannot continue by itself, people decide, and the run does exactly as they decided. */
 @Tag("matrix")
 class CephDecisionsIT extends CephScenarioIT {
 
@@ -29,12 +29,12 @@ class CephDecisionsIT extends CephScenarioIT {
         clock.putRight();
     }
 
-    /** The line to a node breaks before it hears of commands with these words. */
+    /** Drops the connection before the node receives any command that contains these words. */
     private void isNotHeard(String node, String words) {
         hosts.fault(node, "drops-line", Map.of("match", words, "when", "before", "count", 1000));
     }
 
-    /** Lets the time of a step pass that tries again and again. */
+    /** Advances the clock past the time limit of a step that keeps retrying. */
     private void lastsTooLong(Run run, String step) {
         lastsTooLong(run, step, 3);
     }
@@ -61,7 +61,7 @@ class CephDecisionsIT extends CephScenarioIT {
         run.decide("operator", "Task_ResolveFailure", decision);
     }
 
-    /** As if a person had let it lie. */
+    /** Ages the plan, as if the approval had waited for 16 minutes. */
     private void growsOld(Run run) {
         run.awaitTask("Task_ApprovePlan");
         jdbc.sql("update plan set made_at = ? where root_id = ?")

@@ -36,7 +36,7 @@ abstract class CephScenarioIT extends ScenarioIT {
         assertThat(leases()).isZero();
     }
 
-    /** Waits until a person is asked whether to wait on for this; before, the same may have been asked about something else. */
+    /** Waits until the long-wait question names {@code what}. An earlier one may have named something else. */
     void awaitLeft(Run run, String what) {
         await().atMost(Duration.ofMinutes(4)).untilAsserted(() -> assertThat(
                         run.shown("Task_DecideLongWait", "drain").toString())

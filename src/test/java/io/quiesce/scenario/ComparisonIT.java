@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 
-/** What differs from before a shutdown, as the hosts themselves tell it. */
+/** Compares the live state of the hosts with the record from before a shutdown. */
 @Tag("matrix")
 class ComparisonIT extends ScenarioIT {
 
@@ -51,7 +51,7 @@ class ComparisonIT extends ScenarioIT {
     @Autowired
     ObjectMapper json;
 
-    /** A run that holds the cluster; its survey says how all is before anything happens. */
+    /** A run that holds the lease. Its survey records the initial state. */
     private Run run;
 
     @BeforeEach

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What the management controllers of the hosts add to what the network shows. */
+/** Management controllers reveal power states that the network alone does not show. */
 @Tag("matrix")
 class ControllersIT extends ScenarioIT {
 

@@ -70,7 +70,7 @@ class CrashIT {
                 Forked.engine(directory, "--quiesce.drain.stuck-after=30s", "--quiesce.drain.down-within=45s"));
     }
 
-    /** No command reaches a host before its line is kept, whatever happens to the engine right after. */
+    /** Every command is in the transcript before it reaches a host, even if the engine dies right after. */
     private Set<String> idsInTheTranscript() {
         return database()
                 .sql("select command_id from command")
@@ -78,7 +78,7 @@ class CrashIT {
                 .set();
     }
 
-    /** The engine's database; only while no engine has it. */
+    /** Opens the engine's database. Use it only while no engine runs. */
     private JdbcClient database() {
         return JdbcClient.create(new DriverManagerDataSource(Forked.database(directory), "sa", ""));
     }
@@ -99,7 +99,7 @@ class CrashIT {
         return new Run(port, answer.body().path("id").asText());
     }
 
-    /** Waits for the first of these effects on any node; the hosts' own files say it sooner than their HTTP. */
+    /** Waits for this effect on any node. The lab's files show it sooner than its HTTP API. */
     private void awaitAny(String effect) {
         await().atMost(Duration.ofMinutes(2))
                 .pollDelay(Duration.ZERO)

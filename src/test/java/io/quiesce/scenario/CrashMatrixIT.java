@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Kills the engine at each step of each runbook, at each moment, and at any time, and compares what was done on the hosts
- * with what is done when nobody harms it. Takes hours: {@code mvn -Pcrash verify}, as often as it takes, goes on where it was
- * broken off. With {@code -Dvoyages=REGEX} only those of such a name are gone.
+ * Kills the engine at each moment of each step of each runbook, and at random times. Compares the effects on the hosts
+ * with those of an unharmed engine. This takes hours; {@code mvn -Pcrash verify} resumes where it stopped. {@code
+ * -Dvoyages=REGEX} selects voyages by name.
  */
 @Tag("crash")
 class CrashMatrixIT {
@@ -69,7 +69,7 @@ class CrashMatrixIT {
         }
     }
 
-    /** Engines that are killed at any time, so many in each voyage. */
+    /** Voyages whose engines are killed at random times, {@code deaths} times in each. */
     private record Random(String name, Store store, int number, int deaths) {}
 
     private static final List<Random> RANDOM = List.of(
@@ -108,7 +108,7 @@ class CrashMatrixIT {
         });
     }
 
-    /** Goes a round, and again for those steps that were not reached, or over before their engine was dead. */
+    /** Runs a round, and repeats it for the steps that were not reached or ended before the kill. */
     private Line gone(Round round, Line unharmed) throws IOException {
         Line line = gone(round.name(), round.plan(unharmed, Set.of()), round.column);
         Set<String> missed = without(CrashPage.steps(), line.killed());

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** {@code docs/crash-matrix.md}: what came of the voyages, each table for the last version of which it is whole. */
+/** Writes {@code docs/crash-matrix.md}. Each table shows the last version with complete results. */
 final class CrashPage {
 
     private static final Path PAGE = Path.of("docs/crash-matrix.md");
@@ -42,7 +42,7 @@ final class CrashPage {
         Files.writeString(PAGE, text(results.all(), results.ofVersion()));
     }
 
-    /** @param all of every version, the oldest first */
+    /** @param all the results of all versions, oldest first */
     static String text(List<Line> all, String today) {
         String ofSteps = lastWhole(all, today, lines -> poor(lines) == 0);
         String atAnyTime = lastWhole(

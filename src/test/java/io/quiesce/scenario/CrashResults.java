@@ -26,15 +26,15 @@ import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 
 /**
- * What came of the voyages so far, a line of a file each, so that a matrix that takes hours can be broken off and gone on
- * with. Each counts for the version of the product that it was gone with.
+ * Stores the result of each voyage as a line of a file, so that the hours-long matrix can be resumed. A result counts
+ * only for the product version that it ran against.
  */
 final class CrashResults {
 
     private static final Path FILE = Path.of("docs/crash-matrix.jsonl");
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** They send no command: what is known of the rest stays true when they change. */
+    /** The pages send no commands, so results stay valid when they change. */
     private static final List<Path> PAGES = List.of(
             Path.of("src/main/java/io/quiesce/runs"),
             Path.of("src/main/resources/static"),
@@ -46,14 +46,14 @@ final class CrashResults {
     private final String version = version();
 
     /**
-     * What came of one voyage.
+     * The result of one voyage.
      *
      * @param voyage how engines were killed
-     * @param moment in the words of the matrix; empty where none was chosen
-     * @param killed steps that died with an engine, in this order
+     * @param moment the column of the matrix; empty if no moment was chosen
+     * @param killed the steps at which an engine died, in order
      * @param acting steps that sent an act
      * @param visited steps that were reached
-     * @param effects of the voyage with which the others are compared; of the others only how they differ is kept
+     * @param effects the effects of the unharmed voyage; other voyages keep only their differences
      * @param slowestTakeOver in milliseconds, where several engines shared a database
      */
     record Line(
@@ -97,7 +97,7 @@ final class CrashResults {
         return line;
     }
 
-    /** Those of every version, the oldest first. */
+    /** Returns the results of all versions, oldest first. */
     synchronized List<Line> all() {
         if (!Files.exists(FILE)) {
             return List.of();
@@ -111,7 +111,7 @@ final class CrashResults {
         return lines;
     }
 
-    /** The last one of this name and version, if it went well. */
+    /** Returns the last faultless result of this voyage for the current version. */
     Optional<Line> done(String voyage) {
         return all().stream()
                 .filter(line -> line.version().equals(version)
@@ -128,7 +128,7 @@ final class CrashResults {
         }
     }
 
-    /** A digest of all that the product is made of but for its pages. */
+    /** Returns a digest of the product's sources, without its pages. */
     private static String version() {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -167,7 +167,7 @@ final class CrashResults {
         BpmnModelInstance model =
                 Bpmn.readModelFromFile(Path.of("processes", process + ".bpmn").toFile());
         for (ServiceTask task : model.getModelElementsByType(ServiceTask.class)) {
-            // an abort ends the whole run: where the process is called, its own way of doing so is never gone
+            // an abort ends the whole run, so the abort handler of a called process never runs
             boolean onAbort = task.getParentElement() instanceof SubProcess parent && parent.triggeredByEvent();
             if (process.equals(runbook) || !onAbort) {
                 steps.add(process + "/" + task.getId());

@@ -56,7 +56,7 @@ class CrashSliceIT {
         assertThat(result.effects().values()).as("each effect once").containsOnly(1L);
     }
 
-    /** What cannot fail proves nothing. A machine that heeds nobody looks after the kill as if it had never been asked. */
+    /** Proves that the check can fail. After the kill, a machine that ignores requests looks as if never asked. */
     @Tag("matrix")
     @Test
     void withoutTheGuardOfLaunchesAnActIsDoneTwiceAndThatIsSeen() {

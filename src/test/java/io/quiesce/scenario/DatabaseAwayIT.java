@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("matrix")
 class DatabaseAwayIT {
 
-    /** How what has been sent already may still end. */
+    /** The time in which commands that were already sent may still finish. */
     private static final Duration GRACE = Duration.ofSeconds(7);
 
     private static final Duration BACK_WITHIN = Duration.ofSeconds(45);
@@ -72,7 +72,7 @@ class DatabaseAwayIT {
         away(loss, Duration.ofSeconds(60));
     }
 
-    /** All heartbeats are old then: the one that is back first must not take the other for dead. */
+    /** Both heartbeats are then stale. The engine that reconnects first must not take the other for dead. */
     @Test
     void twoEnginesThatBothLostItLeaveEachOtherWhatTheyAreAt() throws IOException {
         try (Wire second = new Wire(shared.postgres().port())) {

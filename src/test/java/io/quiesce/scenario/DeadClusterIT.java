@@ -158,7 +158,7 @@ class DeadClusterIT {
                 millis.size(),
                 millis.get(millis.size() / 2),
                 millis.get(millis.size() - 1));
-        // a single one may have to wait for a processor
+        // a single request may have to wait for a processor
         assertThat(Duration.ofMillis(millis.get(millis.size() * 95 / 100))).isLessThan(PROMPT);
 
         wires.forEach(Wire::mend);
@@ -193,7 +193,7 @@ class DeadClusterIT {
                 .single();
     }
 
-    /** What people wait for while they look at runs and tasks. */
+    /** Measures the response times for the lists of runs and tasks. */
     private List<Long> answerMillis(AtomicBoolean looking) {
         List<Long> millis = new ArrayList<>();
         Desk auditor = new Desk(port, "auditor");

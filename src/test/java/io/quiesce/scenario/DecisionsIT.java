@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What people decide when something is wrong, and that just this is done. */
+/** When something goes wrong, people decide, and the run does exactly as they decided. */
 @Tag("matrix")
 class DecisionsIT extends ScenarioIT {
 
@@ -55,7 +55,7 @@ class DecisionsIT extends ScenarioIT {
         assertThat(run.end()).isEqualTo("End_PlanWasRejected");
     }
 
-    /** The names of what was on the screen at each decision of a run. */
+    /** Returns the names of the values that were shown at each decision of a run. */
     private List<List<String>> shown(Run run) {
         Desk auditor = new Desk(port, "auditor");
         return jdbc

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 
-/** One person, or nobody in particular, who speaks HTTP with the application. */
+/** An HTTP client for the application, logged in as one person or anonymous. */
 final class Desk {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -28,7 +28,7 @@ final class Desk {
         this.person = person;
     }
 
-    /** An answer: its status and its body as JSON, or as a JSON text if it is none. */
+    /** An HTTP response. A body that is not JSON becomes a JSON string. */
     record Answer(int status, JsonNode body) {
         boolean ok() {
             return status / 100 == 2;
@@ -55,7 +55,7 @@ final class Desk {
         return send("DELETE", path, null);
     }
 
-    /** A file as it is; an answer other than 200 is an error of the test. */
+    /** Downloads a file. Any status other than 200 fails the test. */
     byte[] file(String path) {
         HttpResponse<byte[]> response = exchange("GET", path, null, HttpResponse.BodyHandlers.ofByteArray());
         if (response.statusCode() != 200) {

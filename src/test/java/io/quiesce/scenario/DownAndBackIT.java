@@ -14,7 +14,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
-/** An environment is shut down and comes back: what its hosts tell of it, and what people read of it afterwards. */
+/** Shuts an environment down and restarts it, then checks the effects on the hosts and the run pages. */
 class DownAndBackIT extends SharedRunIT {
 
     @RegisterExtension
@@ -118,7 +118,7 @@ class DownAndBackIT extends SharedRunIT {
         pages.see(By.cssSelector(".q-grid tbody tr:nth-child(3) .q-cell")).click();
         assertThat(pages.see(By.cssSelector("#command-search [name=node]")).getDomProperty("value"))
                 .isEqualTo(pages.text(By.cssSelector(".q-grid tbody tr:nth-child(3) th")));
-        // there before anybody unfolds it, so that it is printed
+        // the details are filled before they are unfolded, so that they get printed
         pages.waitUntil(page -> !page.findElements(By.cssSelector("#decisions .q-more[data-filled]"))
                 .isEmpty());
         pages.see(By.cssSelector("#decisions details summary")).click();
@@ -130,7 +130,7 @@ class DownAndBackIT extends SharedRunIT {
         pages.openRecord(port, shutdown, directory);
         pages.sees(By.id("state"), "Environment is off");
         pages.waitUntil(page -> pages.text(By.id("command-count")).endsWith(Long.toString(commands(shutdown))));
-        // what a fast node has flushed before the first look is no drain any more
+        // if the flush ends before the first sample, the page shows no drain
         pages.waitUntil(
                 page -> pages.text(By.id("drain")).matches("(?s).*(volumes? \\(|There was nothing to wait for \\().*"));
         pages.waitUntil(page -> page.findElements(By.cssSelector(".q-canvas .djs-connection.q-taken"))

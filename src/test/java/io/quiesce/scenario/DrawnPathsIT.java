@@ -27,15 +27,15 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.JavascriptExecutor;
 
 /**
- * Opens the record of every run that a scenario has brought to its end, and compares the path that is drawn with the one that was
- * written down, and that one with the engine's own history of what was left in the ordinary way.
+ * Opens the record of every run that a scenario finished. Compares the drawn path with the recorded path, and the
+ * recorded path with the activities that the engine completed normally.
  */
 @Tag("matrix")
 class DrawnPathsIT {
 
     static final Path RECORDS = Path.of("target/records");
 
-    /** What the transcript says was taken: sequence flows by process instance. */
+    /** Reads the recorded sequence flows by process instance. */
     private static final String WRITTEN =
             """
             const written = {};
@@ -97,7 +97,7 @@ class DrawnPathsIT {
                 .hasSizeGreaterThan(200);
     }
 
-    /** What was left in the ordinary way although no flow into it was taken; there must be a way to everything that has one. */
+    /** Returns the normally completed elements that have incoming flows, none of which was recorded as taken. */
     private static List<String> unexplained(JsonNode record) {
         List<String> unexplained = new ArrayList<>();
         for (JsonNode instance : record.at("/run/instances")) {

@@ -39,7 +39,7 @@ import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/editing.md}, done as it says: what is changed, filled in and answered is read from the page. */
+/** Follows {@code docs/editing.md}. The edits, field values and expected answers are read from that page. */
 class EditingIT extends ScenarioIT {
 
     private static final Path DRAWN = Path.of("target/editing");
@@ -166,9 +166,9 @@ class EditingIT extends ScenarioIT {
         throw new AssertionError("no template is called " + template);
     }
 
-    /** Deploys what the watched folder would; answers what the engine said. */
+    /** Deploys the files that the watched folder would, and returns the engine's response. */
     private JsonNode deployed(String id, BpmnModelInstance diagram, int status) throws IOException {
-        // for a watched folder, by which the same can be tried on real hosts
+        // keeps a copy, which can be tried on real hosts through a watched folder
         Files.createDirectories(DRAWN);
         Files.writeString(DRAWN.resolve(id + ".bpmn"), Bpmn.convertToString(diagram));
         Map<String, String> files = WholeRunbook.of(id, Bpmn.convertToString(diagram));
@@ -239,7 +239,7 @@ class EditingIT extends ScenarioIT {
             return rows;
         }
 
-        /** What the engine is said to answer. */
+        /** Returns the engine's response as the page quotes it. */
         String answer() {
             Matcher answer = Pattern.compile("(?s)```text\n(.*?)\n```").matcher(text);
             assertThat(answer.find()).isTrue();

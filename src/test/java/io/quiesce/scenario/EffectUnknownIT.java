@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A run that is deleted past its point of no return: nothing of it is ended, and its cluster is not given to anybody else. */
+/** Deleting a run past its point of no return kills none of its commands and keeps its lease. */
 @Tag("matrix")
 class EffectUnknownIT extends VxScenarioIT {
 

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The nodes of the lab's first cluster, moved away: each behind a {@link Wire}. Whoever takes the inventory from here
- * reaches them that way, with the host keys they have; their management controllers stay where they are.
+ * Puts each node of the lab's first cluster behind a {@link Wire}. The inventory written here reaches the nodes through
+ * the wires, with their own host keys. The management controllers are still reached directly.
  */
 final class FarNodes implements AutoCloseable {
 
@@ -51,7 +51,7 @@ final class FarNodes implements AutoCloseable {
         return inventory;
     }
 
-    /** How many connections each node was asked for so far. */
+    /** Returns the number of connections opened to each node so far. */
     Map<String, Integer> connections() {
         Map<String, Integer> connections = new TreeMap<>();
         wires.forEach((node, wire) -> connections.put(node, wire.connections()));

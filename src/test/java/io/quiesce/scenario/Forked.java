@@ -30,26 +30,26 @@ final class Forked implements AutoCloseable {
         this.output = output;
     }
 
-    /** The lab alone, ten or more times as fast as it is to people, in the folder {@code lab}. */
+    /** Starts the lab alone, at this pace, in the folder {@code lab}. */
     static Forked lab(Path directory, double pace) {
         return start(directory, "lab", List.of("lab", "--directory=lab", "--port=0", "--pace=" + pace));
     }
 
-    /** The engine with what a lab in the same folder hands over, and with a database beside it. */
+    /** Starts an engine for the lab in this directory, with its database in the same directory. */
     static Forked engine(Path directory, String... settings) {
         return engine(directory, List.of(), List.of(), settings);
     }
 
-    /** The same, with a database that is somewhere else. */
+    /** Starts an engine on the given database. */
     static Forked engineOn(Path directory, String database, String... settings) {
         return engineOn(directory, database, List.of(), List.of(), settings);
     }
 
     /**
-     * An engine with something beside it.
+     * Starts an engine with additions to its JVM.
      *
-     * @param properties of the JVM, as its command line takes them
-     * @param beside jars that go with its own classes
+     * @param properties JVM options in command line form
+     * @param beside additional jars for the class path
      */
     static Forked engine(Path directory, List<String> properties, List<Path> beside, String... settings) {
         return engineOn(directory, database(directory), properties, beside, settings);
@@ -102,7 +102,7 @@ final class Forked implements AutoCloseable {
         }
     }
 
-    /** Waits until it says where its pages are; the port of them. */
+    /** Waits until the process prints its address, and returns the port. */
     int awaitPort() {
         return await().atMost(START)
                 .pollInterval(Duration.ofMillis(20))
@@ -117,7 +117,7 @@ final class Forked implements AutoCloseable {
                         port -> port > 0);
     }
 
-    /** The port of its pages, 0 as long as it has not said it. */
+    /** Returns the HTTP port, or 0 until the process has printed it. */
     int portSoFar() {
         Matcher matcher = PAGES.matcher(output());
         return matcher.find() ? Integer.parseInt(matcher.group(1)) : 0;
@@ -131,12 +131,12 @@ final class Forked implements AutoCloseable {
         return Duration.ofNanos(System.nanoTime() - begunNanos);
     }
 
-    /** The time that processors spent on it, all threads together. */
+    /** Returns the CPU time of all threads. */
     Duration onProcessor() {
         return process.info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
-    /** The most memory that it had resident so far, in MiB, as the kernel counted it; Linux only, as the lab is. */
+    /** Returns the peak resident memory. Works on Linux only, like the lab. */
     long mostResidentMiB() {
         return mostResidentMiB(process.toHandle());
     }
@@ -153,7 +153,6 @@ final class Forked implements AutoCloseable {
         }
     }
 
-    /** What it printed so far. */
     String output() {
         try {
             return Files.readString(output);
@@ -166,7 +165,7 @@ final class Forked implements AutoCloseable {
         return process.pid();
     }
 
-    /** SIGSTOP: it lives, and does nothing. */
+    /** Suspends the process with SIGSTOP. */
     void freeze() {
         signal("STOP");
     }
@@ -190,7 +189,7 @@ final class Forked implements AutoCloseable {
         }
     }
 
-    /** Waits until it ends by itself; its exit code. */
+    /** Waits until the process exits by itself, and returns its exit code. */
     int awaitEnd() {
         await().atMost(START).pollInterval(Duration.ofMillis(50)).until(() -> !process.isAlive());
         return process.exitValue();
@@ -207,7 +206,7 @@ final class Forked implements AutoCloseable {
         ended();
     }
 
-    /** Asks it to end, and waits. */
+    /** Asks the process to exit, and kills it if it does not do so in time. */
     @Override
     public void close() {
         process.destroy();

@@ -19,14 +19,14 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.chromium.ChromiumNetworkConditions;
 
-/** Whoever wrote the runbook that is refused reads why on the front page, in a real browser. */
+/** The front page tells an editor why a runbook was refused. Runs in a real browser. */
 @Tag("matrix")
 @Tag("ci")
 class FrontPageIT {
 
     private static final By REFUSED = By.cssSelector("[aria-labelledby=refused-title]");
 
-    /** Its name has no place to break, and is wider than a small screen. */
+    /** A name that cannot be wrapped and is wider than a small screen. */
     private static final String LONG_NAME = "runbooks_" + "of_the_whole_site_".repeat(4);
 
     @TempDir

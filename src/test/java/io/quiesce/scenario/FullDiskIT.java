@@ -19,8 +19,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
- * There is no room for the database any more in the middle of a run, and then there is again. The system refuses the
- * engine's process any write beyond the size that its file has, which it can say of any process and needs no disk for.
+ * The database's disk fills up during a run, and later has room again. A file size limit on the engine's process
+ * simulates this, so the test needs no disk of its own.
  */
 @Tag("matrix")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "prlimit is Linux's")
@@ -45,7 +45,7 @@ class FullDiskIT {
     void nothingIsSentWithoutItsLineAndTheRunGoesOnByItself() {
         lab = Forked.lab(directory, 0.05);
         hosts = new LabHosts(lab.awaitPort());
-        // after that time H2 would write into the file's own gaps, and find room for a while
+        // after RETENTION_TIME, H2 would reuse gaps in its file and find room for a while
         engine = Forked.engineOn(
                 directory,
                 "jdbc:h2:async:" + directory.resolve("db") + ";DB_CLOSE_ON_EXIT=FALSE;RETENTION_TIME=600000",
@@ -80,7 +80,7 @@ class FullDiskIT {
         assertThat(linesKept()).as("commands with a line in the transcript").containsAll(sent());
     }
 
-    /** While the disk is full the file may still be read, or not even that. */
+    /** While the disk is full, the database may or may not still be readable. */
     private static String shown(int port, Run run) {
         Desk.Answer page = new Desk(port, "operator").get("/runs/" + run.id() + "/live");
         return page.status() == 503

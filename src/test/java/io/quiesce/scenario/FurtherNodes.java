@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** More nodes than a lab has: each is one of {@code ovs-lab}, behind a wire of its own, and an engine takes it for another. */
+/** Simulates additional nodes. Each is a node of {@code ovs-lab} behind its own wire, on a different port. */
 final class FurtherNodes implements AutoCloseable {
 
     private final Path near;
@@ -31,7 +31,7 @@ final class FurtherNodes implements AutoCloseable {
         keys = new ArrayList<>(known);
     }
 
-    /** One more; the port at which an engine finds it. */
+    /** Adds a node and returns its port. */
     int add() throws IOException {
         Node node = real.get(wires.size() % real.size());
         Wire wire = new Wire(node.port());

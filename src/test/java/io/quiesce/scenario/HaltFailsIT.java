@@ -6,7 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A service group does not stop: whoever skips it meets it again in the drain, which says that nothing moves. */
+/** A service group does not stop. If a person skips it, the drain shows it again and reports being stuck. */
 @Tag("matrix")
 class HaltFailsIT extends VxScenarioIT {
 

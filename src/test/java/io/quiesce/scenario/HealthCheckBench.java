@@ -20,16 +20,16 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
- * Health checks of seven nodes that are far away: 20 ms are added to each round trip between the engine and a node. The
- * first check opens the sessions and is the first of its process, the second finds them open.
+ * Measures health checks of seven distant nodes, with 20 ms added to each round trip. The first check runs in a fresh
+ * process and opens the sessions. The second reuses them.
  *
- * <p>The whole is the run from its start to its end in the engine's history, with the lease, the two looks, the probes of
- * the vPools and everything between, but without the pause between the two looks, which is there by design so that queues
- * may grow: of the longest stretch without any command 2 s at most are taken off, so that a look taken late is counted. A
- * node's own checks are the time in which at least one command was with it, from before it was sent until its answer had
- * come, the opening of the session included; commands at the same time count once. The lab's nodes share the processors
- * of this machine, so that each takes longer while the others work; both sides of the ratio are of the same run, and have
- * that in them. What the ratio would be otherwise is measured beside: one node after the other.
+ * <p>The whole is the run's duration in the engine's history, including the lease, both looks and the vPool probes. It
+ * excludes the deliberate pause between the looks, which lets queues grow. At most 2 s of the longest gap between
+ * commands are subtracted, so a late look still counts.
+ *
+ * <p>A node's time is the time in which it had at least one open command, including opening the session. The lab's
+ * nodes share this machine's processors and slow each other down, which affects both sides of the ratio. For
+ * comparison, a second test checks one node after the other.
  */
 class HealthCheckBench {
 
@@ -40,7 +40,7 @@ class HealthCheckBench {
     @TempDir
     Path directory;
 
-    /** Two checks, and after each how many connections each node was asked for since the engine started. */
+    /** Two checks, and after each the connections opened to each node since the engine started. */
     private record Measured(Nodes first, Nodes second, Map<String, Integer> opened, Map<String, Integer> openedLater) {}
 
     @Test
@@ -55,7 +55,7 @@ class HealthCheckBench {
         assertThat(measured.second().ratio()).as("whole / slowest, the second").isLessThanOrEqualTo(LARGEST_RATIO);
     }
 
-    /** That the figure above tells something: it is another one where nodes wait for each other. */
+    /** Proves that the ratio is meaningful: it rises when the nodes are checked one after the other. */
     @Test
     void wouldTakeMuchLongerThanItsSlowestNodeIfOneWaitedForTheOther() throws IOException {
         Measured measured = measure("one node after the other", "--quiesce.work.nodes=1");
@@ -110,7 +110,7 @@ class HealthCheckBench {
                 .post("/engine-rest/process-definition/key/open-vstorage-health-check/start", Desk.variables(values));
         assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
         Run run = new Run(port, answer.body().path("id").asText());
-        // seldom: whoever asks all the time is measured with the run
+        // polls rarely, because frequent requests would distort the measurement
         await().atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofSeconds(1))
                 .until(run::ended);

@@ -16,14 +16,14 @@ import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What is down is started again in its order, what stays down is put before a person, and nothing is left on a vPool. */
+/** The health check starts stopped services in order, asks about those that stay down, and leaves vPools clean. */
 @Tag("matrix")
 class HealthCheckIT extends ScenarioIT {
 
     private static final Map<String, Object> CHECK =
             Map.of("cluster", LabHosts.CLUSTER, "reason", "after the power work", "drainLimit", "PT5S");
 
-    /** What others call ovs-e2, in the names of its storagedrivers. */
+    /** The machine id of ovs-e2, which appears in the names of its storagedrivers. */
     private static final String E2S_ID = "eV6nJt1MoKi9DpSx";
 
     private Run check() {
@@ -147,7 +147,7 @@ class HealthCheckIT extends ScenarioIT {
         return "/runs/" + run.id() + "/reports/" + file;
     }
 
-    /** What is in the archive of a run's first bug report, by path. */
+    /** Returns the files in the archive of a run's first bug report, by path. */
     private Map<String, String> archive(String person, Run run, String query) {
         Map<String, String> files = new TreeMap<>();
         byte[] archive = desk(person).file(report(run, "1.zip" + query));
@@ -208,7 +208,7 @@ class HealthCheckIT extends ScenarioIT {
     @Test
     void writesNothingOnTheRootDiskWhereAVPoolIsNotMounted() {
         hosts.fault("ovs-e2", "vpool-not-mounted", Map.of("vpool", "vpool1"));
-        // long enough to wait for the mount, which is what a volumedriver after a boot needs
+        // long enough for a volumedriver to mount its vPool after a boot
         Run run = start("open-vstorage-health-check", Run.with(CHECK, "drainLimit", "PT20S"));
 
         assertThat(run.shown("Task_ResolveServices", "services").asText())

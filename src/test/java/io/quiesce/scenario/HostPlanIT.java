@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a plan for hosts of any stack tells beside its steps. */
+/** Tests the information that a plan for hosts of any stack shows besides its steps. */
 @Tag("matrix")
 class HostPlanIT extends ScenarioIT {
 

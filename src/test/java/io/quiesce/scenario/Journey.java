@@ -5,17 +5,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * One way through a runbook: how it is started, what people answer, and how it has to end.
+ * One path through a runbook: its start values, the answers of people, and the expected end.
  *
- * @param name what the matrix calls it
- * @param cluster on which it goes
- * @param values what the start form holds besides the cluster
- * @param answers by task, what is decided there the first time, the second time and so on, the last for good; a task that is
- *     not named is a failure of the journey
- * @param end the id of the end that has to be reached
- * @param prepare what is done to the hosts before; what is left of an earlier journey is mended there too
- * @param meanwhile what is done to the hosts while the run is on its way: again and again, so it looks itself whether its time
- *     has come
+ * @param name the journey's name in the matrix
+ * @param values the values of the start form, except the cluster
+ * @param answers the successive decisions by task, of which the last repeats; an unlisted task fails the journey
+ * @param end the id of the expected end event
+ * @param prepare prepares the hosts, and mends the faults of an earlier journey
+ * @param meanwhile changes the hosts during the run; it is called repeatedly and must check when to act
  */
 record Journey(
         String name,
@@ -38,7 +35,7 @@ record Journey(
         this(name, runbook, cluster, values, answers, end, prepare, NOTHING);
     }
 
-    /** The decision that is none: the run is aborted instead. */
+    /** A pseudo-decision that aborts the run instead of answering. */
     static final String ABORT = "abort";
 
     private static final Consumer<LabHosts> NOTHING = hosts -> {};
@@ -47,7 +44,7 @@ record Journey(
     private static final String VCS = "vx-lab";
     private static final String BARE = "vx-lab-bare";
 
-    /** What a person decides, and what is mended just before. */
+    /** A decision, and the repair of the hosts just before it. */
     record Answer(String decision, Consumer<LabHosts> before) {}
 
     /** Journeys on one cluster, one after the other. */
@@ -60,7 +57,7 @@ record Journey(
             "Task_DecideLongVmDrain", one("wait"),
             "Task_DecideLongFlush", one("wait"),
             "Task_SwitchOnByHand", one("wait"),
-            // a slow machine's list of machines may not be there in time
+            // on a slow test machine, the list of virtual machines may come too late
             "Task_ReviewDifferences", one("retry"));
 
     private static final Journey SHUTDOWN_WITH_FORCE = new Journey(
@@ -333,7 +330,7 @@ record Journey(
                 }
             });
 
-    /** On four clusters at the same time, all that the shipped runbooks can come to. */
+    /** Routes for four clusters in parallel, which cover the runbooks of Open vStorage and VxVM. */
     static final List<Route> ALL = List.of(
             new Route(
                     UPSTART,
@@ -366,7 +363,7 @@ record Journey(
                             ASSESSMENT)),
             new Route(BARE, List.of(ABORTED_LEAVE, BARE_LEAVE, BARE_REJOIN, UNCLEAN_LEAVE)));
 
-    /** One server, as a person stops it on most days. */
+    /** The ordinary stop of one server. */
     static final Route STOP_SERVER = new Route(
             UPSTART,
             List.of(new Journey(
@@ -429,7 +426,7 @@ record Journey(
         return node == null ? cluster : cluster + "/" + node;
     }
 
-    /** What is decided at a task that was answered so often before; null if nobody knows what to do there. */
+    /** Returns the answer for a task that was already answered {@code before} times; null for an unlisted task. */
     @org.jspecify.annotations.Nullable
     Answer answer(String task, int before) {
         List<Answer> given = answers.get(task);

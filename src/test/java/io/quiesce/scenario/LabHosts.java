@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The hosts of the lab as they tell of themselves: what they were sent, what really changed, whether they are on. */
+/** The lab's own view of its hosts: the commands received, their effects and the power states. */
 final class LabHosts {
 
     static final String CLUSTER = "ovs-lab";
@@ -108,7 +108,7 @@ final class LabHosts {
         return ids;
     }
 
-    /** What a node was sent and is still at: sessions that somebody holds open. */
+    /** Returns the commands that are still running on a node, each in an open session. */
     List<String> atWork(String node) {
         List<String> lines = new ArrayList<>();
         must(nobody.get("/lab/clusters/" + cluster + "/nodes/" + node + "/journal"))

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 
-/** What a whole shutdown costs when the cluster has ten times as many volumes, and whether a browser can open its record. */
+/** Measures a shutdown with ten times as many volumes, and checks that a browser can open its record. */
 class LargeClusterBench {
 
     private static final List<SizedCluster> CLUSTERS =
@@ -99,7 +99,7 @@ class LargeClusterBench {
         await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(2)).until(() -> run.tasks()
                 .contains("Task_ApprovePlan"));
         run.approve();
-        // seldom: whoever asks all the time is measured with the run
+        // polls rarely, because frequent requests would distort the measurement
         await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(5)).until(run::ended);
         assertThat(run.outcome()).isEqualTo("End_EnvironmentIsOff");
         return run;

@@ -16,9 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a process of the application is started from: the packaged jar, unpacked as its own tool does it, with an archive of
- * the classes that a start loads, which halves the time of a start. Where nothing was packaged since the classes were
- * compiled it is the classes, as in a development environment.
+ * Builds the command line for a process of the application. It uses the extracted jar with a class data archive, which
+ * halves the start time. If the jar is missing or older than the compiled classes, it uses those classes.
  */
 final class Launch {
 
@@ -29,7 +28,7 @@ final class Launch {
 
     private Launch() {}
 
-    /** What a JVM is given, up to the class with {@code main}; jars beside it come last on the class path. */
+    /** Returns the JVM arguments up to the main class. The jars in {@code beside} come last on the class path. */
     static List<String> program(List<String> properties, List<Path> beside) {
         List<String> program = new ArrayList<>(properties);
         List<String> path = new ArrayList<>();
@@ -45,7 +44,7 @@ final class Launch {
         return program;
     }
 
-    /** Whether there is a jar that has all of today's classes. */
+    /** Whether a jar exists that is not older than the compiled classes. */
     static boolean isPackaged() {
         String jar = System.getProperty("packagedJar", "");
         return !jar.isEmpty() && Files.exists(Path.of(jar)) && changed(Path.of(jar)) >= newest(CLASSES);
@@ -61,7 +60,7 @@ final class Launch {
                 .collect(Collectors.toList());
     }
 
-    /** Unpacked once for each jar, whoever of several test processes comes first. */
+    /** Extracts each jar once. A file lock lets only the first test process do it. */
     private static synchronized Path unpacked() {
         Path jar = Path.of(System.getProperty("packagedJar")).toAbsolutePath();
         Path there = UNPACKED.resolve(Long.toString(changed(jar)));
@@ -88,7 +87,7 @@ final class Launch {
         Files.move(into.resolve(jar.getFileName()), into.resolve(JAR));
     }
 
-    /** Starts once and ends when all is there, so that the JVM writes down which classes it has loaded. */
+    /** Starts the application until its context is refreshed, so that the JVM archives the loaded classes. */
     private static void archive(Path unpacked) throws IOException {
         run(
                 unpacked,

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The engine's process is killed while a node leaves, in the moment in which it was asked: the node is not asked again. */
+/** The engine is killed just after it asked a node to leave. The next engine must not ask again. */
 @Tag("matrix")
 class LeaveCrashIT {
 
@@ -78,7 +78,7 @@ class LeaveCrashIT {
         return hosts.journal(node).stream().filter(line -> line.contains(words)).count();
     }
 
-    /** The node's own file says it sooner than its HTTP. */
+    /** The node's file shows an effect sooner than the lab's HTTP API. */
     private void awaitEffect(String cluster, String node, String effect) {
         Path file = directory.resolve("lab/" + cluster + "/" + node + "/effects.jsonl");
         await().atMost(Duration.ofMinutes(2))

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A leave does no harm where VCS controls CVM: it unmounts by force what is in use, and it alone may take the node out. */
+/** A leave does no harm under VCS, which unmounts busy file systems by force and alone may take the node out. */
 @Tag("matrix")
 class LeaveSafetyIT extends VxScenarioIT {
 
@@ -71,7 +71,7 @@ class LeaveSafetyIT extends VxScenarioIT {
     @Test
     void aLeaveWhoseAnswerIsLostIsNotAskedForAgain() {
         hosts.fault("vx-4", "drops-line", Map.of("match", "-offline cvm", "when", "during"));
-        // the group is on its way for long, so that there is time to ask for it twice
+        // keeps the group stopping long enough for a second request to be possible
         hosts.fault("vx-4", "volume-reopened", Map.of("volume", "rawdg/rawvol", "when", "leave"));
         Run run = leaving("vx-4");
         awaitSample(run, "leave", "rawdg/rawvol is open");
@@ -91,9 +91,9 @@ class LeaveSafetyIT extends VxScenarioIT {
         assertAskedOnce("vx-4");
     }
 
-    // What the plan says
+    // Blocked plans
 
-    /** What a plan is blocked by, where it is, and a word of the sentence that refuses it. */
+    /** A fault that blocks the plan, with part of the refusal message. */
     enum Obstacle {
         UNKNOWN_OPENER("unmanaged-opener", Map.of("volume", "rawdg/rawvol"), "kernel opener unknown"),
         FROZEN_GROUP("frozen-group", Map.of("group", "ora_mnt"), "runs here and is frozen"),
@@ -177,7 +177,7 @@ class LeaveSafetyIT extends VxScenarioIT {
         assertAskedOnce("vx-4");
     }
 
-    // Aborted before
+    // Aborted before the leave
 
     @Tag("ci")
     @Test

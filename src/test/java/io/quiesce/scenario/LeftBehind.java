@@ -14,8 +14,8 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /**
- * What an earlier release left behind: its database, and of the hosts of its lab all but what a lab makes anew for
- * itself (programs, keys, ports, and the volumes, which are empty and large).
+ * The database and lab state that an earlier release left behind. Files that a lab recreates are left out: programs,
+ * keys, ports, and the large, empty volumes.
  */
 final class LeftBehind {
 
@@ -26,7 +26,7 @@ final class LeftBehind {
 
     private LeftBehind() {}
 
-    /** Keeps what is in a directory in which a lab and an engine have worked, and have ended. */
+    /** Archives the directory of a lab and an engine. Both must have stopped. */
     static void keep(Path directory, Path zip) throws IOException {
         try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
             out.setLevel(9);
@@ -38,8 +38,8 @@ final class LeftBehind {
     }
 
     /**
-     * Puts it into a directory in which a lab of today was started once, and has ended. What its hosts were is gone
-     * then, also what was not there any more.
+     * Restores the archive into a directory in which the current lab was started once and stopped. The state of its
+     * hosts is removed first, including files that the archive does not have.
      */
     static void putInto(Path directory) throws IOException {
         for (Path cluster : clusters(directory)) {

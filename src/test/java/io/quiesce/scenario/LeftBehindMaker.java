@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Has a packaged release of the application begin runs, leaves them where they wait for a person, and keeps what is there
- * then for {@link UpgradeIT}. Runs only when it is asked for; the README beside what it makes says how.
+ * Starts runs on a packaged release, lets them wait for a person, and archives that state for {@link UpgradeIT}. Runs
+ * only on request; the README beside the archive says how.
  */
 final class LeftBehindMaker {
 

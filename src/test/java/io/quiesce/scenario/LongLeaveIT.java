@@ -77,7 +77,7 @@ class LongLeaveIT {
         return database().sql("select count(*) from " + rows).query(Long.class).single();
     }
 
-    /** The engine's database; only while no engine has it. */
+    /** Opens the engine's database. Use it only while no engine runs. */
     private JdbcClient database() {
         return JdbcClient.create(new DriverManagerDataSource(Forked.database(directory), "sa", ""));
     }

@@ -20,7 +20,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
- * What many clusters cost, the runs on all of them at once, and the questions that these runs ask. Each cluster has eight
+ * Measures the cost of many clusters, with concurrent runs and their questions on all of them. Each cluster has eight
  * nodes, and a run sends one command to one of them.
  */
 class ManyClustersBench {
@@ -35,7 +35,7 @@ class ManyClustersBench {
     private static final String FRONT_PAGE = "/, median, ms";
     private static final String TASKS = "list of 15 tasks, median, ms";
 
-    /** What a page may take with ten times as many clusters, runs and questions, against the usual number. */
+    /** The factor by which a page may slow down with ten times as many clusters, runs and questions. */
     private static final double MOST = 10;
 
     private static final String START_FORM =
@@ -118,7 +118,7 @@ class ManyClustersBench {
         return figures;
     }
 
-    /** The first node of each is one of the lab's. Nobody asks the others, and nobody listens there. */
+    /** The first node of each cluster is a lab node. The other nodes do not exist and are never contacted. */
     private static Path inventory(FurtherNodes nodes, Path folder, int clusters) throws IOException {
         StringBuilder text = new StringBuilder();
         for (int cluster = 0; cluster < clusters; cluster++) {

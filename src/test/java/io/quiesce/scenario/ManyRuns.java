@@ -12,22 +12,22 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Makes a database as years of work leave it: the runs that are there, over and over, each 20 minutes before the last one,
- * with the word {@code ticket} and its number. Long texts, such as outputs, are whole in every hundredth. The copies have all that pages of runs read; the engine's logs of jobs and of
- * operations, its last values of variables, and the bytes of large ones are not copied.
+ * Simulates years of use by copying the existing runs. Each copy is 20 minutes older than the previous one and has the
+ * word {@code ticket} with its number. The copies have all data that the run pages read. The engine's job and operation
+ * logs, its last variable values and the bytes of large variables are not copied.
  */
 final class ManyRuns {
 
     static final int MINUTES_BETWEEN = 20;
 
-    /** Texts as long as those of a real run are in every so many copies; in the others they are cut off. */
+    /** One in this many copies keeps its long texts, such as outputs. In the others they are truncated. */
     private static final int WHOLE_EVERY = 100;
 
     private static final int SHORT_TEXT = 200;
     private static final int AT_ONCE = 250;
     private static final long MOST_ROWS = 100_000;
 
-    /** What each table has of a run, and the column that says of which. */
+    /** The tables with rows of a run, each with the column that identifies the run. */
     private static final Map<String, String> TABLES = tables();
 
     private static final Set<String> NOT_OF_A_RUN = Set.of(
@@ -66,9 +66,9 @@ final class ManyRuns {
     }
 
     /**
-     * Copies the runs that there are until there are so many. The last twelve digits of all ids are the number of the copy.
+     * Copies the existing runs up to this total. The last twelve digits of all ids are the number of the copy.
      *
-     * @return those that are whole
+     * @return the runs whose texts are not truncated
      */
     List<String> fill(int runs) {
         List<String> originals = jdbc.queryForList(
@@ -119,8 +119,8 @@ final class ManyRuns {
     }
 
     /**
-     * The statements that make the indexes of these tables, by name. To make them of all rows at once takes a tenth of the
-     * time of keeping them row by row.
+     * Returns the statements that create the indexes of these tables, by name. Rebuilding an index afterwards takes a
+     * tenth of the time of updating it row by row.
      */
     private Map<String, String> indexes() {
         Map<String, String> indexes = new LinkedHashMap<>();

@@ -34,7 +34,7 @@ class OldPlanIT extends ScenarioIT {
 
         clock.putForward(Duration.ofMinutes(16));
         run.decide("approver", "Task_ApprovePlan", "approve");
-        // what was on the node that is off cannot be flushed
+        // the volumes of the node that is off cannot be flushed
         run.decide("operator", "Task_ResolveFailure", "abandon");
         assertThat(run.end()).isEqualTo("End_ShutdownWasAbandoned");
 
@@ -50,7 +50,7 @@ class OldPlanIT extends ScenarioIT {
                 .containsExactly("operator", "approver");
     }
 
-    /** Makes the plan of a run older, and one that was made of something else. */
+    /** Ages the run's plan, and replaces {@code now} with {@code other} in it. */
     private void wasMadeOf(Run run, String other, String now) {
         clock.putForward(Duration.ofMinutes(16));
         jdbc.sql("update plan set body = replace(body, ?, ?) where root_id = ?")

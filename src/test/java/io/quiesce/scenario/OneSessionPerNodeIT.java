@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a health check asks of a node goes over one session, however much it is; how long it takes is for a benchmark. */
+/** A health check sends all commands for a node over one session. {@link HealthCheckBench} measures the time. */
 @Tag("matrix")
 class OneSessionPerNodeIT {
 

@@ -21,7 +21,7 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
-/** Our own pages as a person uses them, who has patience: they draw themselves anew while they are looked at. */
+/** Drives Quiesce's pages in a browser. It waits and retries, because the pages redraw at any time. */
 record OurPages(RealBrowser browser) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -92,7 +92,7 @@ record OurPages(RealBrowser browser) {
         assertThat(errors).isEmpty();
     }
 
-    /** Goes on by the tab key until something has the focus, as somebody does who has no mouse. */
+    /** Presses the tab key until the element has the focus. */
     void focus(By what) {
         WebElement wanted = see(what);
         for (int keys = 0; keys < 300 && !focused().equals(wanted); keys++) {

@@ -55,7 +55,7 @@ class PageScriptsIT {
         exchange.close();
     }
 
-    /** What an asynchronous function answers whose body this is. */
+    /** Runs the body of an async function in the browser and returns its result. */
     private Object run(String body) {
         browser.driver().get("http://127.0.0.1:" + server.getAddress().getPort() + "/");
         return browser.driver()

@@ -161,7 +161,7 @@ class PowerFailureIT extends ScenarioIT {
                 .toString();
     }
 
-    /** As the daemon of a power supply does it. */
+    /** Reports a power failure as a UPS daemon does. */
     private Run reported() throws IOException {
         Path login =
                 Files.writeString(directory.resolve("login"), "machine 127.0.0.1 login powersupply password lab\n");

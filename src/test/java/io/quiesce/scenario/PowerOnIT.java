@@ -26,7 +26,7 @@ class PowerOnIT extends ScenarioIT {
         jdbc.sql("delete from controller").update();
     }
 
-    /** Any plan that looks at a node while it is up proves its controller. */
+    /** Planning any run while a node is up verifies that node's controller. */
     private void somebodyLookedAtTheNodes() {
         Run run = start(SHUTDOWN);
         run.decide("operator", "Task_ApprovePlan", "reject");
@@ -41,8 +41,8 @@ class PowerOnIT extends ScenarioIT {
     }
 
     /**
-     * Waits until a person is asked about the node; what is not there then. On a busy machine the question is asked about the
-     * masters before, too, while the first look at them takes longer than they may.
+     * Waits until a person is asked about the node, and returns the missing nodes shown. On a busy machine the question
+     * may come up for the masters first, when their first probe exceeds the limit.
      */
     private JsonNode asked(Run run) {
         return await().atMost(Duration.ofSeconds(90))
@@ -63,7 +63,7 @@ class PowerOnIT extends ScenarioIT {
         assertThat(leases()).isZero();
     }
 
-    /** It is there, which is what the test is about; what follows, others show. */
+    /** Waits until the node is up. Other tests cover the rest of the run. */
     private void isThere(Run run) {
         await().atMost(Duration.ofSeconds(40))
                 .until(() -> jdbc.sql("select count(*) from act_hi_actinst where act_id_ = 'End_NodesCameUp'"

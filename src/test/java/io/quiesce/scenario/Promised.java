@@ -2,12 +2,12 @@ package io.quiesce.scenario;
 
 import java.time.Duration;
 
-/** Limits of seconds that are promised, as they can be held a machine to. */
+/** Turns promised time limits into limits that a test machine can meet. */
 final class Promised {
 
     private Promised() {}
 
-    /** A busy machine may stand still for seconds, and what is broken takes far longer; the tests print what it took. */
+    /** A busy machine may stall for seconds, while a real fault takes far longer. The tests print the real time. */
     static Duration withinSeconds(int seconds) {
         return Duration.ofSeconds(3L * seconds);
     }

@@ -46,8 +46,8 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 
 /**
- * RabbitMQ comes to run on every master: whoever went last, whoever is started with whom, and with force only where two
- * people want it. One cluster has 3.2.4, whose brokers wait once; the other 3.10, whose brokers wait ten times.
+ * RabbitMQ comes up on every master, for any order of stops and starts. A forced boot needs two people. One cluster has
+ * 3.2.4, whose brokers wait once; the other 3.10, whose brokers wait ten times.
  */
 @Tag("matrix")
 class RabbitMqIT extends ScenarioIT {
@@ -103,7 +103,7 @@ class RabbitMqIT extends ScenarioIT {
         assertThat(((Exited) wire.run(target, command)).code()).as(line).isZero();
     }
 
-    /** One after the other, so that the last one named is the last that runs. */
+    /** Stops the brokers in order, so the last target goes down last. */
     private void stop(Target... targets) {
         for (Target target : targets) {
             byHand(target, "service rabbitmq-server stop");
@@ -415,7 +415,7 @@ class RabbitMqIT extends ScenarioIT {
         assertThat(systemd.effects("broker boot forced")).isEmpty();
         run.decide("approver", "Task_ConfirmForce", "confirm");
 
-        // the two others run now, and the lost one is still not known
+        // the other two brokers run, and the state of the lost one is still unknown
         run.decide("operator", "Task_DecideRabbitMq", "skip");
         assertThat(outcome(run)).isEqualTo("skipped");
         assertThat(systemd.effects("broker boot forced"))

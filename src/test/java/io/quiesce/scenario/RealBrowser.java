@@ -45,7 +45,7 @@ final class RealBrowser implements AfterTestExecutionCallback, AfterEachCallback
         this.person = person;
     }
 
-    /** Begun by the first call of a test. */
+    /** Starts the browser on a test's first call. */
     ChromeDriver driver() {
         if (started.isEmpty()) {
             started = Optional.of(begin());

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** After a crash: what has to be resynchronised, and how far it is, until the cluster is whole. */
+/** After a crash, a run shows the volumes to resynchronise and their progress until the cluster is whole. */
 @Tag("matrix")
 class RecoveryIT extends VxScenarioIT {
 
@@ -17,13 +17,13 @@ class RecoveryIT extends VxScenarioIT {
         return start(ASSESS, Map.of("cluster", cluster(), "reason", "vx-3 has crashed", "drainLimit", drainLimit));
     }
 
-    /** vx-3 has crashed, and what it had open is resynchronised so many times slower than it is to people in this lab. */
+    /** Crashes vx-3 and slows the resynchronisation of its open volumes by this factor. */
     private void crashWithSlowResync(int factor) {
         hosts.fault("vx-1", "slow-resync", Map.of("factor", factor));
         crash("vx-3");
     }
 
-    /** How far a volume was at each look that saw it, in the words of its row. */
+    /** Returns the volume's progress text from each sample that lists it. */
     private List<String> progress(Run run, String volume) {
         List<String> progress = new ArrayList<>();
         for (JsonNode rows : samples(run, "recovery")) {
@@ -69,7 +69,7 @@ class RecoveryIT extends VxScenarioIT {
         crashWithSlowResync(200);
 
         Run run = assessing("PT30M");
-        // written after those of the other group
+        // this note comes after the notes for the other disk group
         awaitNote(run, "rawdg/rawvol needs recovery");
         hosts.fault("vx-1", "slow-resync", Map.of("factor", 20));
         // the volume with a log is done, the one without is not
@@ -113,7 +113,7 @@ class RecoveryIT extends VxScenarioIT {
                 .isSorted();
     }
 
-    /** Hours of one large volume are no standstill: the lab calls a drain stuck after four seconds. */
+    /** One large volume may take hours without being stuck. In the lab, a drain is stuck after four seconds. */
     @Test
     void aVolumeThatComesOnIsNotCalledStuck() {
         crashWithSlowResync(10);

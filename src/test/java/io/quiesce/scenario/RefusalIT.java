@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is refused while a run waits for its approval: with which sentence, and that the run is all there is. */
+/** Tests refusals while a run waits for approval: their messages, and that no other run is created. */
 class RefusalIT extends SharedRunIT {
 
     private Run run;

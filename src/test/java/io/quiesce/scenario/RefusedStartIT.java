@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What cannot be used at the start ends it with a sentence for whoever started it, and with no stack trace. */
+/** An unusable configuration stops the application's start with a plain message and no stack trace. */
 @Tag("matrix")
 @Tag("ci")
 class RefusedStartIT {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node comes back into its cluster under VCS: as soon as it may, with what was taken from it, or a person says how to go on. */
+/** A node rejoins under VCS as soon as it may and gets its workload back. Otherwise a person decides. */
 @Tag("matrix")
 class RejoinIT extends VxScenarioIT {
 
@@ -19,7 +19,7 @@ class RejoinIT extends VxScenarioIT {
         jdbc.sql("delete from leave_record").update();
     }
 
-    /** Somebody takes a node out on which nothing runs but the groups that mount. */
+    /** Takes a node out by hand. Only the mount groups may run on it. */
     private void outByHand(String node) {
         byHand(node, "hagrp -offline -propagate cvm -sys " + node);
         awaitUntil(
@@ -30,7 +30,7 @@ class RejoinIT extends VxScenarioIT {
         recordOfALeave(node, "");
     }
 
-    /** As if a run had taken both groups that mount from a node, after others. */
+    /** Records an earlier leave that took {@code others} and then both mount groups from the node. */
     private void recordOfALeave(String node, String others) {
         jdbc.sql("insert into leave_record (root_id, cluster, made_at, body) values ('earlier', ?, now(), ?)")
                 .params(
@@ -51,7 +51,7 @@ class RejoinIT extends VxScenarioIT {
                 .toList();
     }
 
-    // With what was taken
+    // Restoring the workload
 
     @Test
     void theFormerMasterComesBackWithItsMountsApplicationsAndPrimaries() {
@@ -90,7 +90,7 @@ class RejoinIT extends VxScenarioIT {
         assertThat(hosts.effects("mounted")).isEmpty();
     }
 
-    /** What ran there then has found its place since. */
+    /** The workload of the earlier leave has found its place since then. */
     @Test
     void whatWasPutBackOnceIsNotPutBackAgain() {
         outByHand("vx-4");
@@ -206,7 +206,7 @@ class RejoinIT extends VxScenarioIT {
         assertThat(happened("joined cluster")).containsExactly("vx-4");
     }
 
-    /** The reason is the one that the node gave before: it alone would prove nothing. */
+    /** The node gives the same reason as before, so the reason alone does not prove a new refusal. */
     @Test
     void theSameRefusalTwiceIsSeenAndAbandoned() {
         outByHand("vx-4");
@@ -252,7 +252,7 @@ class RejoinIT extends VxScenarioIT {
         assertThat(hosts.effects()).isEmpty();
     }
 
-    // What does not come back
+    // Workload that does not come back
 
     @Test
     void aGroupThatIsFrozenIsSkippedAndTheNodeIsBackWithoutIt() {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An environment comes back as it was before its shutdown, and what differs is put before a person. */
+/** A restart restores the state from before the shutdown, and shows any differences to a person. */
 @Tag("matrix")
 class RestartIT extends ScenarioIT {
 
@@ -49,7 +49,7 @@ class RestartIT extends ScenarioIT {
                 .toList();
     }
 
-    /** A shutdown that nobody made, so that there is something to compare with. */
+    /** Inserts a made-up shutdown record for the restart to compare with. */
     private void recordOfAShutdown(String services) {
         jdbc.sql("insert into shutdown_record (root_id, cluster, made_at, body) values ('earlier', ?, now(), ?)")
                 .params(

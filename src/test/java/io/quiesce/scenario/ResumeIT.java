@@ -84,7 +84,7 @@ class ResumeIT {
                 .doesNotHaveDuplicates();
     }
 
-    /** What cannot fail proves nothing: without the take-back the job waits until its lock runs out, in ten minutes. */
+    /** Proves that the check can fail. Without the take-back, the job waits ten minutes for its lock to expire. */
     @Test
     void withoutTheTakeBackTheRunStandsStill() {
         killedInTheStep();
@@ -104,7 +104,7 @@ class ResumeIT {
         assertThat(lockedJobs()).containsExactly("engine-1");
     }
 
-    /** What is removed from hosts when a connection has been idle for a while is removed by the next engine then. */
+    /** Job directories are removed once a connection is idle. If the engine dies first, the next one does it. */
     @Test
     void whatHostsKeepIsRemovedByTheNextEngineWhenOneIsKilledRightAfterARun() {
         Forked first = engine("NEVER", "");
@@ -138,7 +138,7 @@ class ResumeIT {
         return new Run(port, answer.body().path("id").asText(), LabHosts.CLUSTER + node);
     }
 
-    /** Each act that was on its way at the kill was answered later, under its id, with all that it has printed. */
+    /** Asserts that each act in flight at the kill was answered later, under its id and with its full output. */
     private void assertReattached(List<String> cut) {
         for (String id : cut) {
             List<Map<String, Object>> answers = database()
@@ -220,7 +220,7 @@ class ResumeIT {
         return left;
     }
 
-    /** Is killed at this instant of this step, unless one before it was. */
+    /** Starts an engine that is killed at this moment of this step, unless an earlier engine was killed there. */
     private Forked engine(String instant, String step, String... properties) {
         List<String> jvm = new ArrayList<>(List.of(
                 "-Dcrash.moment=" + instant,
@@ -236,7 +236,7 @@ class ResumeIT {
                 "--quiesce.drain.down-within=60s"));
     }
 
-    /** The engine's database; only while no engine has it. */
+    /** Opens the engine's database. Use it only while no engine runs. */
     private JdbcClient database() {
         return JdbcClient.create(new DriverManagerDataSource(Forked.database(directory), "sa", ""));
     }

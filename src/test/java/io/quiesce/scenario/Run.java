@@ -15,10 +15,10 @@ import java.util.concurrent.atomic.AtomicLong;
 /** A run as people see it over REST. */
 final class Run {
 
-    /** Only what is broken takes so long, whatever else a machine is busy with. */
+    /** Only a broken run takes this long, even on a busy machine. */
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 
-    /** Not oftener: a look is several requests, each with a login, and the cores are the hosts' and the engine's. */
+    /** Each poll is several requests with a login. Faster polling would take CPU from the lab and the engine. */
     private static final Duration LOOK_EVERY = Duration.ofMillis(250);
 
     private static final Duration SETTLED_WITHIN = Duration.ofSeconds(20);
@@ -41,7 +41,7 @@ final class Run {
         return id;
     }
 
-    /** Starts by one click what makes sense after this run. */
+    /** Starts the follow-up runbook that this run's page offers. */
     Run next(String runbook) {
         Desk operator = new Desk(port, "operator");
         assertThat(operator.post("/runs/" + id + "/next", null).status()).isEqualTo(302);
@@ -90,7 +90,7 @@ final class Run {
         return new Desk(port, person).post("/engine-rest/task/" + awaitTask(key) + "/complete", Desk.variables(values));
     }
 
-    /** Decides at a task, as somebody who may. */
+    /** Decides at a task and asserts that the answer is accepted. */
     void decide(String person, String key, String decision) {
         Desk.Answer answer = answer(person, key, Map.of("decision", decision, "comment", "because of the test"));
         assertThat(answer.status())
@@ -115,8 +115,8 @@ final class Run {
     }
 
     /**
-     * Waits for the end; fails soon if the run asks something nobody was told to answer. A question that a busy machine lets
-     * come up a moment before it is settled goes away by itself.
+     * Waits for the end, and fails early if an unexpected task stays open. On a busy machine a task may appear briefly
+     * and close by itself.
      */
     String end() {
         AtomicLong quiet = new AtomicLong(System.nanoTime());
@@ -134,7 +134,7 @@ final class Run {
         return outcome();
     }
 
-    /** What went wrong, where a task shows it. */
+    /** Returns the failures that the open tasks show. */
     private String failures() {
         StringBuilder failures = new StringBuilder();
         open().forEach(task -> failures.append(new Desk(port, "admin")
@@ -174,7 +174,7 @@ final class Run {
                 .asText();
     }
 
-    /** What a variable of the run itself held last; empty if there is none. */
+    /** Returns the last value of a variable of the root process, or "" if there is none. */
     String variable(String name) {
         JsonNode found = new Desk(port, "admin")
                 .get("/engine-rest/history/variable-instance?variableName=" + name + "&processInstanceId=" + id)
@@ -197,8 +197,8 @@ final class Run {
     }
 
     /**
-     * Deletes the instance as Cockpit does. The run goes on meanwhile: when a step of it moves its token at the same
-     * moment, the engine refuses the slower of the two with its error of optimistic locking, and the person tries again.
+     * Deletes the instance as Cockpit does. Retries after a locking error, which occurs when a step moves the run's
+     * token at the same moment.
      */
     void delete() {
         await().atMost(PATIENCE).pollInterval(LOOK_EVERY).until(() -> {

@@ -25,7 +25,7 @@ class RunPageIT extends ScenarioIT {
     @TempDir
     Path directory;
 
-    /** Between two looks a run may send more commands than one look brings. */
+    /** Between two polls, a run may send more commands than one response holds. */
     @Test
     void whoeverLooksBeforeTheFirstCommandMissesNone() {
         pages.open(port, "/login");

@@ -136,7 +136,7 @@ class RunsBench {
         Desk auditor = new Desk(port, "auditor");
         double[] took = new double[REQUESTS];
         for (int number = -WARM_UP; number < REQUESTS; number++) {
-            // not what was asked for just before
+            // varies the path, so that no request repeats the previous one
             String asked = path.apply(number + WARM_UP);
             long from = System.nanoTime();
             auditor.file(asked);

@@ -23,14 +23,14 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** What every scenario begins with: hosts as new, and no run. */
+/** The base of all scenarios. Each test starts with reset hosts and no run. */
 @InLab
 abstract class ScenarioIT {
 
     static final Map<String, Object> SHUTDOWN =
             Map.of("cluster", LabHosts.CLUSTER, "reason", "power work in the server room");
 
-    /** Whether those tests run too that look back at all scenarios. */
+    /** Whether the tests that evaluate all scenarios afterwards run too. */
     private static final boolean ALL_TESTS = Boolean.getBoolean("allTests");
 
     @LocalServerPort
@@ -64,7 +64,7 @@ abstract class ScenarioIT {
             admin.delete("/engine-rest/process-instance/" + instance.path("id").asText() + "?skipCustomListeners=true");
         }
         await().atMost(Duration.ofSeconds(40)).until(() -> {
-            // what a run of an earlier test kept for an administrator
+            // removes leases that runs of earlier tests kept for an administrator
             jdbc.sql("delete from lease where state = 'unknown'").update();
             return leases() == 0;
         });
@@ -87,7 +87,7 @@ abstract class ScenarioIT {
         Files.write(ReachedFlowNodesIT.REACHED.resolve(name + ".txt"), reached);
     }
 
-    /** For {@link DrawnPathsIT}: a run that goes on is not over when its test is, and is left to those that are. */
+    /** Saves records for {@link DrawnPathsIT}. Runs that are still active when their test ends are left out. */
     @AfterEach
     void fileTheRecordsOfRunsThatAreOver(TestInfo test) throws IOException {
         if (!ALL_TESTS) {
@@ -112,7 +112,7 @@ abstract class ScenarioIT {
         return jdbc.sql("select count(*) from lease").query(Long.class).single();
     }
 
-    /** Has Quiesce look at the nodes of an open failure: nobody here waits for the minute between two looks. */
+    /** Makes Quiesce probe the nodes of an open failure at once, instead of after a minute. */
     void lookNow(Run run) {
         int before = looks(run);
         await().atMost(Duration.ofMinutes(1)).until(() -> {
@@ -142,7 +142,7 @@ abstract class ScenarioIT {
                 .list();
     }
 
-    /** What an administrator types on a node, and what it printed. */
+    /** Runs a command line on a node outside any run, and returns its output. */
     String byHand(String node, String line) {
         Command command = Command.read("by-hand-" + UUID.randomUUID(), line, Duration.ofSeconds(30));
         return ((Exited) wire.run(new Target(cluster(), node), command)).out().text();
@@ -174,7 +174,6 @@ abstract class ScenarioIT {
         return run;
     }
 
-    /** How many commands a run has sent. */
     long commands(Run run) {
         return jdbc.sql("select count(*) from command where root_id = ?")
                 .param(run.id())

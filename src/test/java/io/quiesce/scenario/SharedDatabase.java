@@ -69,7 +69,7 @@ final class SharedDatabase implements AutoCloseable {
                 .post("/engine-rest/process-definition/key/open-vstorage-shutdown/start", Desk.variables(variables));
     }
 
-    /** Waits until one of the engines is at this step; its name. */
+    /** Waits until an engine runs this step, and returns that engine's name. */
     String awaitOwner(String step) {
         return await("an engine at " + step)
                 .atMost(Duration.ofMinutes(2))
@@ -134,7 +134,7 @@ final class SharedDatabase implements AutoCloseable {
         assertThat(column("select command_id from command")).containsAll(ids);
     }
 
-    /** While nothing failed: whoever does a step also begins no command of one of its rounds twice. */
+    /** Asserts that at most {@code takenOver} steps sent a command more than once per round. */
     void assertNoStepRanTwice(int takenOver) {
         List<String> twice = column("select distinct w.id from command c join work w on w.id = c.work_id"
                 + " group by w.id, w.round, c.command_id having count(*) > w.round + 1");

@@ -4,11 +4,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 
-/** Scenarios of which each looks at another side of the same run: it happens once, before all of them. */
+/** The base of tests that each check one aspect of the same run. The run happens once, before all of them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class SharedRunIT extends ScenarioIT {
 
-    /** What all tests of the class look at. */
+    /** Performs the run that all tests of the class check. */
     abstract void happens();
 
     @BeforeAll

@@ -118,7 +118,7 @@ class ShutdownBench {
         assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
         Run run = new Run(port, answer.body().path("id").asText());
         run.approve();
-        // seldom: whoever asks all the time is measured with the run
+        // polls rarely, because frequent requests would distort the measurement
         await().atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofSeconds(2))
                 .until(run::ended);

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The happy path and what bends it, as the hosts themselves tell it. */
+/** Tests the normal shutdown and its variations by their effects on the hosts. */
 @Tag("matrix")
 class ShutdownIT extends ScenarioIT {
 
@@ -74,7 +74,7 @@ class ShutdownIT extends ScenarioIT {
         assertThat(hosts.snapshotsLeft()).isEmpty();
     }
 
-    /** Its guest would lose its power, and what it has written since would not be in the backend. */
+    /** The guest would lose power, and its writes since the flush would not be in the backend. */
     @Test
     void asksAboutAMachineThatSomebodyHasStartedDuringTheFlush() {
         hosts.fault("ovs-m2", "frozen-flush", Map.of());
@@ -231,7 +231,7 @@ class ShutdownIT extends ScenarioIT {
         assertThat(run.shown("Task_DecideLongVmDrain", "drain").asText()).contains("web01", "ovs-e1");
         assertThat(hosts.effects("vm destroyed")).isEmpty();
         run.decide("operator", "Task_DecideLongVmDrain", "destroy");
-        run.decide("operator", "Task_ConfirmForce", "refuse"); // who asked withdraws
+        run.decide("operator", "Task_ConfirmForce", "refuse"); // the requester withdraws
         run.decide("operator", "Task_DecideLongVmDrain", "destroy");
         assertThat(hosts.effects("vm destroyed")).isEmpty();
         run.decide("approver", "Task_ConfirmForce", "confirm");
@@ -262,7 +262,7 @@ class ShutdownIT extends ScenarioIT {
         assertThat(hosts.off()).hasSize(5);
     }
 
-    /** The framework makes them until its masters are off. A volume whose last one is half in the backend may not start again. */
+    /** The framework takes snapshots until its masters are off. A half-uploaded one may keep a volume from starting. */
     @Test
     void waitsForASnapshotThatWasBegunAfterTheFirstNodeWentOff() {
         hosts.fault("ovs-e2", "ignores-shutdown", Map.of());

@@ -28,7 +28,7 @@ record SizedCluster(String name, int nodes, int machines, int volumes) {
         Path jar = directory.resolve("clusters.jar");
         try (OutputStream file = Files.newOutputStream(jar);
                 JarOutputStream out = new JarOutputStream(file)) {
-            // a folder is found by its own entry
+            // a class path search finds a folder only if it has its own entry
             out.putNextEntry(new JarEntry("lab/"));
             out.putNextEntry(new JarEntry("lab/clusters/"));
             for (SizedCluster cluster : clusters) {

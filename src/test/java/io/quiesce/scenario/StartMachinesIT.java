@@ -93,7 +93,7 @@ class StartMachinesIT extends ScenarioIT {
                 .done();
     }
 
-    /** A run that holds the cluster and has an approved plan, from the same moment on. */
+    /** Starts a run, takes the lease and approves a plan, all in one transaction. */
     private Run run(Machine... machines) {
         RestartPlan plan = new RestartPlan(
                 LabHosts.CLUSTER, "", List.of(), List.of(), List.of(), List.of(), List.of(machines), List.of());

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** One server goes only if the cluster keeps its quorum, as the hosts themselves tell it. */
+/** A server is stopped only if the live state of the hosts shows that the cluster keeps its quorum. */
 @Tag("matrix")
 class StopServerIT extends ScenarioIT {
 
@@ -131,7 +131,7 @@ class StopServerIT extends ScenarioIT {
         assertThat(notes(run)).anySatisfy(note -> assertThat(note).startsWith("ovs-e2 is up"));
     }
 
-    /** It has left the network, and its power is on: nobody knows how far it is. */
+    /** The server has left the network but still has power, so the progress of its shutdown is unknown. */
     @Test
     void doesNotSayThatAServerStaysOnWhichHangsOnItsWayDown() {
         hosts.fault("ovs-e2", "hangs-in-shutdown", Map.of());

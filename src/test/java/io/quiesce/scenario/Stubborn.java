@@ -12,13 +12,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Processes of a run on nodes of the lab that want to stay: deaf to TERM, in sessions of their own, without a parent. */
+/** Hard-to-kill processes of a run on lab nodes: they ignore TERM, have their own sessions, or have no parent. */
 final class Stubborn {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int OF_EACH_NODE = 3;
 
-    /** How long they would sleep, which no other process here does: their name. */
+    /** A unique sleep time, which identifies these processes. */
     private final String seconds = "%d.%09d"
             .formatted(
                     ThreadLocalRandom.current().nextInt(300, 600),
@@ -39,7 +39,7 @@ final class Stubborn {
         return stubborn;
     }
 
-    /** How many of them there are, as the machine says that the lab is on. */
+    /** Counts the processes in the process table of the test machine. */
     long alive() {
         return ProcessHandle.allProcesses()
                 .filter(process -> process.info()
@@ -49,7 +49,7 @@ final class Stubborn {
                 .count();
     }
 
-    /** Waits until none is left; when that was. */
+    /** Waits until no process is left, and returns that time. */
     Instant awaitGone() {
         await().atMost(PATIENCE)
                 .pollDelay(Duration.ZERO)

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An inventory in which what leads to two machines was exchanged, by a slip of the hand. */
+/** Tests an inventory in which the ports or controllers of two nodes were swapped by mistake. */
 @Tag("matrix")
 class SwappedInventoryIT {
 
@@ -61,7 +61,7 @@ class SwappedInventoryIT {
         return Files.readString(directory.resolve("lab/inventory.yml"));
     }
 
-    /** The inventory with one thing of two nodes exchanged. */
+    /** Returns the inventory with the matches of the pattern {@code what} swapped between two nodes. */
     private static String swapped(String inventory, String one, String other, String what) {
         String first = found(inventory, one, what);
         String second = found(inventory, other, what);
@@ -156,8 +156,7 @@ class SwappedInventoryIT {
         stop.decide("operator", "Task_ResolveFailure", "abandon");
         assertThat(stop.end()).isNotEmpty();
         assertThat(hosts.off()).containsExactly("ovs-e1");
-        // nobody knows whether the node is still on its way down, so its run keeps the cluster until a person has
-        // looked
+        // the node may still be going down, so the run keeps the lease until a person has checked
         await().atMost(Duration.ofSeconds(30)).until(() -> new Desk(engine, "admin")
                 .post("/runs/" + stop.id() + "/give-back", Map.of("reason", "it is off"))
                 .ok());

@@ -14,16 +14,16 @@ import org.openqa.selenium.remote.RemoteWebDriver;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
 /**
- * Camunda Tasklist as a person uses it: by what is written on the page, by mouse and keys.
+ * Drives Camunda Tasklist as a person does: by visible text, mouse and keys.
  *
- * <p>The page draws itself anew at any time and shows notices over its buttons for a while: whatever is clicked or typed
- * is looked for again until it has worked.
+ * <p>The page redraws at any time, and notices cover its buttons for a while. So each click or input looks its element
+ * up again and retries until it works.
  */
 final class Tasklist {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** Its buttons and links have pictures instead of names, and its footer is pale. Nothing of ours is inside them. */
+    /** Camunda's own elements that fail axe: unnamed icons and a pale footer. They contain nothing of ours. */
     private static final String[] OF_THE_ENGINE = {
         "[ng-click]", "[uib-dropdown-toggle]", ".main-field", ".sort-direction", ".instance-link", "footer"
     };
@@ -68,7 +68,7 @@ final class Tasklist {
 
     /** Opens the start form of a runbook without choosing anything in it. */
     void openStartForm(String runbook) {
-        // another part of the same address loads nothing
+        // changing only the URL fragment would not reload the page
         driver.get("about:blank");
         driver.get(url + "default/#/?processStart=" + runbook);
     }
@@ -102,7 +102,7 @@ final class Tasklist {
         type(By.xpath(labelled(label) + "//*[self::textarea or self::input]"), text);
     }
 
-    /** Waits for a task in the list, and answers it by the button that is called so. */
+    /** Waits for a task in the list, and answers it with the button of this name. */
     void answer(String task, String choice) {
         comeBack();
         click(card(task));
@@ -124,12 +124,12 @@ final class Tasklist {
         click(text("a", "Form"));
         see(By.cssSelector(".task-details .fjs-form, [cam-tasklist-task] .fjs-form"));
         click(text("button", "Claim"));
-        // what can be chosen is locked until the claim is through
+        // the choices are disabled until the claim has succeeded
         wait.until(page -> page.findElement(By.cssSelector(".fjs-form input[type='radio']"))
                 .isEnabled());
     }
 
-    /** Opens a task on a tab that is ours, and asks axe about all that is there and not the engine's. */
+    /** Opens one of our tabs of a task and checks it with axe, except for Camunda's own elements. */
     void isForEverybody(String task, String tab) {
         click(card(task));
         click(text("a", tab));
@@ -137,7 +137,7 @@ final class Tasklist {
         Axe.findsNothingSerious(driver, OF_THE_ENGINE);
     }
 
-    /** Opens a task that somebody else has claimed, and takes it from there. */
+    /** Opens a task that another person has claimed, and claims it instead. */
     void takeOver(String task, String holder) {
         click(card(task));
         see(By.xpath("//*[contains(@class,'assignee')]//*[normalize-space()='" + holder + "']"));
@@ -146,13 +146,13 @@ final class Tasklist {
         see(UNCLAIM);
     }
 
-    /** Gives the open task back, which is one's own. */
+    /** Unclaims the open task. */
     void giveBack() {
         click(UNCLAIM);
         see(text("button", "Claim"));
     }
 
-    /** The maker's advertisement is in each page, by a name and a text that may change, and nobody sees it. */
+    /** Asserts that Camunda's banner is present but hidden. A new version may change its class name or text. */
     void showsNoAdvertisement() {
         WebElement hidden = wait.until(page -> page.findElement(By.className("ce-eol-banner")));
         assertThat(hidden.getDomProperty("textContent")).contains("Camunda 8");
@@ -166,14 +166,14 @@ final class Tasklist {
         click(text("a", "Runs"));
     }
 
-    /** Chooses the answer whose label begins so. */
+    /** Chooses the answer whose label starts with this text. */
     void choose(String beginning) {
         By choice = By.xpath("//label[starts-with(normalize-space(),'" + beginning + "')]/input[@type='radio']");
         click(choice);
         wait.until(page -> page.findElement(choice).isSelected());
     }
 
-    /** Waits until the page has just looked whether the open task is still there, as it does every ten seconds. */
+    /** Waits until Tasklist has polled the open task, which it does every ten seconds. */
     void awaitLook() {
         driver.executeScript("performance.clearResourceTimings()");
         wait.until(page -> driver.executeScript("return performance.getEntriesByType('resource')"
@@ -186,12 +186,12 @@ final class Tasklist {
         leads();
     }
 
-    /** Answers the open task, whatever comes of it. */
+    /** Submits the open task without checking the result. */
     void send() {
         click(text("button", "Complete"));
     }
 
-    /** What the page says that has gone wrong. */
+    /** Returns the page's error message. */
     String notice() {
         return see(By.cssSelector(".alert-danger:not(.ng-hide)")).getText();
     }
@@ -200,7 +200,7 @@ final class Tasklist {
         gone(card(task));
     }
 
-    /** What the form of the open task says. */
+    /** Returns the text of the open task's form. */
     String shown() {
         return see(By.cssSelector(".fjs-form")).getText();
     }
@@ -238,7 +238,7 @@ final class Tasklist {
             if (!element.isEnabled()) {
                 return false;
             }
-            // what is below the fold is scrolled to, clear of the bars at the top and the bottom
+            // scrolls the element into view, clear of the bars at the top and the bottom
             driver.executeScript("arguments[0].scrollIntoView({block: 'center'})", element);
             element.click();
             return true;

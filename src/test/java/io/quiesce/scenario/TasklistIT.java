@@ -69,7 +69,7 @@ class TasklistIT extends ScenarioIT {
         }
         assertThat(auditor.driver().executeScript("return window.sameAsBefore")).isEqualTo(true);
         assertThat(pages.text(By.id("diagram-title"))).isEqualTo("The path it took");
-        // none was missed
+        // the page has missed no command
         pages.reads(By.id("command-count"), Long.toString(commands(run)));
         assertThat(auditor.driver().findElements(By.cssSelector(".q-grid tbody tr")))
                 .as("one row for each node")
@@ -87,7 +87,7 @@ class TasklistIT extends ScenarioIT {
         return new Run(port, runs.at("/0/id").asText(), "ovs-lab/ovs-e1");
     }
 
-    /** Whoever comes late sees the last ones first: "20 of 33". */
+    /** A page that is opened late shows only the newest commands at first: "20 of 33". */
     private void seesAllCommands(Run run) {
         String sent = Long.toString(commands(run));
         pages.waitUntil(page -> pages.text(By.id("command-count")).endsWith(sent));

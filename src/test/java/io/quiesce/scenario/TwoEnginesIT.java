@@ -132,7 +132,7 @@ class TwoEnginesIT {
                 .isEqualTo(200);
     }
 
-    /** The silence after which an engine counts as dead, twelve seconds, is not waited for. */
+    /** The other engine does not wait for the twelve seconds of silence after which an engine counts as dead. */
     @Test
     void whatAnEngineThatEndsInOrderIsAtGoesOnAtOnceOnTheOther() {
         Run run = SharedDatabase.start(east, SHUTDOWN);
@@ -216,7 +216,7 @@ class TwoEnginesIT {
         assertThat(new Desk(east, "operator").get("/runs").status()).isEqualTo(200);
     }
 
-    /** Stops an engine in the middle of this step, of which the hosts have seen something; its name. */
+    /** Freezes the engine that runs this step, after the step has sent an act. Returns the engine's name. */
     private String freezeAt(String step) {
         return await().atMost(Duration.ofMinutes(2))
                 .pollDelay(Duration.ZERO)

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The jar is exchanged while runs wait for a person: today's engine goes on with what an earlier release left behind. */
+/** The jar is replaced while runs wait for a person. The current engine continues the earlier release's runs. */
 @Tag("matrix")
 class UpgradeIT {
 
@@ -104,7 +104,7 @@ class UpgradeIT {
         new LabHosts(hosts, OVS).assertShutDownWithEachActDoneOnce();
     }
 
-    /** The flow of a leave was redrawn since: it goes on as it was drawn when it was started. */
+    /** The leave diagram has changed since the previous release. */
     @Test
     void aLeaveInItsDrainGoesOnByTheDiagramThatItWasStartedWith() {
         LabHosts vx = new LabHosts(hosts, VX);

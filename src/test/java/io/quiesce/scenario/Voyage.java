@@ -23,8 +23,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
- * Goes {@link Route}s on several clusters at the same time with engines that are killed on the way, each followed by another
- * on the same database, while the lab lives on in a process of its own and tells afterwards what was done.
+ * Runs {@link Route}s on several clusters in parallel while engines are killed. Each dead engine is replaced on the
+ * same database. The lab runs in its own process and reports the effects afterwards.
  */
 final class Voyage implements AutoCloseable {
 
@@ -35,7 +35,7 @@ final class Voyage implements AutoCloseable {
     private static final int WITHIN_MILLIS = 6_000;
     private static final double PACE = 0.05;
 
-    /** One start of an engine costs more than all that it does until the next kill: one kill shall hit several runs. */
+    /** Starting an engine takes longer than its work until the next kill, so one kill should hit several runs. */
     private static final int GATHERED_WITHIN_MILLIS = 1_800;
 
     private final Path directory;
@@ -55,12 +55,12 @@ final class Voyage implements AutoCloseable {
     /**
      * Where and when engines are killed.
      *
-     * @param moment as the hook calls it; {@code NEVER} for none
+     * @param moment the name of a {@code Reaper.Moment}; {@code NEVER} for no kills
      * @param pauseMillis from the moment to the kill
      * @param acting steps that are spared until they send an act
-     * @param only steps at which engines are killed; none means all
-     * @param unguarded whether the guard of launches is taken away, which has to show
-     * @param deaths after how many nobody is killed any more, where the moment is {@code RANDOM}
+     * @param only steps at which engines are killed; empty means all
+     * @param unguarded whether the launch guard is disabled, which the result must reveal
+     * @param deaths the maximum number of kills if the moment is {@code RANDOM}
      */
     record Plan(
             String moment,
@@ -77,7 +77,7 @@ final class Voyage implements AutoCloseable {
         }
     }
 
-    /** What the engines keep their state in, and how many of them share it. */
+    /** The database, and the number of engines that share it. */
     enum Store {
         H2(1),
         POSTGRESQL(1),
@@ -91,16 +91,14 @@ final class Voyage implements AutoCloseable {
     }
 
     /**
-     * What came of it.
+     * The result of a voyage.
      *
      * @param deaths how often an engine was killed
-     * @param killed steps that died with an engine, in this order
-     * @param visited steps that were seen to end, with how many commands each sent and which of them was the first act, 0 if
-     *     none was
-     * @param effects what really changed on the hosts, each with how often
-     * @param slowestTakeOver from a death to the moment at which another engine had all its work, in milliseconds; 0 with one
-     *     engine
-     * @param faults what must not be so, in words; empty if all is well
+     * @param killed the steps at which an engine died, in order
+     * @param visited for each step that ended, its command count and the position of its first act (0 for none)
+     * @param effects how often each effect occurred on the hosts
+     * @param slowestTakeOver milliseconds from a kill until another engine had all the work; 0 with one engine
+     * @param faults a description of each failed check; empty if all is well
      */
     record Result(
             int deaths,
@@ -125,7 +123,7 @@ final class Voyage implements AutoCloseable {
         routes.forEach(route -> travellers.add(new Traveller(route, new LabHosts(port, route.cluster()))));
     }
 
-    /** Goes it once. */
+    /** Runs the voyage once. */
     Result go() {
         for (int lives = 1; !arrived() && faults.isEmpty(); lives++) {
             begin();
@@ -148,7 +146,7 @@ final class Voyage implements AutoCloseable {
         return travellers.stream().allMatch(Traveller::arrived);
     }
 
-    /** Starts each engine that does not live. */
+    /** Starts each engine that is not running. */
     private void begin() {
         for (String name : plan.store().engines == 1 ? List.of("only") : List.of("east", "west")) {
             if (!engines.containsKey(name) || !engines.get(name).isAlive()) {
@@ -165,7 +163,7 @@ final class Voyage implements AutoCloseable {
         }
     }
 
-    /** When the time has come that one of several engines may be killed. */
+    /** Creates the permit file when the next kill among several engines is due. */
     private void permit() {
         if (plan.store().engines > 1 && System.nanoTime() > permitNanos && !Files.exists(permit)) {
             permitNanos = Long.MAX_VALUE;
@@ -177,7 +175,7 @@ final class Voyage implements AutoCloseable {
         }
     }
 
-    /** Does what people do until all have arrived, something is wrong, or an engine is dead. */
+    /** Acts as the operators until all routes are finished, a check fails, or an engine dies. */
     private void live() {
         long since = System.nanoTime();
         String before = "";
@@ -222,7 +220,7 @@ final class Voyage implements AutoCloseable {
         }
     }
 
-    /** An engine that comes up or goes down answers otherwise, and is asked again. */
+    /** Throws on an error response, which a starting or dying engine gives. The caller then retries. */
     private static JsonNode known(Desk.Answer answer) {
         if (!answer.ok()) {
             throw new UncheckedIOException(new IOException(answer.toString()));
@@ -230,7 +228,7 @@ final class Voyage implements AutoCloseable {
         return answer.body();
     }
 
-    /** Waits until the engines that live have what the dead one was at. */
+    /** Waits until the surviving engines have taken over the work of the dead one. */
     private void awaitTakeOver(String dead) {
         if (plan.store().engines == 1) {
             return;
@@ -257,7 +255,7 @@ final class Voyage implements AutoCloseable {
         }
     }
 
-    /** Goes a route; told of the runs that there are, since it dies with no engine. */
+    /** Follows one route. It outlives the engines, so it is told which runs exist. */
     private final class Traveller {
         private final Route route;
         private final LabHosts hosts;
@@ -357,7 +355,7 @@ final class Voyage implements AutoCloseable {
                     .toList();
             for (String node : hosts.nodes()) {
                 Path jobs = directory.resolve("lab/" + route.cluster() + "/" + node + "/home/.quiesce");
-                // nobody can tidy up on one that has crashed and is off, and the run has said so
+                // a crashed node that is off cannot be cleaned up, and the run has reported that
                 if (Files.isDirectory(jobs) && !crashed.contains(node)) {
                     try (Stream<Path> each = Files.list(jobs)) {
                         each.forEach(job -> left.add("a job directory is left on " + node + ": " + job.getFileName()));
@@ -369,7 +367,7 @@ final class Voyage implements AutoCloseable {
             return left;
         }
 
-        /** What differs between two runs by nature, such as the name of a snapshot, is left out of its name. */
+        /** Counts the effects. Ids that differ between runs, such as those in snapshot names, are masked. */
         void count(Map<String, Long> counts) {
             for (LabHosts.Effect effect : hosts.effects()) {
                 counts.merge(
@@ -390,7 +388,7 @@ final class Voyage implements AutoCloseable {
     private List<String> jvm(int deaths) {
         boolean enough = plan.moment().equals("RANDOM") && deaths >= plan.deaths();
         boolean atRandom = plan.moment().equals("RANDOM");
-        // one of four is killed while it starts: how long that takes depends on what else the machine does
+        // one engine in four is killed during its start, whose duration depends on the machine's load
         boolean whileItStarts = atRandom && random.nextInt(4) == 0;
         int pause = plan.pauseMillis() + (atRandom ? random.nextInt(WITHIN_MILLIS) : 0);
         return List.of(
@@ -425,14 +423,14 @@ final class Voyage implements AutoCloseable {
         return JdbcClient.create(dataSource());
     }
 
-    /** The database, as long as no engine has it. */
+    /** Opens the database. Use it only while no engine runs. */
     DataSource dataSource() {
         return plan.store() == Store.H2
                 ? new DriverManagerDataSource(database, "sa", "")
                 : new DriverManagerDataSource(database);
     }
 
-    /** An engine on the database after all has been gone, that nobody harms; it lives long enough for the optimising compiler. */
+    /** Starts an unharmed engine after the voyage. It lives long enough to profit from the optimising compiler. */
     Forked oneMoreEngine() {
         return Forked.engineOn(directory, database, List.of("-XX:TieredStopAtLevel=4"), List.of());
     }

@@ -52,12 +52,12 @@ abstract class VxScenarioIT extends ScenarioIT {
         return run;
     }
 
-    /** How often something happened, and to what, in the order of time. */
+    /** Returns the object of each occurrence of this effect, oldest first. */
     List<String> happened(String effect) {
         return hosts.effects(effect).stream().map(LabHosts.Effect::object).toList();
     }
 
-    /** Whether anybody was sent a line with these words. */
+    /** Counts the command lines with these words that the nodes received. */
     long sent(String words) {
         return hosts.nodes().stream()
                 .flatMap(node -> hosts.journal(node).stream())
@@ -71,7 +71,7 @@ abstract class VxScenarioIT extends ScenarioIT {
                 .until(() -> !hosts.effects(effect).isEmpty());
     }
 
-    /** What the last sample of a drain of the run says is left; empty before the first. */
+    /** Returns the remaining work in the last sample of a drain, or "" before the first sample. */
     String lastSample(Run run, String drain) {
         return jdbc
                 .sql("select rest from sample where root_id = ? and drain = ? order by no desc")
@@ -95,7 +95,7 @@ abstract class VxScenarioIT extends ScenarioIT {
                 });
     }
 
-    /** Waits until the task shows who uses a volume: a short limit can be reached before the first look is back. */
+    /** Waits until the task shows the holder of a volume. A short limit can expire before the first sample. */
     static void awaitHolder(Run leave, String holder) {
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(
                         leave.shown("Task_DecideLongDrain", "drain").toString())
@@ -121,7 +121,7 @@ abstract class VxScenarioIT extends ScenarioIT {
         assertThat(happened("offline asked again")).doesNotContain("cvm");
     }
 
-    /** No node was asked to leave: neither was it sent, nor did it happen. */
+    /** Asserts that no leave command was sent and no leave happened. */
     void assertNobodyWasAskedToLeave() {
         assertThat(sent("stopnode")).isZero();
         assertThat(sent("-offline cvm")).isZero();
@@ -145,14 +145,14 @@ abstract class VxScenarioIT extends ScenarioIT {
                 Command.read("by-hand-" + UUID.randomUUID(), line, Duration.ofSeconds(30)));
     }
 
-    /** A node loses its power while it is a member, and the others begin to resynchronise what it had open. */
+    /** Cuts a member's power, and waits until the others begin to resynchronise its open volumes. */
     void crash(String node) {
         hosts.power(node, "off");
         awaitEffect("left cluster uncleanly");
         awaitEffect("resync begun");
     }
 
-    /** What a wait of a run was about, one list of rows for each look. */
+    /** Returns the samples of a drain in order, each as a list of rows. */
     List<JsonNode> samples(Run run, String drain) {
         return jdbc.sql("select rest from sample where root_id = ? and drain = ? order by no")
                 .params(run.id(), drain)

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Splits a run that ended by what was going on: intervals are united, so that parallel commands count once. */
+/** Splits the time of a finished run by activity. Intervals are merged, so parallel commands count once. */
 final class WhereTimeWent {
 
     private WhereTimeWent() {}
@@ -23,8 +23,8 @@ final class WhereTimeWent {
      *
      * @param total from the start to the end
      * @param decisions a task was open and nothing else was going on
-     * @param wire at least one command was with its host
-     * @param pauses no command, but a look was not due yet; that it was taken late is Quiesce itself
+     * @param wire at least one command was open
+     * @param pauses no command was open and no probe was due; the delay of a late probe counts as Quiesce's own time
      */
     record Share(double total, double decisions, double wire, double pauses) {
         double own() {
@@ -44,14 +44,14 @@ final class WhereTimeWent {
      * Seconds of a health check.
      *
      * @param whole from the start to the end, without the pause between the two samples of the queues
-     * @param own by node, the time in which at least one command was with it
+     * @param own for each node, the time in which it had at least one open command
      */
     record Nodes(double whole, Map<String, Double> own) {
         double slowest() {
             return Collections.max(own.values());
         }
 
-        /** What it would take to look at one node after the other. */
+        /** Returns the time that checking one node after the other would take. */
         double addedUp() {
             return own.values().stream().mapToDouble(Double::doubleValue).sum();
         }
@@ -90,7 +90,7 @@ final class WhereTimeWent {
         return new Nodes(seconds(List.of(run)) - betweenSamples(sent, run), own);
     }
 
-    /** The step that takes the samples is put off for 2 s; what it is late is not of the pause. */
+    /** The sampling step pauses for 2 s. Any further delay does not count as pause. */
     private static double betweenSamples(List<Sent> sent, Interval run) {
         List<Interval> busy = united(sent.stream().map(Sent::interval).toList(), run);
         double longest = 0;
