@@ -39,14 +39,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A peer falls silent and nobody is told: that is noticed long before a patient command's own deadline. */
+/** The runner notices a peer that goes silent without closing, long before the command's deadline. */
 final class DeadPeerIT {
 
     private static final Duration PATIENT = Duration.ofMinutes(3);
 
-    /** When it falls silent. */
+    /** The moment at which the peer goes silent. */
     enum Silence {
-        /** It does not even answer the connect. */
+        /** The peer does not even answer the TCP connect. */
         BEFORE_CONNECT(false),
         AFTER_CONNECT(false),
         IN_KEY_EXCHANGE(false),
@@ -55,7 +55,7 @@ final class DeadPeerIT {
         AT_THE_JUMP_HOST(false),
         IN_A_LONG_READ(true),
         IN_A_LONG_ACT(true),
-        /** While it is sent more than it takes. */
+        /** The runner is sending more than the peer reads. */
         WHILE_IT_IS_SENT_MUCH(true);
 
         private final boolean sent;
@@ -118,7 +118,7 @@ final class DeadPeerIT {
                         Duration.ofSeconds(2),
                         3,
                         d.close()),
-                // some of these take twice as long; the rest is for a busy machine
+                // some cases take twice the limit; the rest is a margin for a busy machine
                 Duration.ofSeconds(40));
     }
 
@@ -168,7 +168,7 @@ final class DeadPeerIT {
         }
     }
 
-    /** The kernel takes no more connections for a listener whose queue is full, and does not say so. */
+    /** The kernel silently ignores connections to a listener whose queue is full. */
     private Noticed unanswered(Silence silence) throws IOException {
         ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         open.add(full);
@@ -179,7 +179,7 @@ final class DeadPeerIT {
                 try {
                     filling.connect(full.getLocalSocketAddress());
                 } catch (IOException closed) {
-                    // at the end of the test
+                    // the socket is closed at the end of the test
                 }
             });
         }
@@ -228,7 +228,7 @@ final class DeadPeerIT {
         };
     }
 
-    /** By several commands: one alone is not granted as much as the wire's ends can hold. */
+    /** Uses several commands, because the SSH window of one is too small to fill the socket buffers. */
     private Noticed sentMuch(Silence silence, Wire wire) {
         int commands = 6;
         AtomicInteger begun = new AtomicInteger();

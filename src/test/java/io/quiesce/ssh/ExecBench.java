@@ -23,7 +23,7 @@ import net.schmizz.sshj.connection.channel.direct.Session;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What tuning the sockets is worth: the same line on an open session of a lab node, in turns. */
+/** Measures the gain of socket tuning: runs one command on open sessions to a lab node, tuned and not, in turns. */
 class ExecBench {
 
     private static final int WARM_UP = 20;

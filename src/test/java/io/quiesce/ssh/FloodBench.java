@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What it costs when nodes print without end, with the heap that is delivered, and with an eighth of it. */
+/** Measures the cost of endless output, with the shipped heap size and with an eighth of it. */
 class FloodBench {
 
     private static final long GIBIBYTE = 1024L * 1024 * 1024;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that print without end: little is held of it, and what is held is whole or says that it is not. */
+/** When nodes print endlessly, the runner keeps little output, and marks it if it is truncated. */
 @Tag("matrix")
 @Tag("ci")
 class FloodIT {
@@ -62,7 +62,7 @@ class FloodIT {
 
         assertThat(answers).singleElement().satisfies(answer -> {
             assertThat(answer.outcome()).isEqualTo("Exited");
-            // what is written in the moment in which its node cuts it is not counted
+            // bytes written while the node truncates the output are not counted
             assertThat(answer.bytes()).isBetween(16 * MEBIBYTE, 100 * MEBIBYTE);
             assertThat(answer.kept()).isBetween(MEBIBYTE, MEBIBYTE + 16 * 1024);
             assertThat(answer.truncated()).isTrue();

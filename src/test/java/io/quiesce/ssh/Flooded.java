@@ -27,11 +27,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A process that sends one command to many nodes at once and holds what they answer, so that its heap can be bounded
- * from outside. As many names as are wanted share the nodes of a lab; each has a session of its own.
+ * Sends one command to many nodes at once and keeps their answers. It is a separate process so that its heap can be
+ * limited. Any number of node names share the lab's nodes, each with its own session.
  *
- * <p>Arguments: inventory, how many nodes, {@code read} or {@code act}, seconds until the deadline, the line. It prints a
- * line for each node, and what a short question to another node took meanwhile.
+ * <p>Arguments: inventory, node count, {@code read} or {@code act}, deadline in seconds, command line. Prints a line
+ * per node, and how long a short command on another node took meanwhile.
  */
 final class Flooded {
 

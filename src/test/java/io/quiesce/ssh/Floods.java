@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
-/** A lab in a process of its own, and processes with little heap that have its nodes print a lot. */
+/** Runs a lab in its own process, and {@link Flooded} processes with a small heap against it. */
 final class Floods implements AutoCloseable {
 
     private static final Pattern ANSWER = Pattern.compile(
@@ -23,7 +23,6 @@ final class Floods implements AutoCloseable {
     private final Process lab;
     private String summary = "";
 
-    /** What one node answered. */
     record Answer(String outcome, long bytes, long kept, boolean truncated, long lines, long different) {}
 
     Floods(Path directory) {
@@ -33,18 +32,18 @@ final class Floods implements AutoCloseable {
         Awaitility.await().atMost(2, TimeUnit.MINUTES).until(() -> read(said).contains("http://"));
     }
 
-    /** Prints so many zero bytes. */
+    /** Returns a command line that prints this many zero bytes. */
     static String zeroes(long bytes) {
         return "head -c " + bytes + " /dev/zero";
     }
 
-    /** Prints so many lines, a thousand a second. */
+    /** Returns a command line that prints this many lines, a thousand a second. */
     static String lines(int count) {
         return "n=0; while [ $n -lt " + count + " ]; do n=$((n + 1));"
                 + " echo \"line $n of a node that has a lot to say\"; [ $((n % 100)) -ne 0 ] || sleep 0.1; done";
     }
 
-    /** Has so many nodes print at once what a line prints; what was held of it in a heap of so many mebibytes. */
+    /** Runs the command line on this many nodes at once, from a JVM with this heap. Returns an answer per node. */
     List<Answer> of(int nodes, String kind, int seconds, int heapMebibytes, String line) {
         Path said = directory.resolve("flooded-" + System.nanoTime() + ".log");
         Process process = java(
@@ -80,12 +79,12 @@ final class Floods implements AutoCloseable {
         return answers;
     }
 
-    /** How long the last one took, and how long a short question to another node took meanwhile, in milliseconds. */
+    /** Returns the duration of the last flood (seconds) and of short commands on another node (milliseconds). */
     String summary() {
         return summary;
     }
 
-    /** How long the last one took. */
+    /** Returns the duration of the last flood. */
     double seconds() {
         return Double.parseDouble(summary.replaceFirst("all seconds=([0-9.]+) .*", "$1"));
     }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node's controller that is asked by the {@code ipmitool} of a management host, over a real SSH server. */
+/** Reaches a node's controller through the {@code ipmitool} of a management host, over a real SSH server. */
 class IpmiOnManagementHostIT {
 
     private static final Target N1 = new Target("ovs", "n1");
@@ -91,7 +91,7 @@ class IpmiOnManagementHostIT {
 
     @Test
     void saysPlainlyThatTheProgramIsNotThere() throws IOException {
-        // as a shell says it; the machine of the test may have the real one
+        // imitates the shell's error, because the test machine may have a real ipmitool
         Files.writeString(management.home.resolve("bin/before"), "echo 'sh: 1: ipmitool: not found' >&2; exit 127");
 
         assertThat(new Power(runner("s3cret", management.port())).read(N1))

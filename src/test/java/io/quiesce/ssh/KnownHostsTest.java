@@ -70,7 +70,7 @@ final class KnownHostsTest {
         assertThat(hosts.check("127.0.0.1", 22, ONE)).isInstanceOf(Verdict.Unknown.class);
     }
 
-    /** As {@code ssh}, which looks without the port where it finds nothing with it. */
+    /** {@code ssh} also falls back to the bare name if no entry has the port. */
     @Test
     void aBareNameProvesItsKeyOnAnotherPortThatHasNoneOfItsOwn() throws Exception {
         for (String name : List.of("m1", "m*", hashed("m1"))) {

@@ -115,7 +115,7 @@ final class ManyDeadPeersIT {
         assertThat(healthy).isInstanceOf(Exited.class);
         assertThat(results).hasSize(DEAD).allSatisfy((target, result) -> assertThat(result)
                 .isInstanceOf(NotStarted.class));
-        // one after the other, four at a time, they take ten silences
+        // connecting to all, four at a time, would take ten times SILENCE
         assertThat(healthyAfter).isLessThan(SILENCE.multipliedBy(6));
         assertThat(allAfter).isLessThan(SILENCE.multipliedBy(8));
 
@@ -126,7 +126,7 @@ final class ManyDeadPeersIT {
         assertThat(threadsOfConnections() - before).isEqualTo((DEAD + 1) * threadsPerConnection());
     }
 
-    /** The library's reader and its keep-alive. */
+    /** The reader thread and the keep-alive thread of sshj. */
     private static long threadsPerConnection() {
         return 2;
     }

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a runner owes, shown on OpenSSH's own server with the login shells and accounts that people have. */
+/** Runs the runner contract against a real OpenSSH server, with common login shells and kinds of account. */
 @Tag("matrix")
 @Tag("ci")
 class OpenSshIT {
@@ -147,7 +147,6 @@ class OpenSshIT {
         return run(account, Command.read("read." + System.nanoTime(), line, PATIENT));
     }
 
-    /** One account. */
     abstract static class Account extends RealNodeContract {
 
         private final String name;
@@ -180,7 +179,7 @@ class OpenSshIT {
             return CAP_BYTES;
         }
 
-        /** sshj announces room before it counts it (its issue 328). The more is read, the likelier a fast server is too soon. */
+        /** sshj announces window space before counting it (issue 328). More output makes that race likelier. */
         @Override
         protected int hugeBytes() {
             return 8 * 1024 * 1024;

@@ -30,7 +30,7 @@ import org.apache.sshd.common.config.keys.writer.openssh.OpenSSHKeyPairResourceW
  */
 final class OpenSshServer implements AutoCloseable {
 
-    /** What {@code .ci/openssh} unpacks; a machine that has the programs itself needs none of it. */
+    /** {@code .ci/openssh} unpacks the programs here. A machine that has them installed does not need this. */
     private static final Path PROGRAMS = Path.of("target/openssh").toAbsolutePath();
 
     private static final Path SOURCE = Path.of("src/test/openssh").toAbsolutePath();
@@ -46,7 +46,7 @@ final class OpenSshServer implements AutoCloseable {
     private final Process process;
     private final Set<String> sudoers = ConcurrentHashMap.newKeySet();
 
-    /** Why it cannot run on this machine; empty if it can. */
+    /** Returns why the server cannot run on this machine, or empty if it can. */
     static Optional<String> missing() throws IOException, InterruptedException {
         List<String> programs = NEEDED.stream()
                 .filter(name -> !Files.exists(PROGRAMS.resolve("usr").resolve(name))
@@ -118,12 +118,12 @@ final class OpenSshServer implements AutoCloseable {
         return file;
     }
 
-    /** A file that knows this server behind another port of this machine. */
+    /** Returns a known_hosts file with this server's key for another local port. */
     Path knownHosts(int port) throws IOException {
         return knownHosts(port, hostKey);
     }
 
-    /** A file that knows another key for this port. */
+    /** Returns a known_hosts file with a different key for this server's port. */
     Path outdatedKnownHosts() throws IOException, GeneralSecurityException {
         return knownHosts(port, SshServerFixture.newKey());
     }
@@ -134,7 +134,7 @@ final class OpenSshServer implements AutoCloseable {
                 "[127.0.0.1]:%d %s%n".formatted(port, PublicKeyEntry.toString(key.getPublic())));
     }
 
-    /** A login that nobody lets in. */
+    /** Returns a private key that no account accepts. */
     Path strangersIdentity() throws IOException, GeneralSecurityException {
         return write(SshServerFixture.newKey(), directory.resolve("stranger" + System.nanoTime()));
     }
@@ -155,7 +155,6 @@ final class OpenSshServer implements AutoCloseable {
         return knownHosts;
     }
 
-    /** The home of an account. */
     Path home(String account) {
         return root.resolve("home").resolve(account);
     }
@@ -179,12 +178,12 @@ final class OpenSshServer implements AutoCloseable {
         return new Node(account, "127.0.0.1", atPort, Set.of(), access);
     }
 
-    /** How many lines to it are open. */
+    /** Returns the number of open connections. */
     long connections() {
         return sessions().size();
     }
 
-    /** Cuts each line; what runs goes on. */
+    /** Cuts every connection. Running commands continue. */
     void cutLines() {
         sessions().forEach(ProcessHandle::destroyForcibly);
     }

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the shell of a node makes of a launch when something comes in its way. */
+/** Tests the launch script in a real shell when something on the node goes wrong. */
 class ScriptsTest {
 
-    /** Longer than any patience here: who waits for its end says that the act has ended. */
+    /** Outlasts the expected waits. A script that wrongly waits for this act reports that it has ended. */
     private static final String LONG = "command -p sleep 3";
 
-    /** As much as a pipe holds. */
+    /** Fills the buffer of a pipe. */
     private static final String FILL = "dd if=/dev/zero bs=65536 count=1 2>&-; ";
 
     @TempDir
@@ -82,7 +82,7 @@ class ScriptsTest {
         assertThat(home.resolve(".quiesce")).isEmptyDirectory();
     }
 
-    /** As a ps that knows none of these options does. */
+    /** Imitates a ps that supports none of the script's options. */
     @Test
     void whereProcessesCannotBeListedNothingIsSaidToBeGone() throws Exception {
         said(start(launch(LONG, Duration.ofMillis(10))));

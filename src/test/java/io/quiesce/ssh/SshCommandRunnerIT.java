@@ -153,7 +153,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
         }
     }
 
-    /** A run may outlive what the inventory says. */
+    /** A node may be removed from the inventory during a run. */
     @Test
     void nothingIsSentToANodeThatTheInventoryDoesNotHave() {
         Target nobody = new Target("c", "nobody");
@@ -302,7 +302,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
                 assertThat(refused.reason()).isEqualTo(Reason.BROKEN);
                 assertThat(refused.why()).contains("another engine may be at it");
             });
-            // reads and what ends processes are never held back
+            // reads and stop requests are never held back
             assertThat(stale.run(NODE, Command.read(newId(), "test -e done", PATIENT)))
                     .isEqualTo(new Exited(1, Output.EMPTY, Output.EMPTY));
         }
@@ -332,7 +332,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
 
             another.removeWhatIsDue();
 
-            // a new runner would begin by itself after ten seconds
+            // a new runner would start removing by itself after ten seconds
             await().atMost(9, TimeUnit.SECONDS).until(() -> server.kept().isEmpty());
         }
     }
@@ -362,7 +362,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
             Command next = Command.act(newId(), "true", PATIENT);
             another.run(NODE, first);
             another.forget(NODE, first.id());
-            // begun anew before it was removed: what is there now is to stay
+            // the act is run again before its removal, so its files must stay
             another.run(NODE, first);
             assertThat(told).isEmpty();
             another.forget(NODE, first.id());

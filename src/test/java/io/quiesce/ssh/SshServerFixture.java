@@ -86,7 +86,7 @@ final class SshServerFixture implements AutoCloseable {
         return server;
     }
 
-    /** Starts a server whose key nobody knows. */
+    /** Starts a server whose key is not in known_hosts. */
     Server startUnknown(String name) throws Exception {
         Server server = new Server(name, newKey());
         servers.put(name, server);
@@ -106,7 +106,7 @@ final class SshServerFixture implements AutoCloseable {
         return knownHosts;
     }
 
-    /** Lets a server be used through this stand-in for sudo. */
+    /** Makes commands for the server run through sudo, with this script as a fake sudo. */
     void withSudo(Server server, String script) throws IOException {
         Path sudo = Files.createDirectories(server.home.resolve("bin")).resolve("sudo");
         Files.writeString(sudo, "#!/bin/sh\n" + script + "\n");
@@ -128,7 +128,7 @@ final class SshServerFixture implements AutoCloseable {
         return identityFile;
     }
 
-    /** Adds a node behind a wire to a server, where its login has the node's name. */
+    /** Adds a node that reaches the server through a wire. The node's name is also its user name. */
     void putBehind(String name, int nearPort, Server server) throws IOException {
         addKnownHost("[127.0.0.1]:%d %s".formatted(nearPort, PublicKeyEntry.toString(server.hostKey.getPublic())));
         nodes.put(name, node(name, name, nearPort, identityFile, Optional.empty()));
@@ -143,7 +143,7 @@ final class SshServerFixture implements AutoCloseable {
         return new Node(name, "127.0.0.1", port, Set.of(), access);
     }
 
-    /** How far a command has come, as its server knows it. */
+    /** The progress of a command, as the server sees it. */
     enum Moment {
         /** A channel is about to be opened for it. */
         OPENING,
@@ -174,10 +174,9 @@ final class SshServerFixture implements AutoCloseable {
         }
     }
 
-    /** One server. */
     final class Server {
 
-        /** What the login shell does before anything that it is sent. */
+        /** Shell code that runs before every command, like a login profile. */
         volatile String profile = "";
 
         final String name;
@@ -187,7 +186,7 @@ final class SshServerFixture implements AutoCloseable {
         final List<String> logins = new CopyOnWriteArrayList<>();
         volatile boolean cutBeforeExec;
         volatile boolean cutAfterExec;
-        /** Who is told, on the server's own thread and before it goes on, how far commands of a login have come. */
+        /** Progress listeners by user name. The server calls them on its own thread before it continues. */
         final Map<String, Consumer<Moment>> told = new ConcurrentHashMap<>();
 
         private final SshServer sshd = SshServer.setUpDefaultServer();
@@ -285,7 +284,7 @@ final class SshServerFixture implements AutoCloseable {
         }
     }
 
-    /** Refuses to be opened where there are so many already. */
+    /** Refuses to open if the connection has reached its channel limit. */
     private static final class CountedChannel extends ChannelSession {
         private final int most;
 
@@ -295,7 +294,7 @@ final class SshServerFixture implements AutoCloseable {
 
         @Override
         protected OpenFuture doInit(Buffer buffer) {
-            // this one is registered already
+            // the count includes this channel
             if (getSession()
                             .getService(AbstractConnectionService.class)
                             .getChannels()

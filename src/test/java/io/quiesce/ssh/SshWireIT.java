@@ -21,8 +21,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The first phases the wire recognises by itself. Later ones are encrypted: there the server says how far a command has
- * come, and waits until the wire has met its trouble, for counting packets would depend on either side's habits.
+ * The wire recognises the early phases itself. In the encrypted phases the server reports a command's progress and
+ * waits until the fault is injected. Counting packets would depend on the SSH implementations.
  */
 final class SshWireIT extends WireContract {
 
@@ -95,7 +95,7 @@ final class SshWireIT extends WireContract {
         }
     }
 
-    /** So that what is sent after the channel was opened is the request, and nothing that belongs to a login. */
+    /** Logs in beforehand, so the next data after a channel opens is the request and not part of a login. */
     private void connect(Case one) {
         runner.run(SshServerFixture.target(one.node()), Command.read("connect", "true", Duration.ofSeconds(60)));
         await().atMost(30, TimeUnit.SECONDS).until(() -> server.channels(one.node()) == 0);

@@ -49,7 +49,7 @@ final class TallyTest {
         assertThat(tallied(text, 1 << 20)).isEqualTo(Output.of(text));
     }
 
-    /** Whoever waits for the answer would wait until the deadline. */
+    /** Otherwise the caller would wait until the deadline. */
     @Test
     void endsWhenItsThreadRunsOutOfMemory() {
         InputStream full = new InputStream() {
