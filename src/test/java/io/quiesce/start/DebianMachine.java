@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 final class DebianMachine implements AutoCloseable {
 
-    /** What {@code .ci/debian} makes. */
+    /** The root file system that {@code .ci/debian} builds. */
     private static final Path ROOT = Path.of("target/debian").toAbsolutePath();
 
     private static final Path PACKAGE = Path.of("target/quiesce.deb").toAbsolutePath();
@@ -25,14 +25,10 @@ final class DebianMachine implements AutoCloseable {
     private final BufferedWriter in;
     private final BufferedReader out;
 
-    /**
-     * How a script ended.
-     *
-     * @param text what it printed, errors too
-     */
+    /** The exit code of a script, and its standard output and error together. */
     record Said(int code, String text) {}
 
-    /** Why there can be none here; empty if there can. */
+    /** Returns why the Debian cannot run on this machine, or empty if it can. */
     static Optional<String> missing() throws IOException, InterruptedException {
         if (!Files.exists(ROOT.resolve("usr/bin/lintian"))) {
             return Optional.of("a Debian is missing: run .ci/debian");
@@ -63,7 +59,7 @@ final class DebianMachine implements AutoCloseable {
         out = shell.inputReader();
     }
 
-    /** Runs a script as root in the folder of root, up to its first line that fails. */
+    /** Runs a script as root in root's home directory. Stops at the first line that fails. */
     Said run(String script) throws IOException {
         in.write("cat > /run/script <<'--- end'\n" + script.strip() + "\n--- end\n");
         in.write("sh -e /run/script < /dev/null 2>&1; printf '\\n" + OVER + "%s\\n' $?\n");

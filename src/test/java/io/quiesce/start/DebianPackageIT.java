@@ -36,7 +36,7 @@ class DebianPackageIT {
     private static final Pattern SCRIPT = Pattern.compile("```sh\\n(.*?)```", Pattern.DOTALL);
     private static final Pattern PASSWORD = Pattern.compile("password +(\\S+)");
 
-    /** One node that nobody asks for anything. */
+    /** Has one node, which the test never contacts. */
     private static final String INVENTORY =
             """
             quiesce:

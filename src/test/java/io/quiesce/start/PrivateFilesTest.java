@@ -85,7 +85,7 @@ class PrivateFilesTest {
         assertThat(rightsOf(folder)).isEqualTo("rwxrwxrwx");
     }
 
-    /** A file system inside an archive has no rights, as some of Windows have none. */
+    /** A zip file system has no POSIX permissions, like some file systems on Windows. */
     @Test
     void aFileSystemWithoutRightsSaysSo() throws IOException {
         try (FileSystem archive = FileSystems.newFileSystem(folder.resolve("a.zip"), Map.of("create", "true"))) {
