@@ -30,11 +30,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** Whatever led to a step: without the agreement that is kept in the database, it does nothing to a host. */
+/** However a step is reached, it changes no host unless the database holds the approval. */
 @InEngine
 class ActsHoldTheLineIT {
 
-    /** Runbooks without a plan have these too; {@code docs/safety.md} says what they demand. */
+    /** Steps that also occur in runbooks without a plan. {@code docs/safety.md} lists their preconditions. */
     private static final Set<String> WITHOUT_PLAN = Set.of(
             "cleanUpRun",
             "cleanUpDeletedRun",
@@ -44,7 +44,7 @@ class ActsHoldTheLineIT {
             "runCommand",
             "actByCommand");
 
-    /** These look for the confirmation of a second person first. */
+    /** Steps that first check for the confirmation of a second person. */
     private static final Map<String, String> FORCED = Map.of(
             "destroyVirtualMachines", "destroy", "forceBootRabbitMq", "force_boot", "forceOffNodes", "force-off");
 
@@ -149,7 +149,7 @@ class ActsHoldTheLineIT {
         return new Assignment(run, "work", bean, "olga", inputs, 0, Instant.now(), new Host());
     }
 
-    /** Does all that it is asked for, and remembers it. */
+    /** Lets every command succeed, and records the acts. */
     private final class Host implements CommandRunner {
 
         @Override

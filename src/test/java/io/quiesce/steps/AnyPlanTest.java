@@ -44,7 +44,7 @@ class AnyPlanTest {
     private final ControllersInMemory kept = new ControllersInMemory();
     private final Plans plans = PlansInMemory.plans(database, Clock.systemUTC());
 
-    /** What the inventory says of the cluster, and what hosts have answered. */
+    /** The cluster's values from the inventory and from the answers of hosts. */
     private Map<String, List<String>> values = Map.of("pool", List.of("a"));
 
     private String planHash = "";

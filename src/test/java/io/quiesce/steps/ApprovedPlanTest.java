@@ -39,10 +39,10 @@ class ApprovedPlanTest {
             (run, given) -> this.drawn,
             new ObjectMapper());
 
-    /** What the diagram does by itself. */
+    /** The acts that the diagram itself defines. */
     private DrawnPlan drawn = DrawnPlan.NONE;
 
-    /** What the run's variable says; the engine keeps it. */
+    /** Stands for the run's process variable. */
     private String planHash = "";
 
     record Plan(String machine, List<Finding> findings) implements Surveyed {

@@ -35,14 +35,14 @@ import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
- * A run whose plan a person has approved, with what the steps for hosts of any stack need, and no engine. Its cluster has the nodes p1
- * and p2, and the applications db and web.
+ * An approved run without an engine, with the collaborators of the stack-independent steps. Its cluster has the nodes
+ * p1 and p2, and the applications db and web.
  */
 final class ApprovedRun {
 
     static final String CLUSTER = "test-plain";
 
-    /** As {@link ControllersInMemory#hold} calls it. */
+    /** The run id that {@link ControllersInMemory#hold} uses. */
     static final String ID = "run of " + CLUSTER;
 
     static final Target P1 = new Target(CLUSTER, "p1");
@@ -151,7 +151,7 @@ final class ApprovedRun {
         return (Outcome.Failed) step.run(assignment(Instant.now()));
     }
 
-    /** A person goes on without what has failed. */
+    /** Records a person's decision to skip the failure. */
     void skip(Failure failure) throws JsonProcessingException {
         kept.transcript()
                 .decided(

@@ -7,12 +7,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 enum Binding {
     ATTRIBUTE("property", "name"),
     INPUT("camunda:inputParameter", "name"),
-    /** The value is the variable that takes what stands in the diagram. */
+    /** The value names the variable that receives the source expression. */
     OUTPUT("camunda:outputParameter", "source"),
     EXTENSION("camunda:property", "name"),
-    /** What a call hands over, by the variable of the called process. */
+    /** An input of a call, keyed by the variable of the called process. */
     HANDED_OVER("camunda:in", "target"),
-    /** What a call takes back, by the variable of the called process. */
+    /** An output of a call, keyed by the variable of the called process. */
     TAKEN_BACK("camunda:out", "source"),
     BUSINESS_KEY("camunda:in:businessKey", "");
 
@@ -35,7 +35,7 @@ enum Binding {
             binding.put(key, name);
         }
         if (this == HANDED_OVER) {
-            // otherwise it could be nothing but a variable
+            // otherwise the value could only be a variable name
             binding.put("expression", true);
         }
         return binding;

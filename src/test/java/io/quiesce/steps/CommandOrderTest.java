@@ -48,7 +48,7 @@ class CommandOrderTest {
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
     private Map<String, List<String>> values = Map.of();
 
-    // ---- what is asked for
+    // ---- inputs
 
     @Test
     void isAReadOfAMinuteThatMustExitWithZeroUnlessTheDiagramSaysOtherwise() {
@@ -160,7 +160,7 @@ class CommandOrderTest {
                 .isEqualTo("Nothing was sent. 'onFailure' is 'ignore', expected raise or note.");
     }
 
-    // ---- what is sent
+    // ---- commands
 
     @Test
     void aReadIsAttachedAndMayTakeWhatIsLeftOfItsTime() {
@@ -206,7 +206,7 @@ class CommandOrderTest {
         assertThat(CommandOrder.pause(Duration.ofHours(2))).isEqualTo(Duration.ofSeconds(30));
     }
 
-    // ---- what came of it
+    // ---- results
 
     @Test
     void allIsWellIfEveryNodeEndsWithOneOfTheCodes() {
@@ -298,7 +298,7 @@ class CommandOrderTest {
         assertThat(read.failure(send(read)).text()).contains("ovs-m1: no answer within 300 s.");
     }
 
-    // ---- the words
+    // ---- helpers
 
     private Map<Target, CommandResult> send(CommandOrder order) {
         return new FanOut(Runnable::run, 1)

@@ -60,7 +60,7 @@ class CommandTurnsTest {
         kept.hold("test-ovs");
     }
 
-    /** Gives inputs beside {@code nodes}, which are all, and {@code command}, which is {@code go}. */
+    /** The inputs are name-value pairs that add to the defaults {@code nodes=all} and {@code command=go}. */
     private Round next(Duration waited, String... inputs) {
         Map<String, String> all = new HashMap<>(Map.of("nodes", "all", "command", "go"));
         for (int i = 0; i < inputs.length; i += 2) {
@@ -151,7 +151,7 @@ class CommandTurnsTest {
         assertThat(next(stop).failure()).isEmpty();
     }
 
-    /** Else its check would say no of a node that goes down already, and the run would go on without its end. */
+    /** Otherwise the check would refuse a node that is already going down, and the run would not await the act. */
     @Test
     void anActThatMayHaveBegunIsFollowedWhileAnotherNodeIsLeftAlone() {
         nodes.when("go")

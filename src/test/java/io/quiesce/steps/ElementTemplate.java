@@ -6,10 +6,10 @@ import io.quiesce.work.StepDescription;
 /** The element template of a step: the bean and the transaction are fixed, each input is a field. */
 record ElementTemplate(StepDescription step) {
 
-    /** The one step that works within the start of a run. */
+    /** The only step that runs in the transaction that starts the run. */
     private static final String TAKE_LEASE = "takeLease";
 
-    /** As it stands in its file. */
+    /** Returns the text of the template's file. */
     String json() {
         return TemplateDraft.json(tree());
     }

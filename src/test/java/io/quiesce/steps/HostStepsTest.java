@@ -102,7 +102,7 @@ class HostStepsTest {
         assertThat(run.hosts.lines("p2")).isEmpty();
     }
 
-    /** Only some surveys look for it. */
+    /** Only some surveys check whether Quiesce runs on a node. */
     @Test
     void theMachineOfQuiesceItselfIsNeverAskedToGoOff() throws IOException {
         Files.writeString(folder.resolve("machine-id"), "4712\n");

@@ -27,7 +27,7 @@ class KeepDebtsTest {
                 .isEqualTo(2);
     }
 
-    /** The steps of a stack know themselves what was left. */
+    /** The steps of a stack track their own debts. */
     @Test
     void countsNoForceOfAStack() {
         assertThat(KeepDebts.waitsLeftOut(

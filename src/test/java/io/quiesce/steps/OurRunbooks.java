@@ -17,7 +17,7 @@ final class OurRunbooks {
 
     private record Support(Stack stack, Map<String, Map<String, StartSetting>> runbooks) implements StackSupport {}
 
-    /** With what the inventory has beside clusters of these stacks. */
+    /** Returns the runbooks for an inventory with these clusters, which may be of other stacks. */
     static KnownRunbooks with(Cluster... clusters) {
         return new KnownRunbooks(
                 List.of(

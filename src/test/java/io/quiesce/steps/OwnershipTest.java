@@ -31,7 +31,7 @@ class OwnershipTest {
         private Optional<SystemUuid> shown;
         private boolean changed;
 
-        /** A node with its own controller, and both show it. */
+        /** A node with its own controller. Both show the same UUID. */
         Pair(String node) {
             this.node = node;
             this.machine = node + ":22";
@@ -131,7 +131,7 @@ class OwnershipTest {
         assertThat(pairs).isEqualTo(30);
     }
 
-    /** What an exchange looks like where no controller shows a UUID, and one of the two nodes is off. */
+    /** Two controllers are swapped, neither shows a UUID, and one of the two nodes is off. */
     @Test
     void everyPairOfExchangedControllersWithoutUuidsContradictsItself() {
         for (String one : NODES) {
@@ -171,7 +171,7 @@ class OwnershipTest {
 
     @Test
     void anotherUuidIsNoProofAndNoContradiction() {
-        // over IPMI many a board shows the UUID of the controller itself
+        // over IPMI, many boards show the UUID of the controller itself
         assertThat(of(new Pair("m1").shows(uuid("the controller")))).isEqualTo(new Unproved());
         assertThat(of(new Pair("m1").shows(uuid("the controller")).changedWithIt()))
                 .isEqualTo(new Own());

@@ -17,7 +17,7 @@ class PausesTest {
         assertThat(Pauses.after(Duration.ofHours(4), SHORTEST, LONGEST)).isEqualTo(LONGEST);
     }
 
-    /** Each look is a few rows of the transcript, and none of the engine's history. */
+    /** Each probe adds a few rows to the transcript, and none to the engine's history. */
     @Test
     void makeAFewHundredLooksOfFourHours() {
         Duration waited = Duration.ZERO;

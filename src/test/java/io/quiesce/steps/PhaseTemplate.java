@@ -16,13 +16,13 @@ import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperty;
 
 /**
- * The element template of a call of a phase that any runbook may use. What the call hands over is what the steps of the phase read from
- * there.
+ * The element template for calling a phase that any runbook may use. The call passes the inputs that the phase's steps
+ * read from their caller.
  *
  * @param process the id of the phase, and of its file
  * @param outcome the variable that gateways read
- * @param texts what an editor reads of an input, by its name, where the step says it of its own task
- * @param more what the forms of the phase show
+ * @param texts help texts by input name, which replace texts that only fit the step's own task
+ * @param more further inputs, which the forms of the phase show
  */
 record PhaseTemplate(String process, int version, String outcome, Map<String, String> texts, List<StepInput> more) {
 
@@ -109,7 +109,7 @@ record PhaseTemplate(String process, int version, String outcome, Map<String, St
                 .toList();
     }
 
-    /** The engine refuses a call that hands over nothing under a name. So each value is required. */
+    /** The engine refuses a call with an empty input mapping, so each value is required. */
     private Map<String, StepInput> handedOver(BpmnModelInstance diagram, StepCatalogue catalogue) {
         Map<String, StepInput> inputs = new LinkedHashMap<>();
         diagram.getModelElementsByType(ServiceTask.class).stream()

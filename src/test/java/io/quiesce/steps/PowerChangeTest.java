@@ -20,7 +20,7 @@ class PowerChangeTest {
 
     private static final int NODES = 4;
 
-    /** What a machine really does. The last one has closed its port and not yet lost its power, as each does for a while. */
+    /** The true state of a machine. While it goes down, its port is closed but it still has power. */
     private enum Machine {
         SERVES,
         OFF,
@@ -31,7 +31,7 @@ class PowerChangeTest {
         return new Target("ovs", "n" + number);
     }
 
-    /** @param controllers for each node, whose controller the inventory names */
+    /** @param controllers for each node, the index of the machine whose controller the inventory gives it */
     private static Map<String, Power> look(List<Machine> machines, List<Integer> controllers) {
         List<ControlledNode> nodes = new ArrayList<>();
         for (int i = 0; i < machines.size(); i++) {
@@ -116,7 +116,7 @@ class PowerChangeTest {
         // another has left the network, and may lose its power at any moment
         "ON UNCLEAR ON, OFF OFF ON, false",
         "ON UNCLEAR ON, OFF UNCLEAR ON, false",
-        // it did not change, or nobody can tell
+        // the node did not change, or its state is unclear
         "ON ON ON, ON ON ON, false",
         "ON ON ON, UNCLEAR ON ON, false",
         "UNCLEAR ON ON, OFF ON ON, false"

@@ -11,14 +11,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The element template of a question to people. What can be answered stands in its form, and nowhere else.
+ * The element template of a question to people. Only its form defines the possible answers.
  *
- * @param file without its ending
- * @param text what the person does, and what an editor draws behind the question
+ * @param file the file name without its extension
+ * @param text describes the person's task and the elements that the editor must draw with the question
  * @param answer the variable that gateways read
  * @param commentFor the answers that need a comment; empty if none does
  * @param forceful the answer that another person has to confirm; empty if there is none
- * @param shown what the editor says to the person
+ * @param shown the texts that the editor writes for the person
  */
 record QuestionTemplate(
         String file,

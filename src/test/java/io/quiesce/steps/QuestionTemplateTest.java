@@ -19,7 +19,7 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whoever chooses the template of a question asks it as the shipped diagrams do. */
+/** A question template configures its task in the same way as the shipped diagrams. */
 class QuestionTemplateTest {
 
     @ParameterizedTest
@@ -48,7 +48,7 @@ class QuestionTemplateTest {
         return tasks;
     }
 
-    /** All but the words that each diagram has of its own. */
+    /** Returns the task's settings, without the texts that differ between diagrams. */
     private static Map<String, String> said(UserTask task) {
         Map<String, String> said = new TreeMap<>();
         said.put("binding", task.getCamundaFormRefBinding());

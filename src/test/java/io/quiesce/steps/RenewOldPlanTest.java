@@ -51,12 +51,12 @@ class RenewOldPlanTest {
             new ObjectMapper());
     private final Look look = new Look();
 
-    /** What the diagram does by itself. */
+    /** The acts that the diagram itself defines. */
     private DrawnPlan drawn = DrawnPlan.NONE;
 
     private RenewOldPlan step;
 
-    /** What the nodes would say, and how often they were asked. */
+    /** A fake survey with settable answers, which counts its calls. */
     private final class Look implements PlanSurvey {
         private String machine = "web";
         private String id = "id-1";
@@ -206,7 +206,7 @@ class RenewOldPlanTest {
                 .contains("will be done too", "Tell: tell all");
     }
 
-    /** Between its survey and its end, an engine has replaced the plan already. */
+    /** The engine died after its survey had replaced the plan, but before the step ended. */
     @Test
     void anEngineThatIsKilledMeanwhileComparesWithTheSamePlanAfterwards() {
         later(20);
@@ -235,7 +235,7 @@ class RenewOldPlanTest {
         assertThat(third).isEqualTo(first);
     }
 
-    /** The plan itself says nothing of which machine it is. */
+    /** The plan itself does not contain the machine's identity. */
     @Test
     void anotherMachineAtTheAddressOfANodeIsAChange() {
         later(20);

@@ -67,7 +67,7 @@ class RunCommandIT {
 
     private final List<String> started = new ArrayList<>();
 
-    /** What the run is started with, as the lease keeps it. */
+    /** The run's start settings, as the lease stores them. */
     private Map<String, String> settings = Map.of();
 
     @AfterEach

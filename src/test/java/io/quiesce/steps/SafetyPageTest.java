@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds {@code docs/safety.md} to the steps and to the tests that it names. */
+/** Checks {@code docs/safety.md} against the steps and against the tests that it names. */
 class SafetyPageTest {
 
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (.*?) ?\\| .+ \\| `(\\w+)\\.(\\w+)` \\|$");

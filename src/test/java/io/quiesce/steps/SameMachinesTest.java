@@ -93,7 +93,7 @@ class SameMachinesTest {
         assertThat(lines()).containsExactly("service nginx status");
     }
 
-    /** A node of Open vStorage has an id of its stack beside that of its system. */
+    /** An Open vStorage node has an id of its own besides the operating system's machine id. */
     @Test
     void aMachineIsTheOneThatTheSurveyOfHostsSaw(@TempDir Path folder) {
         PretendedHost host = new PretendedHost(folder)

@@ -114,7 +114,7 @@ class StartVariablesTest {
         refuses(Map.of("cluster", "c1", "reason", "x".repeat(2001)), "2001 characters, expected 2000");
     }
 
-    /** The form says nothing about what is typed there: the sentence is all that a person reads. */
+    /** The form does not check the format of the limit, so this message is the only feedback. */
     @ParameterizedTest
     @ValueSource(strings = {"P", "PT", "30", "30 fortnights", "P1H", "P1DT", "PT5M; reboot", "tomorrow"})
     void refusesALimitThatIsNoDurationAndSaysHowToWriteOne(String limit) {

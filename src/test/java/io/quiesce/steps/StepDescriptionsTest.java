@@ -34,12 +34,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.stereotype.Component;
 
 /**
- * Holds what is said of the steps to what they do. Which methods a step may come to is told from the classes, what these
- * read and set from their sources.
+ * Checks the descriptions of the steps against their code. The class files show which methods a step can reach. The
+ * sources show which variables those methods read and set.
  */
 class StepDescriptionsTest {
 
-    /** The shared ones, and those of each stack. */
+    /** The packages of the shared steps and of each stack's steps. */
     private static final String STEPS = "io.quiesce.**.steps";
 
     private static final KnownRunbooks RUNBOOKS = OurRunbooks.with();
@@ -54,14 +54,14 @@ class StepDescriptionsTest {
 
     private static final StepSources SOURCES = StepSources.read(Path.of("src/main/java/io/quiesce"));
 
-    /** Whoever comes to one of these fails. */
+    /** A step that reaches one of these methods can fail. */
     private static final Set<String> FAILS = Set.of(
             "io.quiesce.work.Outcome#failed",
             "io.quiesce.work.Outcome#disturbed",
             "io.quiesce.work.StepRefused#<init>",
             "org.camunda.bpm.engine.delegate.BpmnError#<init>");
 
-    /** Whoever comes to one of these changes something on a host. */
+    /** A step that reaches one of these methods acts on hosts. */
     private static final Set<String> ACTS = Set.of(
             "io.quiesce.command.Command#act",
             "io.quiesce.command.Command#lastAct",
@@ -75,7 +75,7 @@ class StepDescriptionsTest {
         return CATALOGUE.names().stream();
     }
 
-    // ---- which
+    // ---- completeness
 
     @Test
     void everyBeanThatADiagramNamesIsDescribed() throws IOException {
@@ -139,7 +139,7 @@ class StepDescriptionsTest {
         });
     }
 
-    // ---- what
+    // ---- accuracy
 
     @ParameterizedTest
     @MethodSource("steps")
@@ -186,7 +186,7 @@ class StepDescriptionsTest {
         Set<String> failing = new HashSet<>(reached(bean));
         failing.retainAll(FAILS);
         if (!isStep(bean)) {
-            // what a delegate throws beside an error of BPMN is no outcome of a step
+            // of a delegate's exceptions, only a BpmnError counts as an outcome
             failing.remove("io.quiesce.work.StepRefused#<init>");
         }
 

@@ -19,14 +19,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The files for editors that are generated: an element template for each step, for questions to people and for phases that any runbook
- * may call, and {@code docs/steps.md}. They are checked in, since the Modeler reads them from the folder in which somebody edits.
+ * The generated files for editors: {@code docs/steps.md} and the element templates for steps, questions and shared
+ * phases. They are checked in, because the Modeler reads templates from the editor's working folder.
  *
- * <p>A template that was published is never changed under its number, or those who have applied it would not be told. So
- * the file in the repository is also the record of what its number stands for, and nothing is written over it before the
- * step's description has a higher one.
+ * <p>A published template never changes without a new version, or editors who applied it would not be told. The
+ * committed file records the content of its version. It is overwritten only after the version has been raised.
  *
- * @param root of the repository
+ * @param root the root of the repository
  */
 record StepFiles(Path root, StepCatalogue catalogue) {
 
@@ -38,7 +37,7 @@ record StepFiles(Path root, StepCatalogue catalogue) {
         return root.resolve(".camunda/element-templates");
     }
 
-    /** What should be there, by file. */
+    /** Returns the expected text of each file. */
     Map<Path, String> generated() {
         Map<Path, String> files = new TreeMap<>();
         files.put(root.resolve("docs/steps.md"), new StepsPage(catalogue).text());
@@ -59,7 +58,7 @@ record StepFiles(Path root, StepCatalogue catalogue) {
         return templates().resolve(name + ".json");
     }
 
-    /** What is not as it should be, one sentence each, with what to do about it. */
+    /** Returns one sentence for each fault of the files, with its remedy. */
     List<String> faults() {
         List<String> faults = new ArrayList<>(misnumbered());
         generated().forEach((file, text) -> {
@@ -106,9 +105,9 @@ record StepFiles(Path root, StepCatalogue catalogue) {
     }
 
     /**
-     * Writes what is not as it should be.
+     * Brings the files up to date.
      *
-     * @throws IllegalStateException if a number has to be mended first; nothing is written then
+     * @throws IllegalStateException if a template has the wrong version; nothing is written then
      */
     void write() {
         if (!misnumbered().isEmpty()) {

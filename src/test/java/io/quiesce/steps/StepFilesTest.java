@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Generates the files for editors, and fails where those in the repository are others. */
+/** Generates the files for editors, and fails if the committed files differ. */
 class StepFilesTest {
 
     private static final StepCatalogue CATALOGUE = StepCatalogue.in("io.quiesce.**.steps");

@@ -27,18 +27,16 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * Which inputs the methods of the steps read and which variables they set, told from their sources: from the words in
- * {@code assignment.input("x")}, {@code assignment.inputs().get("x")}, {@code execution.getVariable("x")}, {@code
- * execution.setVariable("x", …)} and {@code Outcome.done(Map.of("x", …))}. A word that is no literal counts as {@link #ALL}.
- *
- * @param reads by {@code class#method}
- * @param sets by {@code class#method}
+ * The inputs that the methods of the steps read and the variables that they set, parsed from their sources. The names
+ * come from {@code assignment.input("x")}, {@code assignment.inputs().get("x")}, {@code execution.getVariable("x")},
+ * {@code execution.setVariable("x", …)} and {@code Outcome.done(Map.of("x", …))}. A name that is not a literal counts
+ * as {@link #ALL}. Both maps are keyed by {@code class#method}.
  */
 record StepSources(Map<String, Set<String>> reads, Map<String, Set<String>> sets) {
 
     static final String ALL = "*";
 
-    /** Those of every folder {@code steps} below this one. */
+    /** Parses the sources in every {@code steps} folder below this one. */
     static StepSources read(Path folder) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StepSources sources = new StepSources(new HashMap<>(), new HashMap<>());

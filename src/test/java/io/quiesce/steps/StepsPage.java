@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** {@code docs/steps.md}: what there is to draw, for an editor. */
+/** Generates {@code docs/steps.md}, the reference of all steps for editors. */
 record StepsPage(StepCatalogue catalogue) {
 
     private static final String HEAD =
@@ -127,7 +127,7 @@ record StepsPage(StepCatalogue catalogue) {
         return text.replace("|", "\\|");
     }
 
-    /** As GitHub and GitLab name a heading. */
+    /** Returns the anchor that GitHub and GitLab give a heading. */
     static String anchor(String heading) {
         return heading.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9 -]", "").replace(' ', '-');
     }

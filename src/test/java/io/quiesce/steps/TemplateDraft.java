@@ -15,8 +15,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * An element template as Camunda Modeler reads it for Camunda 7, put together value by value. The schema for Camunda 7 knows neither
- * numbers nor truth values as fields, nor conditions.
+ * Builds an element template for Camunda Modeler. The schema for Camunda 7 has no number fields, boolean fields or
+ * conditions.
  */
 final class TemplateDraft {
 
@@ -133,7 +133,7 @@ final class TemplateDraft {
         return "The value " + input.message();
     }
 
-    /** A template as it stands in its file. */
+    /** Returns the text of the template's file. */
     static String json(JsonNode template) {
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter(Separators.createDefaultInstance()
                         .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
@@ -148,7 +148,7 @@ final class TemplateDraft {
         }
     }
 
-    /** What an editor is offered, whatever its number. */
+    /** Returns the template without its version. */
     static JsonNode content(JsonNode template) {
         ObjectNode content = template.deepCopy();
         content.remove("version");

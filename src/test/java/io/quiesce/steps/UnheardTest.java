@@ -40,7 +40,7 @@ class UnheardTest {
         assertThat(Unheard.of(silent, Set.copyOf(second.told())).why()).isEmpty();
     }
 
-    /** Nobody got as far as the node, so a person who has looked at it has to say more than "retry". */
+    /** No probe reached the node, so a plain "retry" by a person does not confirm that it is off. */
     @Test
     void oneToWhichThereIsNoWayNeverCountsAsOffByBeingSilentAgain() {
         Map<Target, Sighting> noWay = Map.of(
