@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Reports are kept with their run, each once, and what a run sent can be read back for them. */
+/** Each report is stored once with its run. The run's commands can be read back for a report. */
 @InEngine
 class BugReportsIT {
 

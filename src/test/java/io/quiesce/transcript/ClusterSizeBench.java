@@ -32,28 +32,27 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
 /**
- * What the evidence of a flush costs, against the size of the cluster. No host and no lab takes part, so the figures are
- * those of Quiesce alone. Only ratios within one run count: other programs change the times.
+ * Measures the cost of recording a flush for several cluster sizes. No host or lab takes part, so the figures cover
+ * Quiesce alone. Compare only figures of one run, because other programs affect the times.
  */
 class ClusterSizeBench {
 
     private static final int SAMPLES = 20;
     private static final int NODES_AT_ONCE = 16;
 
-    /** Of the volumes, one in so many has moved on since the last sample. */
+    /** One in this many volumes has changed since the last sample. */
     private static final int MOVES_ON = 20;
 
     @TempDir
     Path directory;
 
-    /** A cluster, as large as few are, and larger. */
     private record Size(int nodes, int volumes) {}
 
     /**
-     * What a flush took.
+     * The cost of one flush.
      *
-     * @param answered characters that the nodes printed
-     * @param kept characters of them that the transcript keeps, and the record of the run shows
+     * @param answered the characters that the nodes printed
+     * @param kept how many of those the transcript keeps and the record of the run shows
      */
     private record Cost(
             Size size, double cpuSeconds, double heapMegabytes, double diskMegabytes, long answered, long kept) {}
@@ -120,13 +119,13 @@ class ClusterSizeBench {
         for (int sample = 0; sample < SAMPLES; sample++) {
             sample(transcript, size, sample);
             while (words.readSome()) {
-                // the next portion
+                // each call reads one batch
             }
         }
 
         double cpu = (cpu() - cpuBefore) / 1e9;
         double heap = heap() - heapBefore;
-        // what the transcript remembers is part of the heap
+        // the transcript's cache must count towards the measured heap
         Reference.reachabilityFence(transcript);
         long answered = jdbc.sql("select sum(bytes) from command_output")
                 .query(Long.class)
@@ -160,7 +159,7 @@ class ClusterSizeBench {
         }
     }
 
-    /** What a node says of its own volumes. */
+    /** Returns a node's output about its own volumes. */
     private static String volumes(Size size, int node, int sample) {
         StringBuilder said = new StringBuilder();
         for (int volume = node; volume < size.volumes(); volume += size.nodes()) {
@@ -176,7 +175,7 @@ class ClusterSizeBench {
         return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime();
     }
 
-    /** Megabytes that are in use after everything was thrown away that can be. */
+    /** Returns the megabytes in use after a garbage collection. */
     private static double heap() {
         System.gc();
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / 1e6;

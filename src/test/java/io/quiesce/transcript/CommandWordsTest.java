@@ -50,7 +50,7 @@ class CommandWordsTest {
     private void readAll() {
         CommandWords words = new CommandWords(jdbc, transactions);
         while (words.readSome()) {
-            // the next portion
+            // each call reads one batch
         }
     }
 

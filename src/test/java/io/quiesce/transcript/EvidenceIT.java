@@ -25,7 +25,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** No command without a line before it, and no line that a rollback takes away. */
+/** A transcript line is committed before each command, and no rollback removes it. */
 @InEngine
 class EvidenceIT {
 
@@ -348,7 +348,7 @@ class EvidenceIT {
                 .listOfRows();
     }
 
-    /** A long drain asks every node the same each half minute. */
+    /** A long drain sends the same command to every node each half minute. */
     @Test
     void ofAReadThatComesAgainOnlyWhatDiffersIsKept() {
         String volumes = IntStream.range(0, 200)

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** What a database of an earlier release says of runs that cannot be taken back. */
+/** Tests the migration of runs that passed their point of no return under an earlier release. */
 class PointOfNoReturnTest {
 
     private final DriverManagerDataSource database =

@@ -46,7 +46,7 @@ class RepetitionTest {
         assertThat(Repetition.differing(shortened)).isEqualTo("volume 3 of vp1, left: 17");
     }
 
-    /** Lines come, go, change places and stand there twice; a last line may have no end. */
+    /** Lines are added, removed, reordered and duplicated. The last line may lack its newline. */
     @Test
     void everyAnswerCanBeMadeWholeAgain() {
         Random random = new Random(20261220);

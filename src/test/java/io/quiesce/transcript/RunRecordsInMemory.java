@@ -7,7 +7,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** What runs keep for later ones, in a database of its own. */
+/** The records that runs keep for later runs, in a database of their own. */
 public final class RunRecordsInMemory {
 
     private RunRecordsInMemory() {}
