@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is sent for each act, to the letter: these lines change clusters. */
+/** Checks the exact command line of each act, because these commands change clusters. */
 class ActsTest {
 
     private static final Target VX1 = new Target("vx", "vx1");

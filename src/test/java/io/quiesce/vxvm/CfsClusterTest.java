@@ -66,7 +66,7 @@ class CfsClusterTest {
         assertThat(read(MIXED_TABLE).showsNoCvmOn("serverE")).isFalse();
     }
 
-    /** Silence is not "nobody is there". */
+    /** Empty output must not read as a cluster without nodes. */
     @ParameterizedTest
     @ValueSource(strings = {"", "\n \n", "  NODE         CLUSTER MANAGER STATE            CVM STATE\n"})
     void refusesAnAnswerWithoutANode(String text) {
@@ -126,7 +126,7 @@ class CfsClusterTest {
                 .hasMessageContaining("/data oravol mysharedg MOUNTED");
     }
 
-    /** Where CVM runs on every node, no damage makes it stop on one; a node may be missing only if its line is. */
+    /** Damaged output never makes a running CVM read as stopped. A node is missing only if its line is. */
     @Test
     void aRunningCvmNeverReadsAsStopped() {
         hold(Samples.CFS_TABLE, CfsCluster::read, (text, read) -> {
@@ -141,7 +141,7 @@ class CfsClusterTest {
         });
     }
 
-    /** Where it runs on some, each node has the state that the text says of it, and of no other. */
+    /** CVM runs on some nodes only. No node may get the state of another. */
     @Test
     void whatIsReadIsWhatTheTextSaysOfThatNode() {
         hold(MIXED_TABLE, CfsCluster::read, (text, read) -> {

@@ -138,7 +138,7 @@ final class Fixtures {
         boolean cfsIsThere = true;
         boolean cfsIsConfigured = true;
 
-        /** Where its cfscluster says otherwise than it says itself. */
+        /** Overrides, by node, the CVM state that cfscluster shows on this node. */
         final Map<String, Boolean> cvmByCfs = new TreeMap<>();
 
         final Set<String> withoutManager = new TreeSet<>();
@@ -161,7 +161,7 @@ final class Fixtures {
             volumes = List.of();
         }
 
-        /** Out of the cluster by its own word. */
+        /** Makes the node report that it is out of the cluster. */
         void isOut(String why) {
             state = State.OUT;
             reason = why;
@@ -257,7 +257,7 @@ final class Fixtures {
             return nodes.get(name);
         }
 
-        /** Everybody sees that a node is gone, and it says so itself. */
+        /** Makes the node and all members report that the node has left. */
         Cvm left(String name) {
             nodes.values().stream().filter(node -> node.state == State.MEMBER).forEach(node -> forget(node, name));
             node(name).isOut(Membership.USER_INITIATED_STOP);
@@ -315,7 +315,7 @@ final class Fixtures {
                     node.vcsAnswers && node.cfsIsThere ? Optional.of(cfs(node)) : Optional.empty());
         }
 
-        /** What VCS shows on a node fits what that node says itself; one that is out takes the others at their word. */
+        /** On a member, cfscluster agrees with that member's view. Elsewhere it shows each node's own state. */
         private CfsStatus cfs(NodeBuilder on) {
             List<CfsStatus.Entry> entries = nodes.values().stream()
                     .map(node -> new CfsStatus.Entry(

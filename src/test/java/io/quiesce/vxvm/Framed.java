@@ -4,7 +4,7 @@ import io.quiesce.command.ScriptedCommandRunner;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The answer to a look as it comes over the wire: each part with its header, its exit code and a bar before each line. */
+/** Builds the raw output of a probe: each part has a header with its exit code, and a bar before each line. */
 final class Framed {
 
     private final Map<String, String> parts = new LinkedHashMap<>();
@@ -16,7 +16,7 @@ final class Framed {
     /**
      * Adds a part or replaces it.
      *
-     * @param name the part's name; of several with the same name each has a word behind it
+     * @param name the part's name; a second word tells parts of the same name apart
      */
     Framed part(String name, int code, String text) {
         StringBuilder framed = new StringBuilder("@" + name.split(" ", 2)[0])

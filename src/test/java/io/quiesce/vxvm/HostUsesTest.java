@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The tables of the host: mounts, exports, swap, loop devices, open files. */
 class HostUsesTest {
 
-    /** SELinux adds a word that mount would refuse, and the lock is not put back. */
+    /** SELinux adds seclabel, which mount would refuse. The mount lock is not restored. */
     @Test
     void theOptionsOfAMountAreThoseThatMountTakes() {
         for (String shown :

@@ -63,7 +63,7 @@ class JoinProofTest {
         assertThat(verdict()).isEqualTo(new Unknown("The node has not begun to join"));
     }
 
-    /** Asked a second time, the node still gives the reason of the first until VCS's agent gets to it. */
+    /** On a second attempt to join, the node reports the old reason until the VCS agent acts. */
     @Test
     void waitsWhileVcsIsAtItWhateverTheReason() {
         cvm.left("vx2").node("vx2").reason = "minor number conflict";

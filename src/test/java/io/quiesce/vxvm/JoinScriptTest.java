@@ -107,7 +107,7 @@ class JoinScriptTest {
         assertThat(effects()).containsExactly("systemctl --no-block start vcs", "hagrp -online cvm -sys vx1");
     }
 
-    /** After hastop, systemd may still call its unit active, and would start nothing. */
+    /** After hastop, systemd may still report the unit as active, and would start nothing. */
     @ParameterizedTest
     @ValueSource(strings = {"exit 0", "exit 4", "[ $1 = status ] && exit 3; exit 5"})
     void startsTheEngineItselfWhereSystemdDoesNot(String systemctl) throws Exception {
@@ -138,7 +138,7 @@ class JoinScriptTest {
         assertThat(Files.readString(home.resolve("mark"))).isEqualTo("\n");
     }
 
-    /** The logs are files of the node: a last argument that is one of them is looked for in its home. */
+    /** Returns an awk wrapper that reads the node's log files from the test's home directory. */
     private static String awkOfTheLogsHere() throws IOException {
         String awk = "exec " + Path.of("/usr/bin/awk").toRealPath() + " ";
         return """
@@ -168,7 +168,7 @@ class JoinScriptTest {
         return process.exitValue();
     }
 
-    /** It would try for five minutes. */
+    /** Cuts the script's retries, which would take five minutes. */
     private static String impatient(String script) {
         assertThat(script).contains("-gt 150 ");
         return script.replace("-gt 150 ", "-gt 2 ");

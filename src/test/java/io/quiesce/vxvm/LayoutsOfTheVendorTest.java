@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Each layout that guides and administrators show of a program, down to blanks, order and wrapped lines. The texts are
- * made up; {@code docs/veritas.md} names what no document shows.
+ * Tests each output layout that guides and administrators show, down to spaces, order and wrapped lines. The texts are
+ * made up. {@code docs/veritas.md} lists the undocumented output.
  */
 class LayoutsOfTheVendorTest {
 
@@ -149,7 +149,7 @@ class LayoutsOfTheVendorTest {
                 .containsExactly(new SharedVolume("tankdg", "orders", false, "ENABLED", "ACTIVE", Log.DRL));
     }
 
-    /** What the log of a volume looks like after its disk has failed. */
+    /** The log of a volume looks like this after its disk has failed. */
     @Test
     void recordsOfAVolumeThatIsDetached() {
         String text =

@@ -877,7 +877,7 @@ class LeaveFindingsTest {
                                     + " not leave before they have let go.");
         }
 
-        /** Programs come and go: who agreed to wait for those of a volume need not agree again. */
+        /** Processes come and go. Consent to wait for the processes of a volume covers later ones too. */
         @Test
         void asksOnceForTheProgramsOfAVolume() {
             heldBy(holder(Kind.PROCESS, "pid 1 (oracle, user oracle)"));

@@ -224,7 +224,7 @@ class LeaveProofTest {
                             + " v, w on the node"));
         }
 
-        /** VCS hears of it a moment later: it is looked at again. */
+        /** VCS learns of the leave a moment later, so the step probes again. */
         @Test
         void whileCfsclusterShowsCvmRunningOnIt() {
             cvm.left("vx2").node("vx3").cvmByCfs.put("vx2", true);
@@ -409,7 +409,7 @@ class LeaveProofTest {
         assertThat(verdict()).isInstanceOf(Unknown.class);
     }
 
-    /** Whatever one side alone says otherwise, nobody may call it a clean leave. */
+    /** Each of these contradictions alone must prevent the verdict of a clean leave. */
     static Stream<Consumer<Cvm>> spoilers() {
         return Stream.of(
                 cvm -> cvm.silent.add("vx2"),

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The whole answer of a look damaged on its way, headers and exit codes too. */
+/** Damages the whole output of a probe, including headers and exit codes. */
 class LookMutationTest {
 
     private static final Target N1 = new Target("cvm", "n1");
     private static final CfsStatus CFS = CfsCluster.read(Samples.lines(Samples.CFS_BLOCKS));
 
-    /** Reads each damaged answer; one that can be read at all must hold what {@code permitted} asserts. */
+    /** Parses each damaged answer. Every readable one must pass the assertions of {@code permitted}. */
     private static <T> void hold(String whole, Function<Exited, Reading<T>> look, Consumer<T> permitted) {
         int read = 0;
         List<String> texts = Mutations.some(whole, 1_500);
@@ -62,7 +62,7 @@ class LookMutationTest {
         });
     }
 
-    /** A text of cfscluster that was cut between two nodes can be read; as an answer of this node it cannot. */
+    /** The parser accepts cfscluster output that is cut between two nodes. The probe as a whole must refuse it. */
     @ParameterizedTest
     @ValueSource(strings = {Samples.CFS_TABLE, Samples.CFS_BLOCKS})
     void aNodeOnWhichCvmRunsNeverReadsAsStoppedOrMissing(String whole) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is sent, run by a real shell. */
+/** Runs the probe scripts in a real shell. */
 class LookScriptsTest {
 
     private static final Target N1 = new Target("cvm", "n1");

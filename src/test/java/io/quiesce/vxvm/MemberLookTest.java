@@ -192,7 +192,7 @@ class MemberLookTest {
         assertThat(whyNot()).isEqualTo("'cfscluster status' ended with 1: Error: V-35-99: something else");
     }
 
-    /** A text that was cut between two nodes is whole; a node that is missing would not count as one where CVM runs. */
+    /** Output that is cut between two nodes looks complete. A missing node would not count as running CVM. */
     @Test
     void everyJoinedNodeIsShownByCfscluster() {
         node.part("cfs", Samples.CFS_BLOCKS.substring(0, Samples.CFS_BLOCKS.indexOf("  Node             :  serverD")));

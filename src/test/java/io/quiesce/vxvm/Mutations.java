@@ -14,8 +14,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Damages what a program printed in every way a line, a full disk or a careless patch may: cut after each character, lines
- * dropped, doubled and swapped, characters and words replaced, nothing at all. The same seed makes the same damage.
+ * Damages program output as a cut connection, a full disk or a careless patch might. It truncates and empties the text,
+ * drops, doubles and swaps lines, and replaces characters and words. The seed is fixed.
  */
 final class Mutations {
 
@@ -28,7 +28,7 @@ final class Mutations {
 
     private Mutations() {}
 
-    /** At least a thousand texts, each different from the whole one. */
+    /** Returns at least a thousand texts, each different from the original. */
     static Set<String> of(String whole) {
         Random random = new Random(SEED);
         Set<String> texts = new LinkedHashSet<>(List.of(""));
@@ -76,17 +76,14 @@ final class Mutations {
         }
     }
 
-    /** As {@link #of}, for what is slow to read: this many of them, spread over all kinds of damage. */
+    /** Returns a random sample of {@link #of}, for slow parsers. */
     static List<String> some(String whole, int count) {
         List<String> texts = new ArrayList<>(of(whole));
         Collections.shuffle(texts, new Random(SEED));
         return texts.subList(0, Math.min(count, texts.size()));
     }
 
-    /**
-     * Reads each damaged text. It must read as the whole one does, or be refused, or hold what {@code permitted} asserts of
-     * the text and of what was read from it.
-     */
+    /** Each damaged text must parse like the original, be refused, or pass the assertions of {@code permitted}. */
     static <T> void hold(String whole, Function<List<String>, T> parser, BiConsumer<String, T> permitted) {
         T right = parser.apply(whole.lines().toList());
         Set<String> texts = of(whole);
@@ -107,7 +104,7 @@ final class Mutations {
         assertThat(refused).as("texts that were refused").isGreaterThan(texts.size() / 20);
     }
 
-    /** Whether a line of the text is this one, but for its blanks. */
+    /** Whether the text has this line, ignoring differences in whitespace. */
     static boolean hasLine(String text, String line) {
         return text.lines().anyMatch(own -> narrow(own).equals(narrow(line)));
     }

@@ -160,7 +160,7 @@ class OpenVolumesTest {
         assertThat(read().groups()).isEqualTo(1);
     }
 
-    /** Its files are open in the kernel, so lsof shows none of them. */
+    /** Oracle Disk Manager opens its files in the kernel, so lsof shows none of them. */
     @Test
     void anOracleWithOracleDiskManagerHoldsEachMountedVolume() {
         node.part("odm", "cluster\nctl\nfid").part("files", "p4711\ncoracle\nLoracle\nf9\nn/dev/odm/fid\n");

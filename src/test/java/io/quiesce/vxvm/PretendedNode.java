@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A directory that stands for a node: what is sent to it runs in a real shell whose PATH begins with its pretended
- * programs. Each of them prints a text and notes its arguments; {@code cat} reads below the directory.
+ * A directory that stands for a node. Commands run in a real shell with pretended programs first on the PATH. Each
+ * program prints a text and records its arguments; {@code cat} reads below the directory.
  */
 final class PretendedNode implements CommandRunner {
 
@@ -20,7 +20,7 @@ final class PretendedNode implements CommandRunner {
         host = new PretendedHost(root);
     }
 
-    /** A program that prints this, whatever it is asked. */
+    /** Adds a program that prints this text for any arguments. */
     PretendedNode prints(String program, String text) {
         return ends(program, 0, text);
     }
@@ -30,7 +30,7 @@ final class PretendedNode implements CommandRunner {
         return script(program, "cat /answers/%s\nexit %d".formatted(program, code));
     }
 
-    /** A program that is a script; {@code answers/NAME} below the node's directory may be printed. */
+    /** Adds a program with this script, which may print {@code answers/NAME} from the node's directory. */
     PretendedNode script(String program, String body) {
         String note = "{ printf '%s' " + program + "; for a; do printf ' <%s>' \"$a\"; done; printf '\\n'; } >> "
                 + host.root + "/asked\n";
@@ -48,7 +48,7 @@ final class PretendedNode implements CommandRunner {
         return this;
     }
 
-    /** What the programs were asked, each with its arguments in angle brackets. */
+    /** Returns the program calls, with each argument in angle brackets. */
     List<String> asked() {
         return host.read("/asked").lines().toList();
     }

@@ -131,7 +131,7 @@ class RecoveryTest {
         assertThat(recovery().volumes()).extracting(Recovering::percent).containsOnly(OptionalDouble.empty());
     }
 
-    /** Nothing is printed of the volumes of a group that is disabled, as after the storage was lost. */
+    /** The volumes of a disabled disk group are not listed. This happens after the storage was lost. */
     @Test
     void aNodeWithADisabledDiskGroupCannotTell() {
         cvm.nodes.values().forEach(node -> node.groups = List.of(new DiskGroup("oradg", false, true)));

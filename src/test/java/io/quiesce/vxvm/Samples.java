@@ -4,8 +4,8 @@ import io.quiesce.command.Sections.Section;
 import java.util.List;
 
 /**
- * What real programs print, as the reference has it ({@code vxvm.md}, sections named beside each), and variants of it where
- * a case is needed that no document shows.
+ * Output of the real programs, with variants for undocumented cases. The numbers in the comments are sections of the
+ * reference {@code vxvm.md}.
  */
 final class Samples {
 
@@ -42,7 +42,7 @@ final class Samples {
             reconfig: vxconfigd in join
             """;
 
-    /** The same while nothing moves. */
+    /** The same output while the master role stays in place. */
     static final String NODESTATE = NODESTATE_SWITCHING.substring(0, NODESTATE_SWITCHING.indexOf("state: master"));
 
     /** 2.2, guide 4.1 to 7.0. */
@@ -113,7 +113,7 @@ final class Samples {
             flags:    open writecopy writeback
             """;
 
-    /** 2.6 and 2.7: the headers and records that are sourced, for the same volumes. */
+    /** 2.6 and 2.7: the documented headers and records, for the same volumes. */
     static final String RECORDS =
             """
             Disk group: mysharedg
@@ -135,7 +135,7 @@ final class Samples {
             dc oravol_dco   oravol       oravol_dcl
             """;
 
-    /** 2.7, the row not confirmed; a second one with a parent and paused. */
+    /** 2.7, whose row is not confirmed, plus a paused task with a parent. */
     static final String TASKS =
             """
             TASKID  PTID TYPE/STATE    PCT   PROGRESS
@@ -173,7 +173,7 @@ final class Samples {
             Port w gen 96790b membership ;1
             """;
 
-    /** Not in the reference: as programs in the field read it. */
+    /** Not in the reference. Other programs in real use parse this layout. */
     static final String FENCING =
             """
             I/O Fencing Cluster Information:
@@ -192,7 +192,7 @@ final class Samples {
                     node   1 in state  8 (running)
             """;
 
-    /** 2.9, with a system that leaves and a table that is passed over. */
+    /** 2.9, with a leaving system and a table that the parser skips. */
     static final String SUMMARY =
             """
 
@@ -215,7 +215,7 @@ final class Samples {
             F  ora_sg          Oracle          ora_db               serverA              W_OFFLINE
             """;
 
-    /** 2.9, the table, which is what is shown where nothing is configured; with the nodes of 2.3. */
+    /** 2.9, the table that an unconfigured cluster shows, with the nodes of 2.3. */
     static final String CFS_NOT_CONFIGURED =
             """
               NODE         CLUSTER MANAGER STATE            CVM STATE

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Damaged answers never read as something more harmless than the whole one: not as closed, not as left, not as quiet, not
- * as recovered. What a text literally says, as where a digit was replaced by another, is that text's own answer.
+ * Damaged output never reads as more harmless than the original: not as closed, left, quiet or recovered. Damage that
+ * yields valid output, such as a changed digit, is read literally.
  */
 class VcsMutationTest {
 

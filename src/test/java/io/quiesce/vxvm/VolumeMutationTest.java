@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Damaged answers never read as something more harmless than the whole one: not as closed, not as left, not as quiet, not
- * as recovered. What a text literally says, as where a digit was replaced by another, is that text's own answer.
+ * Damaged output never reads as more harmless than the original: not as closed, left, quiet or recovered. Damage that
+ * yields valid output, such as a changed digit, is read literally.
  */
 class VolumeMutationTest {
 
@@ -40,7 +40,7 @@ class VolumeMutationTest {
         return GroupVolumes.read("mysharedg", records, table);
     }
 
-    /** Nothing is missing, and what reads as closed or as whole is said to be so in its own record. */
+    /** No volume is missing. A volume reads as closed or recovered only if its own record says so. */
     private static void permitted(String text, List<SharedVolume> read) {
         assertThat(read).extracting(SharedVolume::name).contains("drlvol", "oravol");
         for (SharedVolume volume : read) {

@@ -7,12 +7,12 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Since when no volume has been recovered while the members refuse a node because of a recovery. */
+/** Tests how the step finds the end of the last recovery while the members still refuse a node because of it. */
 class JoinClusterTest {
 
     private static final Instant BEGUN = Instant.parse("2026-12-20T10:00:00Z");
 
-    /** One row is the reason; each other one is a volume that is recovered. */
+    /** One row is the reason for the refusal. Each other row is a volume under recovery. */
     private static Sample sample(int second, int rows) {
         return new Sample(BEGUN.plusSeconds(second), rows, rows, "reasons", "[]");
     }

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** vx3 leaves a cluster of three, and vx1 takes over what vx3 was to it. */
+/** vx3 leaves a cluster of three, and vx1 takes over its roles. */
 final class Leaving {
 
     static final ClusterMount DATA = new ClusterMount("oradg/oravol", "/data", "", false, "", "vx1.lab", "");

@@ -43,7 +43,7 @@ class UnmountingTest {
                 .isEqualTo(new MovePrimary(PRIMARY));
     }
 
-    /** Nobody could become its primary: the request would be refused again and again. */
+    /** No other node could become the primary, so a handover would be refused again and again. */
     @Test
     void aFileSystemThatNobodyElseHasMountedIsUnmountedByItsPrimary() {
         ClusterMount ofTheNode = new ClusterMount("oradg/oravol", "/data", "", false, "", "vx3.lab", "");
