@@ -22,7 +22,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.annotation.DirtiesContext;
 
-/** A restart does not bring a database back, so liveness must not ask for one. */
+/** Restarting Quiesce does not bring a database back, so liveness must not depend on the database. */
 @Tag("matrix")
 @Tag("ci")
 @DirtiesContext

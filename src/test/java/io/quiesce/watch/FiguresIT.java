@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-/** What Prometheus reads while something is going on. */
+/** Tests the metrics that Prometheus scrapes during runs. */
 @InEngine
 class FiguresIT {
 
@@ -68,7 +68,7 @@ class FiguresIT {
     @Autowired
     IdentityService identities;
 
-    /** Those that do not end by themselves. */
+    /** The runs that do not end by themselves. */
     private final List<String> started = new ArrayList<>();
 
     @BeforeEach
@@ -90,7 +90,7 @@ class FiguresIT {
                 .forEach(run -> runtime.deleteProcessInstance(run, "the test is over"));
     }
 
-    /** Other tests of this application may have left something, too. */
+    /** Other tests share this application, so their leftovers may be counted too. */
     @Test
     void aScrapeTellsWhatIsGoingOnByTheNamesInTheManual() throws Exception {
         Hang hang = steps.hanging(Outcome.done());
@@ -130,7 +130,7 @@ class FiguresIT {
         assertThat(names(Files.readString(Path.of("docs/monitoring.md")))).isEqualTo(described(scraped));
     }
 
-    /** A histogram has a name, and three more by which it is asked for. */
+    /** Returns the metric names without the three series that each histogram adds. */
     private static Set<String> described(String scraped) {
         Set<String> named = names(scraped);
         named.removeIf(name -> name.matches(".*_(bucket|count|sum)"));

@@ -33,7 +33,7 @@ class MeasuredRunnerTest {
         assertThat(counts()).isEqualTo(Map.of("exited", 0L, "not started", 0L, "timed out", 0L, "connection lost", 0L));
     }
 
-    /** A code that is not zero is an answer. */
+    /** A non-zero exit code is still an answer. */
     @Test
     void aCommandCountsByItsOutcomeAndNotByItsCode() {
         runner.run(NODE, read("true"));
