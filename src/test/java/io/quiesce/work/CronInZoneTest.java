@@ -29,7 +29,7 @@ class CronInZoneTest {
     @CsvSource({
         "0 0 3 * * ?, 2026-01-15T00:00:00Z, 2026-01-15T02:00:00Z",
         "0 0 3 * * ?, 2026-07-15T00:00:00Z, 2026-07-15T01:00:00Z",
-        // the second hour between two and three of that night
+        // the hour from two to three, which repeats when summer time ends
         "0 0/10 * * * ?, 2026-10-25T01:15:00Z, 2026-10-25T01:20:00Z",
         "R3/PT10M, 2026-07-15T00:00:00Z, 2026-07-15T00:10:00Z"
     })

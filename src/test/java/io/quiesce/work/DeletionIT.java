@@ -214,7 +214,7 @@ class DeletionIT {
         assertThat(leases.of("test-ovs")).isEmpty();
     }
 
-    /** The engine can be asked to delete an instance and to leave those that it has called: they would go on as nobody's. */
+    /** The engine can delete an instance without the instances that it called. Those would run on as orphans. */
     @Test
     void aPhaseThatIsLeftAloneWhenItsRunIsDeletedEndsWithIt() {
         Hang hang = steps.hanging(Outcome.done());
@@ -317,7 +317,7 @@ class DeletionIT {
 
     private Outcome quick(Hang other) {
         other.awaitBegun(1);
-        // else the run may be over before the test has taken the cluster for it
+        // otherwise the run may end before the test has taken its lease
         await().atMost(PATIENCE).until(() -> leases.of("test-ovs").isPresent());
         return Outcome.done();
     }

@@ -3,7 +3,6 @@ package io.quiesce.work;
 import io.quiesce.OnPostgres;
 import org.junit.jupiter.api.Tag;
 
-/** Deletion, in a PostgreSQL. */
 @Tag("matrix")
 @OnPostgres
 final class DeletionOnPostgresIT extends DeletionIT {}

@@ -4,7 +4,6 @@ import io.quiesce.Postgres;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Times of earlier releases, in a PostgreSQL. */
 final class EngineTimesInUtcOnPostgresIT extends EngineTimesInUtcTest {
 
     @Override

@@ -24,7 +24,7 @@ class EngineTimesInUtcTest {
         return new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;USER=sa");
     }
 
-    /** As Camunda makes them, with only the columns that count here, and a table of ours. */
+    /** Creates Camunda's tables with only the relevant columns, and one table of ours. */
     @BeforeEach
     void timesOfAnEarlierRelease() {
         jdbc.sql("create table act_ru_job (id_ varchar(9), duedate_ timestamp, lock_exp_time_ timestamp)")

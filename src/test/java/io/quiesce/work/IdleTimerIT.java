@@ -52,7 +52,7 @@ class IdleTimerIT {
                 .isBetween(Duration.ZERO, LATE.multipliedBy(5));
     }
 
-    /** The pause between two looks grows while there is nothing to do, or while others are faster. */
+    /** The job executor polls less often while it is idle, or while other engines take the jobs first. */
     @Test
     void isLookedForOftenEnoughHoweverLongTheEngineWasIdle() {
         JobExecutor executor =

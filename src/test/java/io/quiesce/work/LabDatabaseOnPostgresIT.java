@@ -4,7 +4,6 @@ import io.quiesce.Postgres;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Whose a database is, in a PostgreSQL. */
 final class LabDatabaseOnPostgresIT extends LabDatabaseTest {
 
     @Override

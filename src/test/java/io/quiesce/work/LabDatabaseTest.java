@@ -22,7 +22,7 @@ class LabDatabaseTest {
         return new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1;USER=sa");
     }
 
-    /** As Camunda makes them, with only the columns that count here. */
+    /** Creates Camunda's tables with only the relevant columns. */
     @BeforeEach
     void tablesOfTheEngine() {
         jdbc.sql("create table act_id_user (id_ varchar(64))").update();

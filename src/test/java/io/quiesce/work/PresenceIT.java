@@ -22,7 +22,7 @@ import org.springframework.boot.autoconfigure.jdbc.JdbcConnectionDetails;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** Engines that share a PostgreSQL: each has a name of its own, and a dead one's is free at once. */
+/** Each engine on a shared PostgreSQL has a unique name. The name of a dead engine is free at once. */
 class PresenceIT {
 
     private static final Duration TAKE_OVER = Duration.ofSeconds(1);
@@ -47,7 +47,7 @@ class PresenceIT {
                 .hasMessageContaining("process " + ProcessHandle.current().pid());
     }
 
-    /** As PgBouncer does with pool_mode = transaction: two clients get one session after the other. */
+    /** Imitates PgBouncer with pool_mode = transaction: two clients get the same session in turn. */
     @Test
     void anEngineRefusesAPoolerThatLendsOutASessionForOneTransaction() {
         SingleConnectionDataSource one = new SingleConnectionDataSource(database.url(), true);
@@ -82,7 +82,7 @@ class PresenceIT {
         await().until(() -> !engine.isHeard());
         assertThat(engine.mayAct()).isFalse();
 
-        // once more after each silence, should the machine have stood still in between
+        // retries after each silence, in case the test machine stalled in between
         await("heard, and not yet sure of what others have taken over").until(() -> {
             if (engine.isHeard()) {
                 return false;
@@ -108,7 +108,7 @@ class PresenceIT {
 
         assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(fresh);
         assertThat(again.beat()).isTrue();
-        // one that was only cut off learns that it has been replaced
+        // an engine that was only cut off learns that it has been replaced
         assertThat(killed.beat()).isFalse();
     }
 
@@ -224,7 +224,7 @@ class PresenceIT {
         Flyway.configure().dataSource(database.url(), null, null).load().migrate();
     }
 
-    /** What happens when processes are killed: their sessions end, and nothing else is done. */
+    /** Imitates killed processes: their database sessions end without any clean-up. */
     private void endSessions() {
         end(database.client()
                 .sql("select pid from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid()")
@@ -247,7 +247,7 @@ class PresenceIT {
                 == 0);
     }
 
-    /** The sessions that hold names now, by their processes on the server. */
+    /** Returns the server process ids of the sessions that hold an engine's name. */
     private List<Integer> guards() {
         return database.client()
                 .sql("select pid from pg_locks where locktype = 'advisory' and granted"

@@ -123,7 +123,7 @@ class StepsInFlightIT {
         assertThat(runtime.getVariable(run, "left")).isEqualTo(7);
         assertThat(runs.workState(run)).isEqualTo("CLOSED");
         assertThat(steps.asked("timer in scope")).hasSize(1);
-        // or else the diagram does not show what it is for
+        // otherwise the diagram does not produce the case under test
         assertThat(after).as("execution of the step").isNotEqualTo(before);
     }
 
@@ -286,7 +286,7 @@ class StepsInFlightIT {
         await().atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
-        // the job executor has threads for others
+        // the job executor still has threads for other runs
         runs.awaitOver(runs.start(
                 Bpmn.createExecutableProcess("another")
                         .startEvent()

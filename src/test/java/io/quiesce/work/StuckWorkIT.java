@@ -24,7 +24,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.TransientDataAccessResourceException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Whatever keeps a step from ending is seen and can be mended; no run is lost. */
+/** Any fault that keeps a step from ending is visible and can be mended. No run is lost. */
 @InEngine
 @ExtendWith(OutputCaptureExtension.class)
 class StuckWorkIT {
@@ -177,7 +177,7 @@ class StuckWorkIT {
         jdbc.sql("alter table work rename to work_elsewhere").update();
         try {
             hang.letGo();
-            // its outcome cannot be kept
+            // the step's outcome cannot be stored
             await().atMost(PATIENCE).until(() -> log.getOut().contains("was interrupted by the database"));
         } finally {
             jdbc.sql("alter table work_elsewhere rename to work").update();

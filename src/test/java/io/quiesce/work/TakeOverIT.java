@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** What an engine left behind goes on: rows are made to look as a crash leaves them. */
+/** The work of a dead engine is taken over. The tests edit rows to look as they do after a crash. */
 @InEngine
 class TakeOverIT {
 
@@ -118,7 +118,7 @@ class TakeOverIT {
         set(run, "owner = 'a dead engine', heartbeat = " + LONG_AGO);
 
         runs.awaitOver(run);
-        // the thread that lost its work is told so
+        // the thread that lost its work is interrupted
         hang.awaitInterrupted();
         assertThat(jdbc.sql("select distinct command_id from command where root_id = ? order by 1")
                         .param(run)
@@ -158,7 +158,7 @@ class TakeOverIT {
         hang.awaitInterrupted();
         hang.awaitGone();
 
-        // as if nobody were at it, although its heartbeat is fresh
+        // as if no thread were running the work, although its heartbeat is fresh
         set(run, "owner = 'engine-1', heartbeat = current_timestamp + interval '1' hour");
 
         runs.awaitOver(run);
@@ -199,7 +199,7 @@ class TakeOverIT {
         await().atMost(PATIENCE)
                 .until(() -> times.get() == 1 && runs.workState(run).equals("QUEUED"));
 
-        // the alarm of an engine that restarts knows nothing of it: only the row does
+        // a restarted engine has no alarm for this work; only the row has the due time
         set(run, "due_at = current_timestamp");
 
         runs.awaitOver(run);
@@ -475,7 +475,7 @@ class TakeOverIT {
         String run = runs.start(Diagrams.oneStep(), "cancelled elsewhere");
         hang.awaitBegun(1);
 
-        // as another engine does it that handles the abort
+        // imitates another engine that handles the abort
         set(run, "state = 'CANCELLED'");
 
         hang.awaitInterrupted();
@@ -532,7 +532,7 @@ class TakeOverIT {
         assertThat(nodes.forgotten()).doesNotContain(goesOn);
     }
 
-    /** An act of a step that a dead engine was at. */
+    /** Inserts an act of a step that a dead engine was running. */
     private Named left(String run, String state, String outcomeAndCode) {
         Named act = new Named(new Target("test-ovs", "n3"), "of-the-dead." + UUID.randomUUID());
         jdbc.sql(
@@ -550,7 +550,7 @@ class TakeOverIT {
         return act;
     }
 
-    /** Takes over a run for which this engine has never worked, and says what is so when it does its step. */
+    /** Takes over a run that is new to this engine, and runs the assertion while the step is in flight. */
     private void inherit(String run, Runnable assertion) {
         Hang hang = steps.hanging(Outcome.done());
         steps.tell(run, hang);

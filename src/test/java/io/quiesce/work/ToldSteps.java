@@ -9,7 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 
-/** The step {@code doAsTold}: does what a test told it for the run's variable {@code script}, and remembers. */
+/** The step {@code doAsTold}. Runs the code that a test set for the variable {@code script}, and records calls. */
 public final class ToldSteps implements Step {
 
     private final Map<String, Step> told = new ConcurrentHashMap<>();
@@ -24,7 +24,7 @@ public final class ToldSteps implements Step {
         return hang;
     }
 
-    /** For the end of a test: no thread stays behind, whatever went wrong. */
+    /** Releases all hanging steps and waits for them. Call it after each test, so that no thread stays behind. */
     public void letAllGo() {
         hangs.forEach(Hang::letGo);
         hangs.forEach(Hang::awaitGone);
@@ -35,12 +35,12 @@ public final class ToldSteps implements Step {
         told.put(script, step);
     }
 
-    /** What the delegate {@code delegateAsTold} does for this script. */
+    /** Sets the behaviour of the delegate {@code delegateAsTold} for this script. */
     public void tellDelegate(String script, Consumer<DelegateExecution> delegate) {
         toldDelegates.put(script, delegate);
     }
 
-    /** What the step was asked for so far with this script. */
+    /** Returns the assignments that the step has received for this script. */
     public List<Assignment> asked(String script) {
         return List.copyOf(done.getOrDefault(script, List.of()));
     }
