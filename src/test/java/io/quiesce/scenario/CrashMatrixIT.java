@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Kills the engine at each moment of each step of each runbook, and at random times. Compares the effects on the hosts
- * with those of an unharmed engine. This takes hours; {@code mvn -Pcrash verify} resumes where it stopped. {@code
- * -Dvoyages=REGEX} selects voyages by name.
+ * Kills the engine at each moment of each step of the runbooks for Open vStorage and VxVM, and at random times.
+ * Compares the effects on the hosts with those of an unharmed engine. This takes hours; {@code mvn -Pcrash verify}
+ * resumes where it stopped. {@code -Dvoyages=REGEX} selects voyages by name.
  */
 @Tag("crash")
 class CrashMatrixIT {
