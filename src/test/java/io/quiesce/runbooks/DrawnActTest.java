@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DrawnActTest {
 
@@ -55,6 +57,56 @@ class DrawnActTest {
         assertThat(acts)
                 .extracting(DrawnAct::after)
                 .containsExactly(List.of(), List.of("Set noout"), List.of("Stop clients", "Set noout"));
+    }
+
+    /** Editors draw links in place of long flows. */
+    @Test
+    void areFoundBehindALink() {
+        String diagram =
+                """
+                <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
+                    xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="x">
+                  <process id="x" isExecutable="true">
+                    <startEvent id="Start"/>
+                    <serviceTask id="A" name="First" camunda:delegateExpression="${runCommand}"/>
+                    <intermediateThrowEvent id="From"><linkEventDefinition name="on"/></intermediateThrowEvent>
+                    <intermediateCatchEvent id="To"><linkEventDefinition name="on"/></intermediateCatchEvent>
+                    <serviceTask id="B" name="Second" camunda:delegateExpression="${runCommand}"/>
+                    <sequenceFlow id="F1" sourceRef="Start" targetRef="A"/>
+                    <sequenceFlow id="F2" sourceRef="A" targetRef="From"/>
+                    <sequenceFlow id="F3" sourceRef="To" targetRef="B"/>
+                  </process>
+                </definitions>
+                """;
+
+        assertThat(acts("x", Map.of("x.bpmn", diagram)))
+                .extracting(DrawnAct::after)
+                .containsExactly(List.of(), List.of("First"));
+    }
+
+    /** Editors write conditions by hand. */
+    @ParameterizedTest
+    @CsvSource({
+        "${decision == 'confirm'}, true",
+        "${decision == \"confirm\"}, true",
+        "${decision.equals('confirm')}, true",
+        "${decision != 'confirm'}, false",
+        "${!(decision == 'confirm')}, false"
+    })
+    void areForcefulWhereTheConditionAsksForConfirm(String condition, boolean forceful) {
+        String diagram = Bpmn.convertToString(Bpmn.createExecutableProcess("x")
+                .startEvent()
+                .exclusiveGateway("Which")
+                .condition("this", condition)
+                .serviceTask("Act")
+                .camundaDelegateExpression("${runCommand}")
+                .moveToNode("Which")
+                .endEvent()
+                .done());
+
+        assertThat(acts("x", Map.of("x.bpmn", diagram)))
+                .extracting(DrawnAct::forceful)
+                .containsExactly(forceful);
     }
 
     /** Several calls of a phase would look alike. */

@@ -27,6 +27,7 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperty;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests the flow rules on shapes that the shipped runbooks do not have. */
 class SmallDiagramsTest {
@@ -36,6 +37,22 @@ class SmallDiagramsTest {
 
     /** A step that neither acts on hosts nor fails. */
     private static final String HARMLESS = "keepShutdownRecord";
+
+    /** An editor has led a flow back to the wrong gateway. */
+    @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aForkIntoACycleOfGatewaysIsCheckedToTheEnd() {
+        BpmnModelInstance diagram = step(Bpmn.createExecutableProcess("x").startEvent(), "Lease", "takeLease")
+                .parallelGateway("Fork")
+                .exclusiveGateway("One")
+                .exclusiveGateway("Two")
+                .connectTo("One")
+                .moveToNode("Fork")
+                .endEvent()
+                .done();
+
+        assertThat(elements(LEASE_NOT_FIRST, diagram)).isEmpty();
+    }
 
     // ---- the lease
 

@@ -3,6 +3,8 @@ package io.quiesce.runbooks.rules;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.camunda.bpm.impl.juel.AstBinary;
 import org.camunda.bpm.impl.juel.AstEval;
 import org.camunda.bpm.impl.juel.AstIdentifier;
@@ -72,6 +74,21 @@ final class Condition {
             return Optional.of(String.valueOf(equal));
         }
         return node.getOperator() == AstBinary.NE ? Optional.of(String.valueOf(!equal)) : Optional.empty();
+    }
+
+    /** Whether the condition names one of these values without negating it. */
+    boolean asksFor(Set<String> values) {
+        return tree.filter(node -> asksFor(node, values, false)).isPresent();
+    }
+
+    private static boolean asksFor(AstNode node, Set<String> values, boolean negated) {
+        if (node instanceof AstLiteral literal) {
+            return !negated && values.contains(String.valueOf(literal.eval(null, null)));
+        }
+        boolean negates = (node instanceof AstUnary unary && unary.getOperator() == AstUnary.NOT)
+                || (node instanceof AstBinary binary && binary.getOperator() == AstBinary.NE);
+        return IntStream.range(0, node.getCardinality())
+                .anyMatch(place -> asksFor(child(node, place), values, negated != negates));
     }
 
     /** Returns the variable values that follow from the condition having this outcome. */

@@ -193,7 +193,8 @@ final class Deeds {
         Set<String> begun = new HashSet<>();
         for (FlowNode first : diagram.after(fork)) {
             FlowNode node = first;
-            while (node instanceof Gateway && diagram.after(node).size() == 1) {
+            Set<FlowNode> passed = new HashSet<>();
+            while (node instanceof Gateway && diagram.after(node).size() == 1 && passed.add(node)) {
                 node = diagram.after(node).get(0);
             }
             if (node instanceof ServiceTask task) {

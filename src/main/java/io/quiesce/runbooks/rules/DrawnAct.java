@@ -206,9 +206,17 @@ public record DrawnAct(
                             .filter(flow -> one.equals(flow.getTarget()))
                             .map(SequenceFlow::getSource)
                             .forEach(open::add);
+                    diagram.all(FlowNode.class)
+                            .filter(link -> linkedFrom(diagram, link).contains(one))
+                            .forEach(open::add);
                 }
             }
             return List.copyOf(names);
+        }
+
+        /** Returns the events that catch the link which a node throws. */
+        private static List<FlowNode> linkedFrom(Diagram diagram, FlowNode node) {
+            return diagram.flowsFrom(node).isEmpty() ? diagram.after(node) : List.of();
         }
 
         /** Returns the node itself and its enclosing sub-processes. */
@@ -236,8 +244,8 @@ public record DrawnAct(
         }
 
         private static boolean leadsOn(SequenceFlow flow, Set<String> choices) {
-            return Expressions.conditionsOf(flow).anyMatch(condition -> choices.stream()
-                    .anyMatch(choice -> condition.getTextContent().contains("'" + choice + "'")));
+            return Expressions.conditionsOf(flow).anyMatch(condition ->
+                    Condition.of(condition.getTextContent().strip()).asksFor(choices));
         }
 
         private static String words(SequenceFlow flow) {
@@ -261,6 +269,7 @@ public record DrawnAct(
                             .filter(flow -> !flow.equals(closed))
                             .map(SequenceFlow::getTarget)
                             .forEach(open::add);
+                    open.addAll(linkedFrom(diagram, node));
                     diagram.boundariesOf(node).forEach(open::add);
                 }
             }

@@ -40,16 +40,29 @@ final class ShellWords {
     /** Wrappers and shell keywords that may precede the program's name. */
     private static final Set<String> BEFORE = Set.of("sudo", "nohup", "exec", "time", "env", "then", "do", "else");
 
-    private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|([;&|()])|([^\\s;&|()\"']+)");
+    /** Options with which a wrapper still runs the program. {@code sudo -l} does not. */
+    private static final Pattern OPTION =
+            Pattern.compile("-[nEHSbis]+|--(non-interactive|preserve-env|login|(user|group)=.+)?");
+
+    /** Such options whose value is the next word. */
+    private static final Pattern OPTION_WITH_VALUE = Pattern.compile("-[nEHSbis]*[ug]|--user|--group");
+
+    private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|([;&|()\\n])|([^\\s;&|()\"']+)");
 
     private ShellWords() {}
 
     /** Returns the first program in the line that is known to act; empty if there is none. */
     static Optional<String> act(String line) {
         List<String> command = new ArrayList<>();
-        Matcher word = WORD.matcher(line);
+        Matcher word = WORD.matcher(line.replace("\\\n", ""));
+        // the lines of a here-document are data
+        boolean mayBeData = false;
         while (word.find()) {
+            if (mayBeData && word.group().equals("\n")) {
+                continue;
+            }
             if (word.group(3) == null) {
+                mayBeData |= word.group(4) != null && word.group().contains("<<");
                 command.add(word.group().replaceAll("^[\"']|[\"']$", ""));
                 continue;
             }
@@ -62,10 +75,23 @@ final class ShellWords {
         return actOf(command);
     }
 
+    private static List<String> fromProgram(List<String> words) {
+        int place = 0;
+        while (place < words.size()) {
+            String word = words.get(place);
+            if (OPTION_WITH_VALUE.matcher(word).matches()) {
+                place += 2;
+            } else if (BEFORE.contains(word) || word.matches("\\w+=.*") || OPTION.matcher(word).matches()) {
+                place++;
+            } else {
+                return words.subList(place, words.size());
+            }
+        }
+        return List.of();
+    }
+
     private static Optional<String> actOf(List<String> words) {
-        List<String> command = words.stream()
-                .dropWhile(word -> BEFORE.contains(word) || word.matches("\\w+=.*"))
-                .toList();
+        List<String> command = fromProgram(words);
         if (command.isEmpty()) {
             return Optional.empty();
         }

@@ -11,6 +11,10 @@ class ShellWordsTest {
     @ValueSource(
             strings = {
                 "poweroff",
+                "uptime\nreboot",
+                "systemctl \\\n stop ovs-workers",
+                "sudo -n reboot",
+                "sudo -n -u root env -i reboot",
                 "/sbin/shutdown -h now",
                 "df -P / && sudo reboot",
                 "uptime; systemctl stop ovs-workers",
@@ -30,6 +34,11 @@ class ShellWordsTest {
                 "systemctl status ovs-workers",
                 "virsh list --all",
                 "echo rm",
+                "last \\\n reboot",
+                "echo 'a\nreboot'",
+                "cat <<END\nreboot\nEND",
+                "sudo -n -l reboot",
+                "sudo -u halt id",
                 "hagrp -state"
             })
     void aReadIsNone(String line) {
