@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Validates and normalises host names and IP addresses, without any DNS lookup. */
-final class Address {
+public final class Address {
 
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,252})");
     private static final Pattern NUMBERS = Pattern.compile("[0-9.]+");
@@ -20,6 +20,11 @@ final class Address {
     private static final int GROUPS = 8;
 
     private Address() {}
+
+    /** Whether both texts spell one address, as {@code ::1} and {@code 0:0:0:0:0:0:0:1} do. */
+    public static boolean same(String one, String other) {
+        return canonical(one).orElse(one).equals(canonical(other).orElse(other));
+    }
 
     static boolean isIpv4(String text) {
         return IPV4.matcher(text).matches();

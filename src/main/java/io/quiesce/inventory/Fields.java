@@ -32,17 +32,22 @@ final class Fields {
 
     /** Every key of a map, those that are merged in included. */
     static List<String> keys(MappingNode map) {
-        return map.getValue().stream()
-                .flatMap(tuple -> isMerge(tuple) ? keysOfMerged(tuple.getValueNode()) : Stream.of(key(tuple)))
-                .distinct()
-                .toList();
+        return keys(map, new IdentityHashMap<>()).distinct().toList();
     }
 
-    private static Stream<String> keysOfMerged(Node merged) {
-        if (merged instanceof SequenceNode sequence) {
-            return sequence.getValue().stream().flatMap(Fields::keysOfMerged);
+    /** Visits each node once, because an alias may name a map or list that contains it. */
+    private static Stream<String> keys(Node node, IdentityHashMap<Node, Boolean> seen) {
+        if (seen.put(node, true) != null) {
+            return Stream.empty();
         }
-        return merged instanceof MappingNode mapping ? keys(mapping).stream() : Stream.empty();
+        if (node instanceof SequenceNode sequence) {
+            return sequence.getValue().stream().flatMap(merged -> keys(merged, seen));
+        }
+        if (node instanceof MappingNode map) {
+            return map.getValue().stream()
+                    .flatMap(tuple -> isMerge(tuple) ? keys(tuple.getValueNode(), seen) : Stream.of(key(tuple)));
+        }
+        return Stream.empty();
     }
 
     /** Returns the value of a key; empty if the key is absent or has no value. */

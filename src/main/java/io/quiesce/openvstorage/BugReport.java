@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /**
  * A report of unresolved problems for an issue tracker: a Markdown text, and log files to attach. Each part of the
  * text is capped, because GitHub accepts only 65,536 characters. Apparent secrets are removed from commands,
- * outputs, logs and the reasons of decisions.
+ * outputs, logs, the states of problems, and the reasons for decisions and missing files.
  *
  * @param title one line
  * @param summary what happened, in a sentence or two
@@ -122,12 +122,27 @@ public record BugReport(
 
     public BugReport {
         nodes = List.copyOf(nodes);
-        problems = List.copyOf(problems);
+        problems = problems.stream().map(BugReport::withoutSecrets).toList();
         decisions = List.copyOf(decisions);
         commands = List.copyOf(commands);
-        logs = logs.entrySet().stream()
-                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, log -> Secrets.without(log.getValue())));
-        missing = Map.copyOf(missing);
+        logs = withoutSecrets(logs);
+        missing = withoutSecrets(missing);
+    }
+
+    private static Problem withoutSecrets(Problem p) {
+        return new Problem(
+                p.severity(),
+                p.where(),
+                p.subject(),
+                Secrets.without(p.state()),
+                Secrets.without(p.expected()),
+                p.mayPass(),
+                p.repairs());
+    }
+
+    private static Map<String, String> withoutSecrets(Map<String, String> texts) {
+        return texts.entrySet().stream()
+                .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, text -> Secrets.without(text.getValue())));
     }
 
     /** Returns a copy with the mask applied, also to the logs and their paths. Hides people, run and cluster too. */

@@ -37,7 +37,8 @@ final class Secrets {
             secret("((?<=\\s)(?:-u|--user)[\\s=]{1,4}[\"']?(?!\\d+:|\\w+://)[^\\s:\"']{1,100}:)[^\\s\"']+"),
             // the password in a URL
             secret("(://[^\\s:/@]{0,100}:)[^\\s/@]++(?=@)"),
-            secret("(-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----)[^-]+"),
+            // a private key with its headers, up to its last line or the end of a text that was cut
+            secret("(-----BEGIN [A-Z ]{0,40}PRIVATE KEY-----)(?s:.+?)(?=-----|\\z)"),
             // the hash of a password, as in /etc/shadow
             secret("(\\$(?:1|2[aby]|5|6|y)\\$)[\\w./$,=]{16,}"));
 

@@ -87,7 +87,7 @@ public record Survey(
     /** Returns the nodes that report this role themselves, in the order of the inventory. */
     public List<Target> withRole(Role role) {
         return facts().entrySet().stream()
-                .filter(e -> e.getValue().role().filter(r -> r == role).isPresent())
+                .filter(e -> e.getValue().role().filter(role::equals).isPresent())
                 .map(Map.Entry::getKey)
                 .toList();
     }

@@ -8,6 +8,7 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
 import io.quiesce.hosts.Identity;
+import io.quiesce.inventory.Address;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
@@ -347,8 +348,8 @@ public final class SurveyFindings {
 
     private boolean isOfCluster(String address) {
         return address.startsWith("127.")
-                || address.equals("::1")
-                || cluster().nodes().stream().anyMatch(node -> node.address().equals(address));
+                || Address.same(address, "::1")
+                || cluster().nodes().stream().anyMatch(node -> Address.same(node.address(), address));
     }
 
     private void leftovers(Flush.Sample sample) {

@@ -17,6 +17,9 @@ import java.util.TreeMap;
 /** Makes the findings that the operator reads before a node leaves. Has no side effects. */
 public final class LeaveFindings {
 
+    /** The kind of the finding that asks for consent to a master leaving without a successor. */
+    public static final String LEAVES_AS_MASTER = "leaves as master";
+
     private final Cluster cluster;
     private final LeaveSurvey survey;
     private final LeavePlan plan;
@@ -155,7 +158,7 @@ public final class LeaveFindings {
                     plan.node(),
                     "The node is the master and cannot hand the role on: the cluster runs at protocol %d, and that needs %d."
                                     .formatted(member.protocol().orElse(0), LeavePlan.MASTER_PROTOCOL)
-                            + " CVM chooses another master while the node leaves."));
+                            + " CVM chooses another master while the node leaves.").ofKind(LEAVES_AS_MASTER));
         } else if (member.isMaster()) {
             findings.add(blocks(
                     plan.node(),

@@ -852,6 +852,7 @@ class InventoryFileTest {
                     "{ ipmi: { address: bmc, user: adm, password-file: a, cipher-suite: 18 } }",
                     "{ ipmi: { address: bmc, user: adm, password-file: a, privilege: root } }",
                     "{ redfish: { url: 'http://bmc', user: adm, password-file: a } }",
+                    "{ redfish: { url: 'http://127.example.com', user: adm, password-file: a } }",
                     "{ redfish: { url: 'bmc', user: adm, password-file: a } }",
                     "{ redfish: { url: 'https://bmc', user: adm, password-env: 'A B' } }",
                     "{ redfish: { url: 'https://bmc', user: adm, password-env: B, auth: token } }",
@@ -946,6 +947,14 @@ class InventoryFileTest {
             assertThat(refused(ONE_NODE.replace("10.0.0.11", "\"\\e[2J\\n x\"")))
                     .hasMessageContaining("'?[2J? x'");
         }
+    }
+
+    /** A slip with an anchor makes a map merge itself. */
+    @Test
+    void factsThatMergeThemselvesAreReadOnce() {
+        Inventory inventory = read(ONE_NODE + "      facts: &a { <<: *a, pool: rbd }\n");
+
+        assertThat(inventory.clusters().get(0).facts()).isEqualTo(Map.of("pool", List.of("rbd")));
     }
 
     private Inventory read(String yaml) {

@@ -262,4 +262,15 @@ class BugReportTest {
                 .doesNotContainPattern("\\b(m1|m2|e1|olga|r1)\\b")
                 .doesNotContain("10.0.0.", "Written by");
     }
+
+    /** Both quote the error messages of hosts. */
+    @Test
+    void problemsAndReasonsForMissingLogsLoseTheirSecrets() {
+        String said = "refused: password=hunter2";
+        List<Problem> problems = report(said, "").problems();
+        BugReport report =
+                new BugReport("t", "s", "", List.of(), problems, List.of(), List.of(), Map.of(), Map.of("log", said));
+
+        assertThat(report.markdown()).contains("refused").doesNotContain("hunter2");
+    }
 }

@@ -86,4 +86,15 @@ class SecretsTest {
     void nothingElseIsTouched(String text) {
         assertThat(Secrets.without(text)).isEqualTo(text);
     }
+
+    /** OpenSSL writes these headers into a key that has a passphrase. */
+    @Test
+    void anEncryptedPrivateKeyIsRemoved() {
+        String begin = "-----BEGIN RSA PRIVATE KEY-----";
+        String end = "-----END RSA PRIVATE KEY-----\nnext line";
+        String body = "\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,0A1B\n\nMIIE\n";
+
+        assertThat(Secrets.without(begin + body + end)).isEqualTo(begin + "****" + end);
+        assertThat(Secrets.without(begin + body)).isEqualTo(begin + "****");
+    }
 }

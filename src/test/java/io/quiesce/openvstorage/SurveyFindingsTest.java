@@ -11,6 +11,8 @@ import static io.quiesce.plan.Finding.needsConsent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Node;
 import io.quiesce.openvstorage.Fixtures.SurveyBuilder;
 import io.quiesce.openvstorage.NodeFacts.Era;
 import io.quiesce.openvstorage.NodeFacts.Mount;
@@ -405,5 +407,23 @@ class SurveyFindingsTest {
         assertThat(findings())
                 .extracting(Finding::severity)
                 .containsExactly(Severity.BLOCKS, Severity.NEEDS_CONSENT, Severity.INFORMS);
+    }
+
+    /** Addresses from the kernel are written in full, while people shorten them. */
+    @Test
+    void ownIpv6AddressesAreNoClientsFromElsewhere() {
+        Set<String> clients = Set.of("0:0:0:0:0:0:0:1", "2001:db8:0:0:0:0:0:7", "2001:db8:0:0:0:0:0:9");
+        survey.machines.put(at("e2"), read(new Listed(true, List.of(), read(clients))));
+        Survey s = survey.build();
+        List<Node> nodes = s.cluster().nodes().stream()
+                .map(n -> new Node(n.name(), "2001:DB8::7", n.port(), n.roles(), n.ssh()))
+                .toList();
+        Cluster cluster = new Cluster("ovs", OpenVStorage.STACK, nodes, s.cluster().vpools());
+        Survey overIpv6 = new Survey(
+                cluster, s.nodes(), s.volumes(), s.machines(), s.arakoon(), s.rabbit(), s.daemons(), s.disks(), s.off());
+
+        assertThat(SurveyFindings.of(overIpv6, Set.of("engine-host")))
+                .singleElement()
+                .satisfies(f -> assertThat(f.kind()).isEqualTo("clients [2001:db8:0:0:0:0:0:9]"));
     }
 }

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
+import io.quiesce.inventory.Role;
 import io.quiesce.openvstorage.Fixtures.NodeBuilder;
 import io.quiesce.openvstorage.Fixtures.SurveyBuilder;
 import io.quiesce.openvstorage.NodeFacts.Service;
@@ -124,5 +125,12 @@ class SurveyTest {
 
         assertThat(health.healthy()).isFalse();
         assertThat(health.excusing(known).healthy()).isTrue();
+    }
+
+    /** A role that was read from a file is equal to the constant, but another object. */
+    @Test
+    void aRoleIsFoundByItsWord() {
+        assertThat(new Fixtures.SurveyBuilder().build().withRole(new Role("master")))
+                .hasSize(3);
     }
 }

@@ -49,7 +49,7 @@ final class BeginFlush implements Step {
         records.change(rootId, record -> record.withFlushed(true));
         return phase.run(assignment, STEP, Volumes::begin, (begun, leftOut) -> {
             List<Volume> stuck = begun.stuck(leftOut);
-            return stuck.isEmpty() ? Outcome.done() : phase.stuck(assignment, STEP, begun, stuck, false);
+            return stuck.isEmpty() ? Outcome.done() : phase.stuck(assignment, STEP, begun, stuck);
         });
     }
 

@@ -35,7 +35,7 @@ final class DeleteSnapshots implements Step {
         return phase.run(assignment, STEP, Volumes::end, (ended, leftOut) -> {
             List<Volume> left = ended.left(leftOut);
             if (!left.isEmpty()) {
-                return phase.stuck(assignment, STEP, ended, left, true);
+                return phase.undeleted(assignment, STEP, ended, left);
             }
             // silent nodes that people left out
             ended.notRead()

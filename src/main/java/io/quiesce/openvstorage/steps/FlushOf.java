@@ -76,12 +76,7 @@ final class FlushOf {
 
     /** Returns the failure for volumes that will not be flushed by waiting. */
     static Failure stuck(String step, ShutdownPlan plan, Flush.Sample sample, List<Volume> volumes) {
-        String text = volumes.stream()
-                .limit(20)
-                .map(volume -> called(plan, volume) + " on " + node(sample, volume) + ": "
-                        + volume.state().word()
-                        + volume.why().map(why -> " (" + why + ")").orElse(""))
-                .collect(Collectors.joining("; "));
+        String text = listed(plan, sample, volumes);
         return new Failure(
                 step,
                 "",
@@ -90,6 +85,28 @@ final class FlushOf {
                 Naming.counted(volumes.size(), "volume") + " cannot be flushed as things stand: " + text + ".",
                 "These volumes are not flushed. What was written to them last stays on the node that owned them.",
                 volumes.stream().map(Volume::key).toList());
+    }
+
+    /** Returns the failure for volumes whose snapshot is not known to be deleted. */
+    static Failure undeleted(String step, ShutdownPlan plan, Flush.Sample sample, List<Volume> volumes) {
+        return new Failure(
+                step,
+                "",
+                "",
+                "",
+                "The snapshot of this run could not be deleted on %s: %s."
+                        .formatted(Naming.counted(volumes.size(), "volume"), listed(plan, sample, volumes)),
+                "The snapshot may stay on these volumes until somebody deletes it.",
+                volumes.stream().map(Volume::key).toList());
+    }
+
+    private static String listed(ShutdownPlan plan, Flush.Sample sample, List<Volume> volumes) {
+        return volumes.stream()
+                .limit(20)
+                .map(volume -> called(plan, volume) + " on " + node(sample, volume) + ": "
+                        + volume.state().word()
+                        + volume.why().map(why -> " (" + why + ")").orElse(""))
+                .collect(Collectors.joining("; "));
     }
 
     private static String called(ShutdownPlan plan, Volume volume) {

@@ -87,9 +87,15 @@ final class FlushPhase {
     }
 
     /** Fails the step because of volumes that waiting will not flush. A person then decides. */
-    Outcome stuck(Assignment assignment, String step, Flush.Sample sample, List<Volume> volumes, boolean mayPass) {
+    Outcome stuck(Assignment assignment, String step, Flush.Sample sample, List<Volume> volumes) {
         ShutdownPlan plan = plans.of(assignment.rootId(), SurveyedPlan.class).plan();
-        return failed(assignment, FlushOf.stuck(step, plan, sample, volumes), mayPass);
+        return failed(assignment, FlushOf.stuck(step, plan, sample, volumes), false);
+    }
+
+    /** Fails the step because snapshots are left. Another try may delete them. */
+    Outcome undeleted(Assignment assignment, String step, Flush.Sample sample, List<Volume> volumes) {
+        ShutdownPlan plan = plans.of(assignment.rootId(), SurveyedPlan.class).plan();
+        return failed(assignment, FlushOf.undeleted(step, plan, sample, volumes), true);
     }
 
     Outcome failed(Assignment assignment, Failure failure, boolean mayPass) {

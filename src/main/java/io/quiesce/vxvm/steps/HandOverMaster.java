@@ -40,7 +40,8 @@ final class HandOverMaster implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
+        SurveyedLeave approved = plans.of(assignment.rootId(), SurveyedLeave.class);
+        LeavePlan plan = approved.plan();
         Target node = new Target(plan.cluster(), plan.node());
         Reading<Member> own = members.one(node, assignment.runner());
         if (own instanceof Reading.NotRead<Member> silent) {
@@ -55,7 +56,7 @@ final class HandOverMaster implements Step {
             }
             next = other.asOptional();
         }
-        return act(assignment, plan, node, Handover.of(plan, own.asOptional().orElseThrow(), next));
+        return act(assignment, plan, node, Handover.asApproved(approved, own.asOptional().orElseThrow(), next));
     }
 
     private Outcome act(Assignment assignment, LeavePlan plan, Target node, Handover handover) {

@@ -1,5 +1,6 @@
 package io.quiesce.vxvm.steps;
 
+import io.quiesce.vxvm.LeaveFindings;
 import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.vxvm.Member;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.stream.Stream;
 /** The state of the master role's transfer away from the leaving node. */
 sealed interface Handover {
 
-    /** The node is not the master. The planned successor, if any, confirms this. */
+    /** The node is not the master, as the planned successor confirms if there is one, or it may leave as master. */
     record Over() implements Handover {}
 
     /** The node is the master, but the plan names no successor. */
@@ -20,6 +21,13 @@ sealed interface Handover {
 
     /** The node may hand the role on now. */
     record Ask(String host) implements Handover {}
+
+    /** Honours the consent, given with the plan, that the node leaves as master. */
+    static Handover asApproved(SurveyedLeave approved, Member leaving, Optional<Member> next) {
+        boolean consented =
+                approved.findings().stream().anyMatch(found -> LeaveFindings.LEAVES_AS_MASTER.equals(found.kind()));
+        return consented ? new Over() : of(approved.plan(), leaving, next);
+    }
 
     /** @param next the member that takes the role over; empty if the plan names none */
     static Handover of(LeavePlan plan, Member leaving, Optional<Member> next) {

@@ -10,6 +10,7 @@ import io.quiesce.openvstorage.ShutdownPlan.Pool;
 import io.quiesce.openvstorage.Volume;
 import io.quiesce.openvstorage.VolumeState;
 import io.quiesce.steps.Drains.Row;
+import io.quiesce.work.Failure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,5 +133,16 @@ class FlushOfTest {
 
         assertThat(FlushOf.leftOut(PLAN, sample, List.of("e2"))).containsExactly("e2", "vp1/d");
         assertThat(FlushOf.leftOut(PLAN, sample, List.of("vp1/a"))).containsExactly("vp1/a");
+    }
+
+    /** The owner may go down between the flush and the deletion. */
+    @Test
+    void anUndeletedSnapshotIsNotCalledAFailedFlush() {
+        Volume left = volume("a", VolumeState.OWNER_DOWN);
+
+        Failure failure = FlushOf.undeleted("step", PLAN, sample(Map.of("a", "e1"), left), List.of(left));
+
+        assertThat(failure.text()).contains("could not be deleted on 1 volume: vp1/a on e1");
+        assertThat(failure.whatSkipMeans()).contains("snapshot").doesNotContain("flushed");
     }
 }

@@ -5,7 +5,10 @@ import static io.quiesce.vxvm.Mode.Role.SLAVE;
 import static io.quiesce.vxvm.steps.Leaving.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.plan.Finding;
+import io.quiesce.vxvm.LeaveFindings;
 import io.quiesce.vxvm.LeavePlan;
+import io.quiesce.vxvm.Member;
 import io.quiesce.vxvm.steps.Handover.Ask;
 import io.quiesce.vxvm.steps.Handover.Nobody;
 import io.quiesce.vxvm.steps.Handover.Over;
@@ -45,5 +48,17 @@ class HandoverTest {
                 .isEqualTo(new Nobody());
         assertThat(Handover.of(Leaving.plan(), member("vx3", SLAVE, "vx1.lab"), Optional.empty()))
                 .isEqualTo(new Over());
+    }
+
+    /** Below cluster protocol 100 the role cannot be handed on. */
+    @Test
+    void aMasterLeavesWithoutASuccessorOnlyWithConsent() {
+        Finding consent = Finding.needsConsent("vx3", "Too old.").ofKind(LeaveFindings.LEAVES_AS_MASTER);
+        Member master = member("vx3", MASTER, "vx3.lab");
+
+        assertThat(Handover.asApproved(new SurveyedLeave(Leaving.plan(), List.of(consent)), master, Optional.empty()))
+                .isEqualTo(new Over());
+        assertThat(Handover.asApproved(new SurveyedLeave(Leaving.plan(), List.of()), master, Optional.empty()))
+                .isEqualTo(new Nobody());
     }
 }
