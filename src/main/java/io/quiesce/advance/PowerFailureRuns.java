@@ -34,9 +34,10 @@ final class PowerFailureRuns {
     /** Records a report of a power failure for this run. All open questions of the run are then handled again. */
     void report(String run, String cluster, boolean begunByIt, String person) {
         OffsetDateTime now = now();
-        boolean isKnown = jdbc.sql(
-                                "update power_failure_run set reported_by = ?, reported_at = ?, back_at = null where root_id = ?")
-                        .params(person, now, run)
+        boolean isKnown = jdbc.sql("update power_failure_run set reported_by = ?, reported_at = ?,"
+                                + " failed_at = case when back_at is null then failed_at else ? end,"
+                                + " back_at = null where root_id = ?")
+                        .params(person, now, now, run)
                         .update()
                 > 0;
         if (isKnown) {
@@ -78,7 +79,7 @@ final class PowerFailureRuns {
     /**
      * An open question of a run for which a power failure was reported.
      *
-     * @param failure when the failure was first reported
+     * @param failure when the failure was first reported; a report after the power came back is a new failure
      * @param reported when the failure was last reported
      * @param back when the power came back; null while it is still out
      */

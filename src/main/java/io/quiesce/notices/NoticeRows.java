@@ -20,6 +20,14 @@ import org.springframework.stereotype.Component;
 @Component
 final class NoticeRows {
 
+    /** The state of a requeued message. It is dropped if its matter is over, or it could follow the all-clear. */
+    private static final String REQUEUED =
+            """
+            case when stage <> 'OVER' and exists (
+                select 1 from matter m
+                where m.no = notice.matter_no and m.over_at is not null and m.kind not in ('END', 'ALARM', 'MESSAGE'))
+            then 'DROPPED' else 'WAITING' end""";
+
     private final JdbcClient jdbc;
     private final ObjectMapper json;
 
@@ -81,14 +89,8 @@ final class NoticeRows {
 
     /** Schedules a retry of a failed message. Drops the message if its question or incident is already over. */
     boolean putOff(Waiting notice, String engine, Instant until) {
-        return jdbc.sql(
-                                """
-                                update notice set due_at = ?, state = case
-                                    when stage <> 'OVER' and exists (
-                                        select 1 from matter m
-                                        where m.no = notice.matter_no and m.over_at is not null and m.kind not in ('END', 'ALARM', 'MESSAGE'))
-                                    then 'DROPPED' else 'WAITING' end
-                                where no = ? and state = 'SENDING' and engine = ?""")
+        return jdbc.sql("update notice set due_at = ?, state = " + REQUEUED
+                                + " where no = ? and state = 'SENDING' and engine = ?")
                         .params(time(until), notice.no(), engine)
                         .update()
                 == 1;
@@ -109,14 +111,14 @@ final class NoticeRows {
 
     /** Requeues the messages that this engine was sending when it stopped. They may or may not have arrived. */
     int takeBack(String engine) {
-        return jdbc.sql("update notice set state = 'WAITING' where state = 'SENDING' and engine = ?")
+        return jdbc.sql("update notice set state = " + REQUEUED + " where state = 'SENDING' and engine = ?")
                 .param(engine)
                 .update();
     }
 
     /** Requeues messages that any engine claimed over five minutes ago (database clock). No send takes that long. */
     int takeOver() {
-        return jdbc.sql("update notice set state = 'WAITING' where state = 'SENDING'"
+        return jdbc.sql("update notice set state = " + REQUEUED + " where state = 'SENDING'"
                         + " and claimed_at < current_timestamp - interval '5' minute")
                 .update();
     }

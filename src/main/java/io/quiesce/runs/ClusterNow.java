@@ -3,6 +3,7 @@ package io.quiesce.runs;
 import io.quiesce.command.NodePresence;
 import io.quiesce.inventory.Stack;
 import io.quiesce.lease.Lease;
+import io.quiesce.runbooks.UndrawnAbort;
 import io.quiesce.runs.ClusterNodes.NodeSeen;
 import io.quiesce.runs.LiveRun.Facts;
 import io.quiesce.runs.LiveRun.Kept;
@@ -118,7 +119,9 @@ record ClusterNow(
             return runbook + (asks ? " waits for an answer" : " is at work");
         }
         if (last != null && last.state() == LiveRun.State.deleted) {
-            return "A run was deleted; the state is not known";
+            return UndrawnAbort.OUTCOME.equals(last.outcome())
+                    ? "A run was aborted; the state is not known"
+                    : "A run was deleted; the state is not known";
         }
         if (last == null || next().isEmpty()) {
             return "Free";

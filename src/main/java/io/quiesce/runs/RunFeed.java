@@ -229,12 +229,14 @@ final class RunFeed implements SmartLifecycle {
 
         private void sendAll() {
             try {
+                // read first: the loop then sees every event that was told before the end
+                boolean ends = ending.get();
                 for (SseEventBuilder event = next.getAndSet(null);
                         event != null && !gone.get();
                         event = next.getAndSet(null)) {
                     emitter.send(event);
                 }
-                if (ending.get()) {
+                if (ends) {
                     emitter.complete();
                     leave(this);
                 }

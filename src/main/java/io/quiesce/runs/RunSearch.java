@@ -111,6 +111,9 @@ final class RunSearch {
      * Maps each cluster to its most recently ended runs, the latest first. Runs with an unapproved plan that only read
      * come last, because they changed nothing. Only the latest 21 runs of a cluster are examined.
      *
+     * <p>A run without a plan does not count if a later one has the same runbook, place and end. Regular health checks
+     * would otherwise push out the run that switched a server off.
+     *
      * @param only the cluster to search; empty for all
      */
     Map<String, List<String>> lastEnded(String only, int atMost) {
@@ -120,8 +123,12 @@ final class RunSearch {
         Map<String, List<String>> last = new HashMap<>();
         jdbc.sql("select cluster, ID_ from (select p.ID_, " + cluster + " as cluster, row_number() over (partition by "
                         + cluster + " order by p.END_TIME_ desc, p.START_TIME_ desc, p.ID_) as place"
+                        + " from (select p.ID_, p.BUSINESS_KEY_, p.START_TIME_, p.END_TIME_, row_number() over"
+                        + " (partition by p.BUSINESS_KEY_, p.PROC_DEF_KEY_, p.END_ACT_ID_"
+                        + " order by p.END_TIME_ desc, p.START_TIME_ desc, p.ID_) as alike"
                         + " from ACT_HI_PROCINST p where " + ROOTS + " and p.END_TIME_ is not null"
-                        + " and (:only = '' or p.BUSINESS_KEY_ like :begins)) ended"
+                        + " and (:only = '' or p.BUSINESS_KEY_ like :begins)) p"
+                        + " where p.alike = 1 or exists (select 1 from plan n where n.root_id = p.ID_)) ended"
                         + " where place <= 21 and (:only = '' or cluster = :only) order by case when"
                         + " exists (select 1 from plan n where n.root_id = ID_ and n.approved_by is null) and not"
                         + " exists (select 1 from command c where c.root_id = ID_ and " + Evidence.ACTS + ")"

@@ -124,4 +124,30 @@ class NoticeRowsTest {
 
         assertThat(rows.due(NOW)).isEmpty();
     }
+
+    @Test
+    void aRestartDropsTheFirstNoticeOfAnAnsweredQuestion() {
+        sendingWhileTheQuestionIsAnswered();
+
+        rows.takeBack("east");
+
+        assertThat(rows.due(NOW)).extracting(due -> due.notice().stage()).containsExactly(Stage.OVER);
+    }
+
+    @Test
+    void aTakeOverDropsTheFirstNoticeOfAnAnsweredQuestion() {
+        sendingWhileTheQuestionIsAnswered();
+        jdbc.sql("update notice set claimed_at = claimed_at - interval '6' minute")
+                .update();
+
+        rows.takeOver();
+
+        assertThat(rows.due(NOW)).extracting(due -> due.notice().stage()).containsExactly(Stage.OVER);
+    }
+
+    private void sendingWhileTheQuestionIsAnswered() {
+        rows.claim(rows.due(NOW).get(0), "east");
+        jdbc.sql("update matter set kind = 'QUESTION'").update();
+        rows.insert(matter, WEBHOOK, Notices.of(Kind.QUESTION, Stage.OVER, "Approve plan"));
+    }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.NodePresence;
 import io.quiesce.inventory.Stack;
+import io.quiesce.runbooks.UndrawnAbort;
 import io.quiesce.runs.ClusterNodes.NodeSeen;
 import io.quiesce.runs.ClusterNow.Start;
 import io.quiesce.runs.LiveRun.Facts;
@@ -53,6 +54,10 @@ class ClusterNowTest {
     }
 
     private static Facts shutdown(String node) {
+        return shutdown(node, "End_Off", State.ended);
+    }
+
+    private static Facts shutdown(String node, String outcome, State state) {
         return new Facts(
                 "r1",
                 new LiveRun.Runbook("x-down:1:1", "x-down", "Shut down", 1),
@@ -62,10 +67,10 @@ class ClusterNowTest {
                 "why",
                 THEN,
                 THEN,
-                "End_Off",
+                outcome,
                 "Environment is off",
                 List.of(),
-                State.ended);
+                state);
     }
 
     @Test
@@ -107,5 +112,16 @@ class ClusterNowTest {
                 .containsEntry("Shut down", "");
         assertThat(notNow(shutdown("n1"), Tone.good, NodePresence.UP, NodePresence.DOWN))
                 .containsEntry("Shut down", "");
+    }
+
+    @Test
+    void anAbortWithoutAHandlerIsNotCalledADeletion() {
+        // the engine records such an abort as a deletion
+        Facts aborted = shutdown("", UndrawnAbort.OUTCOME, State.deleted);
+
+        ClusterNow cluster =
+                new ClusterNow("lab", Stack.called("x"), List.of(), null, null, false, null, aborted, Optional.empty());
+
+        assertThat(cluster.state()).isEqualTo("A run was aborted; the state is not known");
     }
 }

@@ -1373,6 +1373,18 @@ class RunsIT {
     }
 
     @Test
+    void repeatedRunsDoNotPushOutAnEarlierOne(@Autowired RunSearch search) {
+        String earlier = start("because");
+        runtime.deleteProcessInstance(earlier, "not wanted");
+        for (int i = 0; i < 5; i++) {
+            String repeated = start("because");
+            List.of("Task_Ask", "Task_Broom", "Task_After").forEach(task -> complete(repeated, task));
+        }
+
+        assertThat(search.lastEnded("ovs-lab", 5).get("ovs-lab")).contains(earlier);
+    }
+
+    @Test
     void passesOverRunsAtTheFrontDoorWhosePlanNobodyAgreedToUnlessTheyActed() {
         String ended = start("because");
         List.of("Task_Ask", "Task_Broom", "Task_After").forEach(task -> complete(ended, task));

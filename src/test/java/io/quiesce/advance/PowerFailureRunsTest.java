@@ -1,0 +1,57 @@
+package io.quiesce.advance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.UUID;
+import org.flywaydb.core.Flyway;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** Tests the time of a power failure, which decides what approvals apply. */
+class PowerFailureRunsTest {
+
+    private static final Instant FIRST = Instant.parse("2026-03-14T03:00:00Z");
+    private static final Instant LATER = FIRST.plusSeconds(600);
+
+    private final JdbcDataSource database = new JdbcDataSource();
+    private final JdbcClient jdbc = JdbcClient.create(database);
+
+    @BeforeEach
+    void thePowerHasFailed() {
+        database.setURL("jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1".formatted(UUID.randomUUID()));
+        Flyway.configure().dataSource(database).load().migrate();
+        at(FIRST).report("r1", "lab", true, "ups");
+    }
+
+    @Test
+    void aRepeatedReportKeepsTheTimeOfTheFailure() {
+        at(LATER).report("r1", "lab", true, "ups");
+
+        assertThat(failedAt()).isEqualTo(FIRST);
+    }
+
+    @Test
+    void aFailureAfterThePowerWasBackHasItsOwnTime() {
+        at(FIRST.plusSeconds(60)).back("r1", "ups");
+
+        at(LATER).report("r1", "lab", true, "ups");
+
+        assertThat(failedAt()).isEqualTo(LATER);
+    }
+
+    private PowerFailureRuns at(Instant now) {
+        return new PowerFailureRuns(jdbc, Clock.fixed(now, ZoneOffset.UTC));
+    }
+
+    private Instant failedAt() {
+        return jdbc.sql("select failed_at from power_failure_run")
+                .query((row, index) -> row.getObject(1, OffsetDateTime.class).toInstant())
+                .single();
+    }
+}
