@@ -13,8 +13,15 @@ public final class Programs {
     /** Matches a redirection with its target, such as {@code 2>&1}. */
     private static final String REDIRECTION = "[0-9]*&?[<>][<>&|]*\\s*[^\\s;&|(){}<>`'\"]*";
 
+    /**
+     * Matches an assignment with the quoted parts of its value. It stops before quotes with a substitution, in which
+     * quotes may nest. It leaves out PATH, after which the program need not be on the usual path.
+     */
+    private static final String ASSIGNMENT =
+            "(?!PATH=)\\w+=(?:'[^']*'|\"(?:(?!\\$\\()[^\"\\\\`]|\\\\.)*+\"|[^\\s;&|(){}<>`'\"])*+";
+
     private static final Pattern WORD = Pattern.compile(
-            "'[^']*'|\"(?:[^\"\\\\]|\\\\.)*\"|" + REDIRECTION + "|([;&|(){}\\n`]|\\$\\()|[^\\s;&|(){}<>`'\"]+");
+            ASSIGNMENT + "|'[^']*'|\"(?:[^\"\\\\]|\\\\.)*\"|" + REDIRECTION + "|([;&|(){}\\n`]|\\$\\()|[^\\s;&|(){}<>`'\"]+");
 
     /** Matches a placeholder of a {@link FilledLine}. */
     private static final Pattern PLACE = Pattern.compile("\\{\\{ *\\w+ *}}");

@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
         name = "Act by a command",
         text = "The step runs one command line that changes something, as Run command on nodes does. "
                 + "The command stands in the call of the phase.",
-        check = CommandInputs.class,
+        check = CommandInputs.OfAct.class,
         inputs = {
             @Described.Input(
                     name = "nodes",

@@ -1,8 +1,10 @@
 package io.quiesce.steps;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import io.quiesce.command.CommandResult.Exited;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +21,7 @@ record AnswerForm(String how) {
     static final String TEXT = "text";
     static final String PATTERN = "text|lines|code|(/[^/\\n\\r]+)+";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     /**
      * The answer of a host.
@@ -60,6 +62,8 @@ record AnswerForm(String how) {
         JsonNode field;
         try {
             field = JSON.readTree(said).at(how);
+        } catch (MismatchedInputException e) {
+            throw new IllegalArgumentException("its answer has more than one JSON document", e);
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("its answer is no JSON: " + e.getOriginalMessage(), e);
         }

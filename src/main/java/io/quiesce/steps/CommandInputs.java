@@ -11,7 +11,18 @@ final class CommandInputs implements InputCheck {
 
     @Override
     public Optional<String> refusal(Map<String, String> fixed) {
-        boolean acts = fixed.getOrDefault("acts", "no").equals("yes");
+        return fault(fixed, fixed.getOrDefault("acts", "no").equals("yes"));
+    }
+
+    /** For a step that always acts, and so has no input {@code acts}. */
+    static final class OfAct implements InputCheck {
+        @Override
+        public Optional<String> refusal(Map<String, String> fixed) {
+            return fault(fixed, true);
+        }
+    }
+
+    private static Optional<String> fault(Map<String, String> fixed, boolean acts) {
         return Optional.ofNullable(fixed.get("within"))
                 .flatMap(within -> CommandOrder.withinFault(within, CommandOrder.longest(acts)))
                 .or(() -> Optional.ofNullable(fixed.get("exitCodes")).flatMap(CommandOrder::exitCodeFault))

@@ -296,10 +296,10 @@ public final class Drains {
                 .orElse("");
     }
 
-    /** Returns the unit, in the singular if the total is 1. Assumes that the unit ends in "s". */
+    /** Returns the unit, in the singular if the total is 1. Knows only the regular English plurals. */
     private static String unit(Sample sample) {
         String unit = sample.unit();
-        return sample.total() == 1 ? unit.substring(0, unit.length() - 1) : unit;
+        return sample.total() == 1 ? unit.replaceFirst("ies$", "y").replaceFirst("(?<=ss|sh|tch|x)es$|(?<!s)s$", "") : unit;
     }
 
     public static String moment(Instant instant) {

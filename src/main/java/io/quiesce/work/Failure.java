@@ -12,7 +12,8 @@ import java.util.List;
  * @param output the host's output, or empty
  * @param text what went wrong, one or more sentences
  * @param whatSkipMeans the consequence that a person accepts by skipping
- * @param objects the things that failed, by name, such as volumes or nodes
+ * @param objects the things that failed, by name, such as volumes or nodes. Never truncated, because a skip applies to
+ *     the list
  * @param unclear the objects whose state was reported as unknown. Never truncated, because the next try depends on the
  *     list. Empty in failures of earlier releases
  * @param silent the nodes whose silence alone caused the failure; once all answer, the step can be retried without a
@@ -35,13 +36,12 @@ public record Failure(
     public static final String CODE = "StepFailed";
 
     private static final int SHOWN = 3000;
-    private static final int LISTED = 200;
 
     public Failure {
         command = cut(command);
         output = cut(output);
         text = cut(text);
-        objects = bounded(objects);
+        objects = List.copyOf(objects);
         unclear = unclear == null ? List.of() : List.copyOf(unclear);
         silent = silent == null ? List.of() : List.copyOf(silent);
         notDown = notDown == null ? List.of() : List.copyOf(notDown);
@@ -87,10 +87,6 @@ public record Failure(
     public Failure adding(String sentence) {
         return new Failure(
                 step, node, command, output, text + " " + sentence, whatSkipMeans, objects, unclear, silent, notDown);
-    }
-
-    private static List<String> bounded(List<String> names) {
-        return List.copyOf(names.subList(0, Math.min(names.size(), LISTED)));
     }
 
     private static String cut(String text) {

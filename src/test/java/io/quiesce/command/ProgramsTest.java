@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProgramsTest {
 
@@ -31,5 +32,18 @@ class ProgramsTest {
             })
     void areThoseAtThePlacesOfCommands(String line, String programs) {
         assertThat(String.join(" ", Programs.of(line))).isEqualTo(programs);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FOO=\"x\" rbd ls", "A='x y'z B=a\"$b\" rbd ls", "POOL={{pool}} rbd ls"})
+    void areFoundAfterAQuotedAssignment(String line) {
+        assertThat(Programs.of(line)).containsExactly("rbd");
+    }
+
+    /** The survey would report such a word as a missing program. */
+    @ParameterizedTest
+    @ValueSource(strings = {"A= \"$B\" ls", "A=\"$(grep \"a b\" c)\"", "PATH=\"/opt/bin:$PATH\" own"})
+    void areNotGuessedAfterAnAssignment(String line) {
+        assertThat(Programs.of(line)).isEmpty();
     }
 }

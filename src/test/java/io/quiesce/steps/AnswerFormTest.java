@@ -55,4 +55,16 @@ class AnswerFormTest {
                 .hasMessage("its answer has null in /pg_summary/left");
         assertThatThrownBy(() -> answer("/a", 0, "HEALTH_OK")).hasMessageStartingWith("its answer is no JSON: ");
     }
+
+    /** A loop over pools prints one document for each. */
+    @Test
+    void severalDocumentsAreNoAnswer() {
+        assertThatThrownBy(() -> answer("/left", 0, "{\"left\":0}\n{\"left\":7}\n"))
+                .hasMessage("its answer has more than one JSON document");
+    }
+
+    @Test
+    void anEmptyOutputHasNoField() {
+        assertThatThrownBy(() -> answer("/left", 0, "\n")).hasMessage("its answer has no field /left");
+    }
 }

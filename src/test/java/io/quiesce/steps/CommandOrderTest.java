@@ -15,7 +15,9 @@ import io.quiesce.inventory.Role;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.openvstorage.OpenVStorage;
 import io.quiesce.work.Assignment;
+import io.quiesce.work.Described;
 import io.quiesce.work.Failure;
+import io.quiesce.work.InputCheck;
 import io.quiesce.work.StepRefused;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.BeanUtils;
 
 class CommandOrderTest {
 
@@ -327,5 +330,14 @@ class CommandOrderTest {
         SshAccess ssh =
                 new SshAccess("root", Path.of("id"), Path.of("known"), Duration.ofSeconds(1), Optional.empty(), false);
         return new Node(name, "127.0.0.1", 22, Set.of(role), ssh);
+    }
+
+    @Test
+    void anActOfAPhaseMayBeDrawnWithUpToAWeek() {
+        InputCheck check = BeanUtils.instantiateClass(
+                ActByCommand.class.getAnnotation(Described.class).check());
+
+        assertThat(check.refusal(Map.of("within", "P7D"))).isEmpty();
+        assertThat(check.refusal(Map.of("within", "P8D"))).isPresent();
     }
 }

@@ -13,6 +13,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DrainsTest {
 
@@ -112,5 +114,12 @@ class DrainsTest {
         assertThat(json.readValue(json.writeValueAsString(silent), Row.class)).isEqualTo(silent);
         assertThat(json.readValue(json.writeValueAsString(done(58.5)), Row.class))
                 .isEqualTo(done(58.5));
+    }
+
+    /** The author of a runbook chooses the unit freely. */
+    @ParameterizedTest
+    @CsvSource({"processes, process", "queries, query", "databases, database", "caches, cache", "GiB, GiB"})
+    void theSingularOfADrawnUnitIsAWord(String unit, String singular) {
+        assertThat(byAmount(new Sample(BEGUN, 1, 1, unit, "[]")).unit()).isEqualTo(singular);
     }
 }

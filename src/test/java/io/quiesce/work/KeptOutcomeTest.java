@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class KeptOutcomeTest {
@@ -41,5 +42,13 @@ class KeptOutcomeTest {
                         .adding("More.")
                         .silent())
                 .containsExactly("x", "y");
+    }
+
+    /** A flush can fail for hundreds of volumes, and a skip applies to those that are kept. */
+    @Test
+    void aLargeFailureKeepsAllItsObjects() {
+        List<String> volumes = IntStream.range(0, 201).mapToObj(i -> "v" + i).toList();
+
+        assertThat(failure.about("Flush", volumes).objects()).isEqualTo(volumes);
     }
 }
