@@ -20,8 +20,8 @@ public final class Programs {
     private static final String ASSIGNMENT =
             "(?!PATH=)\\w+=(?:'[^']*'|\"(?:(?!\\$\\()[^\"\\\\`]|\\\\.)*+\"|[^\\s;&|(){}<>`'\"])*+";
 
-    private static final Pattern WORD = Pattern.compile(
-            ASSIGNMENT + "|'[^']*'|\"(?:[^\"\\\\]|\\\\.)*\"|" + REDIRECTION + "|([;&|(){}\\n`]|\\$\\()|[^\\s;&|(){}<>`'\"]+");
+    private static final Pattern WORD = Pattern.compile(ASSIGNMENT + "|'[^']*'|\"(?:[^\"\\\\]|\\\\.)*\"|" + REDIRECTION
+            + "|([;&|(){}\\n`]|\\$\\()|[^\\s;&|(){}<>`'\"]+");
 
     /** Matches a placeholder of a {@link FilledLine}. */
     private static final Pattern PLACE = Pattern.compile("\\{\\{ *\\w+ *}}");

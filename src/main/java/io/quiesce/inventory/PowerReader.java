@@ -161,6 +161,9 @@ final class PowerReader {
     }
 
     private static boolean isOwnMachine(@Nullable String host) {
-        return host != null && (host.equals("localhost") || (host.startsWith("127.") && Address.isIpv4(host)) || host.equals("[::1]"));
+        return host != null
+                && (host.equals("localhost")
+                        || (host.startsWith("127.") && Address.isIpv4(host))
+                        || host.equals("[::1]"));
     }
 }

@@ -299,7 +299,9 @@ public final class Drains {
     /** Returns the unit, in the singular if the total is 1. Knows only the regular English plurals. */
     private static String unit(Sample sample) {
         String unit = sample.unit();
-        return sample.total() == 1 ? unit.replaceFirst("ies$", "y").replaceFirst("(?<=ss|sh|tch|x)es$|(?<!s)s$", "") : unit;
+        return sample.total() == 1
+                ? unit.replaceFirst("ies$", "y").replaceFirst("(?<=ss|sh|tch|x)es$|(?<!s)s$", "")
+                : unit;
     }
 
     public static String moment(Instant instant) {

@@ -155,10 +155,11 @@ public final class LeaveFindings {
                     plan.node(), "The node is the master: it hands the role on to " + plan.newMaster() + " first."));
         } else if (member.isMaster() && !LeavePlan.canHandMasterOn(member)) {
             findings.add(needsConsent(
-                    plan.node(),
-                    "The node is the master and cannot hand the role on: the cluster runs at protocol %d, and that needs %d."
-                                    .formatted(member.protocol().orElse(0), LeavePlan.MASTER_PROTOCOL)
-                            + " CVM chooses another master while the node leaves.").ofKind(LEAVES_AS_MASTER));
+                            plan.node(),
+                            "The node is the master and cannot hand the role on: the cluster runs at protocol %d, and that needs %d."
+                                            .formatted(member.protocol().orElse(0), LeavePlan.MASTER_PROTOCOL)
+                                    + " CVM chooses another master while the node leaves.")
+                    .ofKind(LEAVES_AS_MASTER));
         } else if (member.isMaster()) {
             findings.add(blocks(
                     plan.node(),

@@ -418,9 +418,18 @@ class SurveyFindingsTest {
         List<Node> nodes = s.cluster().nodes().stream()
                 .map(n -> new Node(n.name(), "2001:DB8::7", n.port(), n.roles(), n.ssh()))
                 .toList();
-        Cluster cluster = new Cluster("ovs", OpenVStorage.STACK, nodes, s.cluster().vpools());
+        Cluster cluster =
+                new Cluster("ovs", OpenVStorage.STACK, nodes, s.cluster().vpools());
         Survey overIpv6 = new Survey(
-                cluster, s.nodes(), s.volumes(), s.machines(), s.arakoon(), s.rabbit(), s.daemons(), s.disks(), s.off());
+                cluster,
+                s.nodes(),
+                s.volumes(),
+                s.machines(),
+                s.arakoon(),
+                s.rabbit(),
+                s.daemons(),
+                s.disks(),
+                s.off());
 
         assertThat(SurveyFindings.of(overIpv6, Set.of("engine-host")))
                 .singleElement()

@@ -591,9 +591,10 @@ class LeaveFindingsTest {
 
             assertThat(graver())
                     .containsExactly(needsConsent(
-                            "vx1",
-                            "The node is the master and cannot hand the role on: the cluster runs at protocol 90, and"
-                                    + " that needs 100. CVM chooses another master while the node leaves.").ofKind(LeaveFindings.LEAVES_AS_MASTER));
+                                    "vx1",
+                                    "The node is the master and cannot hand the role on: the cluster runs at protocol 90, and"
+                                            + " that needs 100. CVM chooses another master while the node leaves.")
+                            .ofKind(LeaveFindings.LEAVES_AS_MASTER));
         }
 
         @Test

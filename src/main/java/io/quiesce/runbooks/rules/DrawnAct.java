@@ -244,8 +244,9 @@ public record DrawnAct(
         }
 
         private static boolean leadsOn(SequenceFlow flow, Set<String> choices) {
-            return Expressions.conditionsOf(flow).anyMatch(condition ->
-                    Condition.of(condition.getTextContent().strip()).asksFor(choices));
+            return Expressions.conditionsOf(flow)
+                    .anyMatch(condition ->
+                            Condition.of(condition.getTextContent().strip()).asksFor(choices));
         }
 
         private static String words(SequenceFlow flow) {

@@ -81,7 +81,9 @@ final class ShellWords {
             String word = words.get(place);
             if (OPTION_WITH_VALUE.matcher(word).matches()) {
                 place += 2;
-            } else if (BEFORE.contains(word) || word.matches("\\w+=.*") || OPTION.matcher(word).matches()) {
+            } else if (BEFORE.contains(word)
+                    || word.matches("\\w+=.*")
+                    || OPTION.matcher(word).matches()) {
                 place++;
             } else {
                 return words.subList(place, words.size());

@@ -56,7 +56,11 @@ final class HandOverMaster implements Step {
             }
             next = other.asOptional();
         }
-        return act(assignment, plan, node, Handover.asApproved(approved, own.asOptional().orElseThrow(), next));
+        return act(
+                assignment,
+                plan,
+                node,
+                Handover.asApproved(approved, own.asOptional().orElseThrow(), next));
     }
 
     private Outcome act(Assignment assignment, LeavePlan plan, Target node, Handover handover) {
