@@ -8,7 +8,9 @@ import java.time.Instant;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Alerts all groups that have an address at once, not just those who may answer. Uses the caller's transaction. */
+/**
+ * Immediately alerts every group that has an address, even groups that may not answer. Uses the caller's transaction.
+ */
 @Component
 public final class Alarm {
 

@@ -20,7 +20,7 @@ public record Subject(Kind kind, String name) {
     static final Subject WORKER = new Subject(Kind.WORKER, "");
     static final Subject VOLUMES = new Subject(Kind.VOLUMES, "");
 
-    /** A kind's text is the prefix of the subject's name, or the whole text of a subject without a name. */
+    /** A subject's text is its kind's text, followed by its name if it has one. */
     public enum Kind {
         NODE("node"),
         CLOCK("clock"),

@@ -26,14 +26,14 @@ public interface StackSupport {
     /** Returns the start variables other than cluster and reason, by runbook id. */
     Map<String, Map<String, StartSetting>> runbooks();
 
-    /** The nodes that the run has switched off, so that nothing of the run is left there. */
+    /** Returns the nodes that the run has switched off. None of its processes can still run there. */
     default Set<String> stopped(String rootId) {
         return Set.of();
     }
 
     /**
-     * Returns a failure if the run still owes work before these nodes may go off, whichever step asks. Returns empty if
-     * nothing is owed or the run is on another stack.
+     * Returns a failure if the run must do more work before these nodes go off. This applies to every step that
+     * switches nodes off. Returns empty if nothing is owed or the run is on another stack.
      */
     default Optional<Failure> owedBeforeOff(Assignment assignment, Collection<Target> going) {
         return Optional.empty();
@@ -44,7 +44,10 @@ public interface StackSupport {
         return Remains.NONE;
     }
 
-    /** Returns why the run is past its point of no return, as the start of a sentence; empty if it is not. */
+    /**
+     * Returns why the run is past its point of no return, as the start of a sentence; empty if it is not. Past that
+     * point, the clean-up of a deleted run ends none of its processes.
+     */
     default Optional<String> noWayBack(String rootId) {
         return Optional.empty();
     }

@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses both layouts of {@code cfscluster status}: a table with a row per node, or a block per node, whose mounts are
- * ignored. An unconfigured cluster prints V-35-41, with or without the table. Each node needs its name and both states,
- * in order. Unknown states are rejected, because a truncated word must not read as "CVM is not running".
+ * Parses {@code cfscluster status}, which prints one table row or one block per node. Ignores the mounts in a block. An
+ * unconfigured cluster prints V-35-41, with or without the table. Each node needs its name and both states, in order.
+ * Unknown states are rejected, because a truncated word must not read as "CVM is not running".
  *
  * <p>Output that is cut off between two nodes looks complete. The caller must therefore compare the nodes with a list
  * from another source.

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Converts the engine times that earlier releases stored in the machine's zone to UTC. Assumes that the machine's zone
- * was the currently configured one.
+ * Converts the engine times that earlier releases stored in the machine's zone to UTC. Assumes that those times were
+ * written in the configured zone.
  */
 @Component
 final class EngineTimesInUtc implements JavaMigration {

@@ -45,8 +45,8 @@ final class NameGuard implements AutoCloseable {
     }
 
     /**
-     * Detects a pooler in transaction mode. Two real sessions have different server processes and keep them. The check
-     * can miss a pooler that other clients keep busy.
+     * Detects a pooler in transaction mode. Without such a pooler, each connection keeps a server process of its own.
+     * The check can miss a pooler that other clients keep busy.
      *
      * @throws SharedSessions if such a pooler is detected
      */

@@ -17,7 +17,8 @@ import java.util.TreeMap;
  * @param roles the role that each running node reported; empty until just before the first power-off
  * @param services the units that ran on each node
  * @param known the problems that existed before the shutdown, see {@link io.quiesce.openvstorage.Survey#known}
- * @param flushed whether flush snapshots may exist: set before the first is made, cleared once all are seen deleted
+ * @param flushed whether flush snapshots still need deleting. Set before the first is made. Cleared once all are
+ *     deleted, except those that people left out
  * @param failed the objects of the last failure: volumes as {@code vpool/id}, nodes and vPools by name
  * @param leftOut the objects that a person decided to go on without
  * @param stopped the nodes that went down, in the order in which they were seen down
@@ -67,7 +68,10 @@ record ShutdownRecord(
                 .toList());
     }
 
-    /** Drops the machines whose name this record has on any node. A machine that has moved must not run twice. */
+    /**
+     * Drops an earlier machine if this record lists one of the same name on any node. A machine that has moved must not
+     * run twice.
+     */
     private List<ShutdownPlan.Machine> notRunningElsewhere(List<ShutdownPlan.Machine> earlier) {
         return earlier.stream()
                 .filter(machine -> machines.stream().noneMatch(ran -> ran.name().equals(machine.name())))

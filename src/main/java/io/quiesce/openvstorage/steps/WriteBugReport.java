@@ -38,7 +38,8 @@ import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 /**
- * Asks all nodes in parallel. The report is written even if nodes do not answer, and lists the missing answers.
+ * Collects versions and logs from all nodes in parallel. The report is written even if nodes do not answer, and lists
+ * the missing answers.
  *
  * <p>The step stores the masked version too, instead of masking at download time. Masking needs the current names,
  * addresses and machine ids of the nodes, and the inventory may change later.

@@ -110,7 +110,7 @@ final class Walk {
     /**
      * The context of a scope.
      *
-     * @param isCalled whether another process calls its process; an abort message reaches only the root runbook
+     * @param isCalled whether the scope is inside a called process; an abort message reaches only the root runbook
      * @param caught the errors and escalations that end the scope
      */
     private record Around(boolean isCalled, Set<Raised> caught) {}
@@ -322,7 +322,7 @@ final class Walk {
                     (activity, before, after) -> values.takenBack(call, before, after));
         }
 
-        /** Computes the path after an activity from the path before it and the path through its inside. */
+        /** Joins the path that led to an activity with the path inside the activity. */
         interface Leaving {
             Path left(FlowNode activity, Path before, Path after);
         }

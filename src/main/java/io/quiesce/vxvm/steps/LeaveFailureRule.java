@@ -6,13 +6,14 @@ import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /**
- * Refuses "abandon" once the node may be leaving, because no decision can stop a leave. A failed recovery sample is
- * exempt. Also refuses to skip <i>Leave cluster</i> before the request was sent, because the node has not left.
+ * Refuses "abandon" once the node may be leaving, because no decision can stop a leave. People may still abandon the
+ * run if the failed step is {@link SampleRecovery}. Also refuses to skip <i>Leave cluster</i> before the request was
+ * sent, because the node has not left.
  */
 @Component
 final class LeaveFailureRule implements DecisionRule {
 
-    /** The steps before which two people may have agreed to go on with volumes in use. */
+    /** A retry of these steps cancels the consent of two people to go on with volumes in use. */
     private static final Set<String> CLOSING =
             Set.of(SampleOpenVolumes.STEP, UnmountFileSystems.STEP, ProveVolumesClosed.STEP);
 
@@ -36,7 +37,7 @@ final class LeaveFailureRule implements DecisionRule {
     public void answered(String rootId, String choice, String person) {
         LeaveRecord record = records.of(rootId);
         if (choice.equals("retry") && CLOSING.contains(record.failed())) {
-            // a retry repeats the drain, and the earlier consent does not cover the holders that it finds
+            // a retry may find new users of the volumes, so the earlier consent no longer applies
             records.change(rootId, before -> before.withForce(""));
         }
         if (choice.equals("abandon")
