@@ -19,6 +19,11 @@ public final class Naming {
         return number + " " + thing + (number == 1 ? "" : "s");
     }
 
+    /** Returns the unit in the singular for one, and unchanged for other numbers. Knows only regular plurals. */
+    public static String unit(long number, String plural) {
+        return number == 1 ? plural.replaceFirst("ies$", "y").replaceFirst("(?<=ss|sh|tch|x)es$|(?<!s)s$", "") : plural;
+    }
+
     /** Picks the verb form for the number: {@code runs} for one, {@code run} for all other numbers. */
     public static String verb(long number, String ofOne, String ofMany) {
         return number == 1 ? ofOne : ofMany;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The progress of a drain: how many items are left, which ones, and when the last one finished. Pure.
  *
- * @param unit the name of the items, as a plural that ends in s
+ * @param unit the name of the items, in the plural
  * @param total how many items there were in all
  * @param looks all known samples, oldest first; at least one
  * @param things the items that the last sample found; only some if there are many
@@ -66,7 +66,7 @@ public record Remainder(String unit, long total, List<Look> looks, List<Thing> t
 
     private String amount() {
         return left() == total
-                ? Naming.counted(total, unit.substring(0, unit.length() - 1)) + " left"
+                ? "%d %s left".formatted(total, Naming.unit(total, unit))
                 : "%d of %d %s left".formatted(left(), total, unit);
     }
 

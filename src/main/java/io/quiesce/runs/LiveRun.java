@@ -3,6 +3,7 @@ package io.quiesce.runs;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.plan.Debt;
+import io.quiesce.plan.Naming;
 import io.quiesce.plan.Remainder;
 import io.quiesce.runs.ClusterNodes.NodeSeen;
 import java.time.Duration;
@@ -193,7 +194,7 @@ record LiveRun(
 
         /** Formats an amount, such as {@code 1 volume}. The caller passes the unit in the plural. */
         static String amount(long number, String unit) {
-            return number + " " + (number == 1 ? unit.replaceAll("s$", "") : unit);
+            return number + " " + Naming.unit(number, unit);
         }
 
         /** Whether the run still waits for this drain. It does not once the phase of the latest sample has ended. */

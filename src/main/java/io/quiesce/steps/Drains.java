@@ -296,12 +296,8 @@ public final class Drains {
                 .orElse("");
     }
 
-    /** Returns the unit, in the singular if the total is 1. Knows only the regular English plurals. */
     private static String unit(Sample sample) {
-        String unit = sample.unit();
-        return sample.total() == 1
-                ? unit.replaceFirst("ies$", "y").replaceFirst("(?<=ss|sh|tch|x)es$|(?<!s)s$", "")
-                : unit;
+        return Naming.unit(sample.total(), sample.unit());
     }
 
     public static String moment(Instant instant) {

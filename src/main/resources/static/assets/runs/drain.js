@@ -165,6 +165,7 @@ function amount({ left, total, unit, known }) {
   if (total === 0) {
     return 'There was nothing to wait for';
   }
-  const all = `${total} ${total === 1 ? unit.replace(/s$/, '') : unit}`;
+  const singular = unit.replace(/ies$/, 'y').replace(/(ss|sh|tch|x)es$|([^s])s$/, '$1$2');
+  const all = `${total} ${total === 1 ? singular : unit}`;
   return left === 0 ? `All is done: ${all}` : known;
 }

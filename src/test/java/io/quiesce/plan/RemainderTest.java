@@ -31,6 +31,17 @@ class RemainderTest {
         return new Remainder(unit, total, looks, List.of(things)).sentence(BEGUN.plusSeconds(now));
     }
 
+    /** The author of a runbook chooses the unit freely. */
+    @Test
+    void keepsAUnitThatHasNoPlural() {
+        assertThat(sentence("GiB", 5, 0, List.of(look(0, 5)))).isEqualTo("5 GiB left");
+    }
+
+    @Test
+    void namesOneItemInTheSingular() {
+        assertThat(sentence("processes", 1, 0, List.of(look(0, 1)))).isEqualTo("1 process left");
+    }
+
     @Test
     void saysHowMuchIsLeftOfWhatHowLargeItIsAndWhenTheLastOneFinished() {
         assertThat(sentence(
