@@ -25,6 +25,7 @@ import org.camunda.bpm.engine.FormService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -100,6 +101,8 @@ final class AnswerInAdvance {
             leases.ofRunIfAny(question.run()).ifPresent(lease -> answer(question, lease));
         } catch (DuplicateKeyException anotherEngineWasFaster) {
             log.debug("another engine takes care of {}", question.task());
+        } catch (OptimisticLockingFailureException newerReport) {
+            log.debug("the next look handles {} by the newer report", question.task());
         } catch (RuntimeException e) {
             troubled(e);
         }

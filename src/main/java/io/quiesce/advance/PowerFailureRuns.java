@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -53,12 +54,14 @@ final class PowerFailureRuns {
 
     /** Records that the power is back. Returns false if the run has no ongoing power failure. */
     boolean back(String run, String person) {
-        lookAnew(run);
-        return jdbc.sql(
+        // first the update: it waits for an engine that is taking a question just now
+        boolean wasAway = jdbc.sql(
                                 "update power_failure_run set reported_by = ?, back_at = ? where root_id = ? and back_at is null")
                         .params(person, now(), run)
                         .update()
                 > 0;
+        lookAnew(run);
+        return wasAway;
     }
 
     private void lookAnew(String run) {
@@ -105,16 +108,16 @@ final class PowerFailureRuns {
                           and not exists (select 1 from power_failure_question q where q.task_id = T.ID_)
                         order by T.CREATE_TIME_, T.ID_""")
                 .param(now().minus(LONGEST_FAILURE))
-                .query(PowerFailureRuns::question)
+                .query((row, index) -> question(row, row.getString("task"), row.getString("name")))
                 .list();
     }
 
-    private static Question question(ResultSet row, int index) throws SQLException {
+    private static Question question(ResultSet row, String task, String name) throws SQLException {
         OffsetDateTime back = row.getObject("back_at", OffsetDateTime.class);
         return new Question(
                 row.getString("root_id"),
-                row.getString("task"),
-                row.getString("name"),
+                task,
+                name,
                 row.getBoolean("begun_by_it"),
                 row.getString("reported_by"),
                 row.getObject("failed_at", OffsetDateTime.class).toInstant(),
@@ -123,11 +126,19 @@ final class PowerFailureRuns {
     }
 
     /**
-     * Marks a question as handled.
+     * Marks a question as handled. Further reports for its run wait until the caller's transaction ends.
      *
      * @throws org.springframework.dao.DuplicateKeyException if another engine was faster
+     * @throws OptimisticLockingFailureException if a report has arrived since the question was read
      */
     void take(Question question) {
+        Question current = jdbc.sql("select * from power_failure_run where root_id = ? for update")
+                .param(question.run())
+                .query((row, index) -> question(row, question.task(), question.name()))
+                .single();
+        if (!current.equals(question)) {
+            throw new OptimisticLockingFailureException("run %s has a newer report".formatted(question.run()));
+        }
         jdbc.sql("insert into power_failure_question (task_id, root_id) values (?, ?)")
                 .params(question.task(), question.run())
                 .update();

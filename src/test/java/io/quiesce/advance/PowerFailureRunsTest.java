@@ -1,6 +1,7 @@
 package io.quiesce.advance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Clock;
 import java.time.Instant;
@@ -11,9 +12,9 @@ import org.flywaydb.core.Flyway;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Tests the time of a power failure, which decides what approvals apply. */
 class PowerFailureRunsTest {
 
     private static final Instant FIRST = Instant.parse("2026-03-14T03:00:00Z");
@@ -43,6 +44,16 @@ class PowerFailureRunsTest {
         at(LATER).report("r1", "lab", true, "ups");
 
         assertThat(failedAt()).isEqualTo(LATER);
+    }
+
+    /** The engine would approve a plan that it has to reject, or never look at it again. */
+    @Test
+    void refusesAQuestionThatWasReadBeforeThePowerCameBack() {
+        var outdated = new PowerFailureRuns.Question("r1", "t1", "Approve plan", true, "ups", FIRST, FIRST, null);
+
+        at(LATER).back("r1", "ups");
+
+        assertThatThrownBy(() -> at(LATER).take(outdated)).isInstanceOf(OptimisticLockingFailureException.class);
     }
 
     private PowerFailureRuns at(Instant now) {
