@@ -203,8 +203,9 @@ class CephDecisionsIT extends CephScenarioIT {
         goOnWithout(run, "placement groups");
 
         assertEnd(run, "End_ClusterIsBack");
+        // the two waits count as steps, and the skipped host as a node
         assertThat(run.ending())
-                .isEqualTo("Ceph cluster is back, 1 node does not say how it is, 3 steps were left out");
+                .isEqualTo("Ceph cluster is back, 1 node does not say how it is, 2 steps were left out");
         assertThat(hosts.off()).containsExactly("ce-4");
         assertThat(byHand("ce-2", "ceph osd stat")).startsWith("5 osds: 3 up");
         assertThat(byHand("ce-2", "rbd status vms/ledger")).contains("watcher=10.79.0.15");
@@ -222,6 +223,39 @@ class CephDecisionsIT extends CephScenarioIT {
         fails(run, "The plan is not the one that operator approved", "abandon");
         assertEnd(run, "End_RestartAbandoned");
         assertThat(hosts.off()).containsExactlyElementsOf(CEPH);
+    }
+
+    @Test
+    void noOsdIsStartedOnceThePlanIsNotTheApprovedOne() {
+        List<String> monitors = List.of("ce-1", "ce-2", "ce-3");
+        monitors.forEach(node -> hosts.fault(node, "odd-output", Map.of("program", "ceph")));
+        Run run = approved("ceph-restart", Run.with(WHOLE, "drainLimit", "PT2S"));
+        run.awaitTask("Task_DecideLongWait");
+
+        run.write(Map.of("planHash", "0".repeat(64)));
+        monitors.forEach(node -> hosts.mend(node, "odd-output"));
+
+        fails(run, "The plan is not the one that operator approved", "abandon");
+        assertEnd(run, "End_RestartAbandoned");
+        assertThat(jdbc.sql("select step from command where root_id = ?")
+                        .param(run.id())
+                        .query(String.class)
+                        .set())
+                .contains("Task_StartMonitors")
+                .doesNotContain("Task_StartOsds");
+    }
+
+    @Test
+    void noHostGoesOffIfAFailedCommandIsAbandoned() {
+        List.of("ce-1", "ce-2").forEach(node -> byHand(node, "systemctl stop 'ceph-mon@*'"));
+        Run run = approved("ceph-shutdown", WHOLE);
+        goOnWithoutKnowing(run, 3);
+        goOnWithoutKnowing(run, 6);
+
+        fails(run, "timed out", "abandon");
+
+        assertEnd(run, "End_ShutdownAbandoned");
+        assertThat(hosts.off()).isEmpty();
     }
 
     @ParameterizedTest
