@@ -25,7 +25,6 @@ import org.camunda.bpm.engine.FormService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DuplicateKeyException;
-import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -101,7 +100,7 @@ final class AnswerInAdvance {
             leases.ofRunIfAny(question.run()).ifPresent(lease -> answer(question, lease));
         } catch (DuplicateKeyException anotherEngineWasFaster) {
             log.debug("another engine takes care of {}", question.task());
-        } catch (OptimisticLockingFailureException newerReport) {
+        } catch (OutdatedReport e) {
             log.debug("the next look handles {} by the newer report", question.task());
         } catch (RuntimeException e) {
             troubled(e);
@@ -189,7 +188,7 @@ final class AnswerInAdvance {
                         complete(question, "approve", comment);
                         return "";
                     }));
-        } catch (DuplicateKeyException e) {
+        } catch (DuplicateKeyException | OutdatedReport e) {
             throw e;
         } catch (RuntimeException e) {
             if (Passing.is(e)) {

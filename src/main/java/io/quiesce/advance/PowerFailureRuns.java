@@ -10,7 +10,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -129,7 +128,7 @@ final class PowerFailureRuns {
      * Marks a question as handled. Further reports for its run wait until the caller's transaction ends.
      *
      * @throws org.springframework.dao.DuplicateKeyException if another engine was faster
-     * @throws OptimisticLockingFailureException if a report has arrived since the question was read
+     * @throws OutdatedReport if a report has arrived since the question was read
      */
     void take(Question question) {
         Question current = jdbc.sql("select * from power_failure_run where root_id = ? for update")
@@ -137,7 +136,7 @@ final class PowerFailureRuns {
                 .query((row, index) -> question(row, question.task(), question.name()))
                 .single();
         if (!current.equals(question)) {
-            throw new OptimisticLockingFailureException("run %s has a newer report".formatted(question.run()));
+            throw new OutdatedReport(question.run());
         }
         jdbc.sql("insert into power_failure_question (task_id, root_id) values (?, ?)")
                 .params(question.task(), question.run())

@@ -12,7 +12,6 @@ import org.flywaydb.core.Flyway;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 class PowerFailureRunsTest {
@@ -53,7 +52,7 @@ class PowerFailureRunsTest {
 
         at(LATER).back("r1", "ups");
 
-        assertThatThrownBy(() -> at(LATER).take(outdated)).isInstanceOf(OptimisticLockingFailureException.class);
+        assertThatThrownBy(() -> at(LATER).take(outdated)).isInstanceOf(OutdatedReport.class);
     }
 
     private PowerFailureRuns at(Instant now) {
