@@ -1,6 +1,7 @@
 package io.quiesce.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.quiesce.command.Command;
 import java.io.IOException;
@@ -50,6 +51,8 @@ class ScriptsTest {
         program("sleep", "kill $$");
 
         assertThat(said(start(launch(LONG, Duration.ofMinutes(1))))).isEqualTo("quiesce started\nquiesce running\n");
+        // the act has only just begun, and would create files while JUnit removes the home directory
+        await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(home.resolve(".quiesce/one/rc")));
     }
 
     @Test
