@@ -279,6 +279,8 @@ class BareLeaveSafetyIT extends VxScenarioIT {
         goOnAnyway(run, "rman");
         run.awaitTask("Task_ConfirmForce");
         byHand("vb-2", "batchctl start");
+        // sampling goes on while the approver reads the earlier list
+        awaitSample(run, "volumes", "datadg/journal");
 
         run.decide("approver", "Task_ConfirmForce", "confirm");
 

@@ -1,6 +1,7 @@
 package io.quiesce.vxvm.steps;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.steps.Drains;
 import io.quiesce.transcript.Sample;
@@ -8,12 +9,11 @@ import io.quiesce.transcript.Transcript;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
- * Limits a forced leave to the holders that two people agreed to cut off. These are the holders in the last drain
- * sample before the decision. The consent does not cover holders that appeared later.
+ * Limits a forced leave to the holders that two people agreed to cut off. Both saw the sample on which the first of them
+ * decided. Sampling goes on until the second confirms, and the consent does not cover holders of those later samples.
  */
 @Component
 final class AgreedUse {
@@ -28,15 +28,18 @@ final class AgreedUse {
 
     /** Returns the current holders that the consent does not cover; all of them if the leave is not forced. */
     List<Drains.Row> beyond(String rootId, LeaveRecord record, List<Drains.Row> now) {
-        if (!record.isForced()) {
+        List<String> requests = transcript.shownWhen(rootId, "offline-anyway");
+        if (!record.isForced() || requests.isEmpty()) {
             return now;
         }
-        List<Sample> samples = transcript.samples(rootId, SampleOpenVolumes.DRAIN);
-        if (samples.isEmpty()) {
-            return now;
-        }
-        Sample last = samples.get(samples.size() - 1);
-        return beyond(last.left(), rows(last), now);
+        JsonNode drain = tree(requests.get(requests.size() - 1)).path("drain");
+        // people can write the variables of a form, so only a stored sample counts
+        return transcript.samples(rootId, SampleOpenVolumes.DRAIN).stream()
+                .filter(sample -> sample.left() == drain.path("left").asLong())
+                .filter(sample -> tree(sample.rest()).equals(drain.path("rows")))
+                .findFirst()
+                .map(sample -> beyond(sample.left(), rows(sample), now))
+                .orElse(now);
     }
 
     /**
@@ -60,8 +63,12 @@ final class AgreedUse {
     }
 
     private List<Drains.Row> rows(Sample sample) {
+        return List.of(json.convertValue(tree(sample.rest()), Drains.Row[].class));
+    }
+
+    private JsonNode tree(String text) {
         try {
-            return Stream.of(json.readValue(sample.rest(), Drains.Row[].class)).toList();
+            return json.readTree(text);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a sample of a drain cannot be read: " + e.getOriginalMessage(), e);
         }
