@@ -52,11 +52,13 @@ class ArchitectureTest {
 
     private static final List<String> JDK = List.of("java..", "javax..", "jdk.net..", "org.jspecify.annotations..");
 
+    private static final String JACKSON = "com.fasterxml.jackson..";
+
     /** The libraries that steps may use. */
     private static final List<String> OF_STEPS = List.of(
             "org.camunda.bpm.engine..",
             "org.camunda.spin..",
-            "com.fasterxml.jackson..",
+            JACKSON,
             "org.slf4j..",
             "org.springframework.beans.factory..",
             "org.springframework.boot.context.properties..",
@@ -77,6 +79,8 @@ class ArchitectureTest {
 
     static Stream<Knowledge> knowledge() {
         return Stream.of(
+                new Knowledge("basics", List.of(), List.of(), "every package may use it"),
+                new Knowledge("json", List.of(), List.of(JACKSON), "every package that knows Jackson may use it"),
                 new Knowledge(
                         "command",
                         List.of(),
@@ -105,17 +109,17 @@ class ArchitectureTest {
                 new Knowledge(
                         "openvstorage",
                         List.of("command", "hosts", "inventory", "plan"),
-                        List.of("com.fasterxml.jackson.."),
+                        List.of(JACKSON),
                         "what an operator asks of a stack is told from outputs alone, so it is tested without an engine"),
                 new Knowledge(
                         "vxvm",
                         List.of("command", "hosts", "inventory", "plan"),
-                        List.of("com.fasterxml.jackson.."),
+                        List.of(JACKSON),
                         "what an operator asks of a stack is told from outputs alone, so it is tested without an engine"),
                 new Knowledge(
                         "power",
                         List.of("command", "inventory"),
-                        List.of("com.fasterxml.jackson.."),
+                        List.of(JACKSON),
                         "switching power is a verb on a node, whoever asks for it"),
                 new Knowledge(
                         "transcript",
@@ -135,7 +139,7 @@ class ArchitectureTest {
                         List.of("plan", "transcript"),
                         List.of(
                                 "org.camunda.bpm.engine..",
-                                "com.fasterxml.jackson..",
+                                JACKSON,
                                 "org.springframework.jdbc..",
                                 "org.springframework.dao..",
                                 "org.springframework.beans.factory..",
@@ -148,7 +152,7 @@ class ArchitectureTest {
                                 "org.camunda.bpm.engine..",
                                 "org.camunda.bpm.model..",
                                 "org.camunda.spin..",
-                                "com.fasterxml.jackson..",
+                                JACKSON,
                                 "org.slf4j..",
                                 "com.zaxxer.hikari..",
                                 "org.flywaydb.core..",
@@ -207,7 +211,7 @@ class ArchitectureTest {
                                 "org.camunda..",
                                 // the engine's statements, which say into which column a text goes
                                 "org.apache.ibatis..",
-                                "com.fasterxml.jackson..",
+                                JACKSON,
                                 // the status of an answer that comes too late
                                 "jakarta.ws.rs.core..",
                                 "org.slf4j..",
@@ -228,7 +232,7 @@ class ArchitectureTest {
                         List.of(
                                 "org.camunda.bpm.engine..",
                                 "org.camunda.bpm.model..",
-                                "com.fasterxml.jackson..",
+                                JACKSON,
                                 "jakarta.mail..",
                                 "org.slf4j..",
                                 "org.springframework.."),
@@ -249,7 +253,7 @@ class ArchitectureTest {
                         List.of(),
                         List.of(
                                 "org.camunda..",
-                                "com.fasterxml.jackson..",
+                                JACKSON,
                                 "jakarta.servlet..",
                                 "jakarta.ws..",
                                 "org.slf4j..",
@@ -273,7 +277,7 @@ class ArchitectureTest {
                                 "org.apache.sshd..",
                                 "com.sun.net.httpserver..",
                                 "org.bouncycastle..",
-                                "com.fasterxml.jackson..",
+                                JACKSON,
                                 "jakarta.servlet..",
                                 "org.slf4j..",
                                 "org.springframework.."),
@@ -290,6 +294,12 @@ class ArchitectureTest {
         allowed.add(itself);
         knowledge.ours().forEach(name -> allowed.add("io.quiesce." + name + ".."));
         allowed.addAll(knowledge.libraries());
+        if (!knowledge.of().equals("lab")) {
+            allowed.add("io.quiesce.basics");
+            if (allowed.contains(JACKSON)) {
+                allowed.add("io.quiesce.json");
+            }
+        }
 
         ArchRule rule = classes()
                 .that()

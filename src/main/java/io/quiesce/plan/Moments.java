@@ -1,6 +1,5 @@
 package io.quiesce.plan;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -33,18 +32,5 @@ public final class Moments {
     /** {@code 2026-03-01 04:00:00 CET}. */
     public static String text(Instant moment) {
         return MOMENT.format(moment.atZone(zone.equals(ZoneOffset.UTC) ? ZoneId.of("UTC") : zone));
-    }
-
-    /** {@code 58 s}, {@code 12 min} or {@code 2 h 5 min}. */
-    public static String words(Duration duration) {
-        long seconds = Math.max(0, duration.toSeconds());
-        if (seconds < 120) {
-            return seconds + " s";
-        }
-        long minutes = seconds / 60;
-        if (minutes < 120) {
-            return minutes + " min";
-        }
-        return minutes / 60 + " h" + (minutes % 60 == 0 ? "" : " " + minutes % 60 + " min");
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.plan;
 
+import io.quiesce.basics.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -120,10 +121,10 @@ public record Remainder(String unit, long total, List<Look> looks, List<Thing> t
             if (looks.get(i).left() < looks.get(i - 1).left()) {
                 Duration since = Duration.between(looks.get(i).at(), now);
                 return "; the last one %s %s"
-                        .formatted(done, since.toSeconds() < 1 ? "just now" : Moments.words(since) + " ago");
+                        .formatted(done, since.toSeconds() < 1 ? "just now" : Durations.text(since) + " ago");
             }
         }
         Duration waited = Duration.between(looks.get(0).at(), now);
-        return waited.compareTo(EARLY) < 0 ? "" : "; none has %s in %s".formatted(done, Moments.words(waited));
+        return waited.compareTo(EARLY) < 0 ? "" : "; none has %s in %s".formatted(done, Durations.text(waited));
     }
 }

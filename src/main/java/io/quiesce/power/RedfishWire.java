@@ -1,5 +1,6 @@
 package io.quiesce.power;
 
+import io.quiesce.basics.Durations;
 import io.quiesce.command.CommandResult.Reason;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -70,7 +71,8 @@ final class RedfishWire {
         Duration wait = left().compareTo(atMost) < 0 ? left() : atMost;
         if (wait.isNegative() || wait.isZero()) {
             throw NotDone.notSent(
-                    Reason.UNREACHABLE, "%s was not asked to the end within %s".formatted(this, words(limit)));
+                    Reason.UNREACHABLE,
+                    "%s was not asked to the end within %s".formatted(this, Durations.timeoutText(limit)));
         }
         CompletableFuture<HttpResponse<String>> response =
                 client.sendAsync(request, head -> new CappedText(MOST_BYTES));
@@ -78,7 +80,7 @@ final class RedfishWire {
             // the HTTP client's own timeout would cover only the headers, not the body
             return response.get(wait.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw NotDone.late(wait, "%s did not answer within %s".formatted(this, words(wait)));
+            throw NotDone.late(wait, "%s did not answer within %s".formatted(this, Durations.timeoutText(wait)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw NotDone.late(wait, "%s was not asked to the end: the run was told to stop".formatted(this));
@@ -113,7 +115,7 @@ final class RedfishWire {
             return NotDone.notSent(Reason.UNREACHABLE, "the name of %s is not known".formatted(this));
         }
         if (failure instanceof HttpConnectTimeoutException) {
-            String within = words(client.connectTimeout().orElse(wait));
+            String within = Durations.timeoutText(client.connectTimeout().orElse(wait));
             return NotDone.notSent(
                     Reason.UNREACHABLE, "there was no connection to %s within %s".formatted(this, within));
         }
@@ -146,11 +148,6 @@ final class RedfishWire {
     private String said(Throwable failure) {
         String message = failure.getMessage();
         return message == null || message.isBlank() ? failure.getClass().getSimpleName() : shown(message);
-    }
-
-    private static String words(Duration time) {
-        boolean exact = time.toMillis() < 10_000 && time.toMillis() % 1000 != 0;
-        return exact ? time.toMillis() + " ms" : (time.toMillis() + 500) / 1000 + " s";
     }
 
     /** Names the controller in messages for the operator. */

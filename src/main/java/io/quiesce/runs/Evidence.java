@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.quiesce.basics.Sha256;
 import io.quiesce.runs.LeftOut.Way;
 import io.quiesce.runs.LiveRun.Command;
 import io.quiesce.runs.LiveRun.Decision;

@@ -1,5 +1,6 @@
 package io.quiesce.runs;
 
+import io.quiesce.basics.Durations;
 import io.quiesce.command.NodePresence;
 import io.quiesce.plan.Naming;
 import io.quiesce.runs.ClusterNodes.NodeSeen;
@@ -26,7 +27,7 @@ record Headline(Tone tone, String sentence) {
                     .formatted(
                             Naming.counted(questions, "question"),
                             Naming.verb(questions, "waits", "wait"),
-                            Took.roughly(longest)));
+                            Durations.roughText(longest)));
         }
         if (stuck > 0) {
             sentences.add("%s %s stuck.".formatted(Naming.counted(stuck, "step"), Naming.verb(stuck, "is", "are")));

@@ -2,6 +2,7 @@ package io.quiesce.runs;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.basics.Durations;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.Naming;
 import io.quiesce.plan.Remainder;
@@ -137,7 +138,7 @@ record LiveRun(
 
         /** How long it took, such as {@code 3 min 5 s}; empty while it is running. */
         public String took() {
-            return ended == null ? "" : Took.words(Duration.between(started, ended));
+            return ended == null ? "" : Durations.exactText(Duration.between(started, ended));
         }
     }
 

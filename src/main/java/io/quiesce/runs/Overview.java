@@ -1,5 +1,6 @@
 package io.quiesce.runs;
 
+import io.quiesce.basics.Durations;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
@@ -108,7 +109,7 @@ final class Overview {
 
         /** Formats the time since {@code moment} roughly, so that the text rarely changes. */
         public String since(Instant moment) {
-            return Took.roughly(Duration.between(moment, at));
+            return Durations.roughText(Duration.between(moment, at));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.quiesce.runs;
 
+import io.quiesce.basics.Sha256;
 import io.quiesce.runs.RunRecord.ReportFile;
 import io.quiesce.transcript.BugReports;
 import io.quiesce.transcript.BugReports.Form;

@@ -1,5 +1,6 @@
 package io.quiesce.steps;
 
+import io.quiesce.basics.Durations;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.ConnectionLost;
@@ -286,7 +287,7 @@ record CommandOrder(
 
     private String why(CommandResult result) {
         return acts && result instanceof TimedOut
-                ? "it has not ended within %s, and may go on".formatted(Drains.words(within))
+                ? "it has not ended within %s, and may go on".formatted(Durations.text(within))
                 : Reading.why(result);
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.basics.Durations;
 import io.quiesce.plan.Moments;
 import io.quiesce.plan.Naming;
 import io.quiesce.plan.Remainder;
@@ -292,7 +293,7 @@ public final class Drains {
     private static String forecast(Outlook outlook, boolean stuck) {
         return outlook.forecast()
                 .filter(left -> !stuck)
-                .map(left -> "about " + words(left) + " more, if it goes on like this")
+                .map(left -> "about " + Durations.text(left) + " more, if it goes on like this")
                 .orElse("");
     }
 
@@ -316,10 +317,6 @@ public final class Drains {
                                 .map(row -> new Remainder.Thing(row.what(), row.disk(), row.usedBy(), row.bytes()))
                                 .toList())
                 .sentence(latest.at());
-    }
-
-    public static String words(Duration duration) {
-        return Moments.words(duration);
     }
 
     private static List<Row> bounded(List<Row> rows) {

@@ -1,5 +1,6 @@
 package io.quiesce.steps;
 
+import io.quiesce.basics.Durations;
 import io.quiesce.lease.Lease;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +16,7 @@ record DrawnView(String title, String reason, String startedBy, String drainLimi
                 "%s, %s".formatted(runbook, plan.cluster()),
                 lease.reason(),
                 lease.person(),
-                Drains.words(Duration.parse(lease.setting("drainLimit"))),
+                Durations.text(Duration.parse(lease.setting("drainLimit"))),
                 plan.findings().stream().limit(MOST_ROWS).map(ShownFinding::of).toList());
     }
 }

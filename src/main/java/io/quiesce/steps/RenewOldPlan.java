@@ -2,6 +2,7 @@ package io.quiesce.steps;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.basics.Durations;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.Plans.Agreed;
 import io.quiesce.plan.Naming;
@@ -95,7 +96,7 @@ final class RenewOldPlan implements Step {
                 approved.whole(agreed.body(), survey.plan()),
                 approved.whole(kept(rootId).body(), survey.plan()));
         String old = "The plan that %s approved was older than %s, so the cluster was surveyed again. "
-                .formatted(agreed.by(), Drains.words(settings.freshFor()));
+                .formatted(agreed.by(), Durations.text(settings.freshFor()));
         if (changes.isEmpty()) {
             plans.approve(rootId, agreed.by());
             machines.agreed(rootId);

@@ -1,5 +1,6 @@
 package io.quiesce.steps;
 
+import io.quiesce.basics.Durations;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
@@ -96,7 +97,7 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
      * @param waited how long ago the node was asked to go down
      */
     public String notDown(Duration waited) {
-        String since = " " + Drains.words(waited) + " after it was asked to go down";
+        String since = " " + Durations.text(waited) + " after it was asked to go down";
         return bothSides()
                 .map(text -> text + " (" + since.strip() + ")")
                 .orElseGet(() -> presence() == NodePresence.UP

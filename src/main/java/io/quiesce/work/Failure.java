@@ -58,6 +58,26 @@ public record Failure(
         this(step, node, command, output, text, whatSkipMeans, objects, List.of(), List.of(), List.of());
     }
 
+    /** A failure that concerns no particular node or command. */
+    public static Failure of(String step, String text) {
+        return new Failure(step, "", "", "", text, "", List.of());
+    }
+
+    /** Returns a copy that concerns these nodes. They are also its {@link #objects}. */
+    public Failure onNodes(Collection<String> nodes) {
+        String names = String.join(", ", nodes);
+        return new Failure(
+                step, names, command, output, text, whatSkipMeans, List.copyOf(nodes), unclear, silent, notDown);
+    }
+
+    public Failure withCommand(String line, String printed) {
+        return new Failure(step, node, line, printed, text, whatSkipMeans, objects, unclear, silent, notDown);
+    }
+
+    public Failure withObjects(List<String> names) {
+        return about(step, names);
+    }
+
     public Failure withUnclear(List<String> names) {
         return new Failure(step, node, command, output, text, whatSkipMeans, objects, names, silent, notDown);
     }

@@ -17,6 +17,15 @@ public interface Step {
      */
     Outcome run(Assignment assignment);
 
+    default String name() {
+        return nameOf(getClass());
+    }
+
+    /** Returns the name in {@link Described}. Stored failures refer to their step by this name. */
+    static String nameOf(Class<?> step) {
+        return step.getAnnotation(Described.class).name();
+    }
+
     /**
      * Whether this step itself stops the acts that cancelled steps left running on hosts. If false, {@link Work} stops
      * them before it runs the step.

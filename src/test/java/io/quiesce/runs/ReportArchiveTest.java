@@ -2,6 +2,7 @@ package io.quiesce.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.basics.Sha256;
 import io.quiesce.transcript.BugReports.Form;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

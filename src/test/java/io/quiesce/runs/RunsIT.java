@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.Quiesce;
+import io.quiesce.basics.Sha256;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Output;

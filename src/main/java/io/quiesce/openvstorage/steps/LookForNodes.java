@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.basics.Durations;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
@@ -87,7 +88,7 @@ final class LookForNodes implements Step {
                         "nodes",
                         new NodesView(
                                 "%d of %d not there yet".formatted(missing.size(), targets.size()),
-                                Drains.words(waited),
+                                Durations.text(waited),
                                 Drains.moment(Instant.now(clock)),
                                 List.copyOf(missing.values()))));
     }

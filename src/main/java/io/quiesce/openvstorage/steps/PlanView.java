@@ -1,12 +1,12 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.basics.Durations;
 import io.quiesce.lease.Lease;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.ShutdownPlan.Machine;
 import io.quiesce.openvstorage.ShutdownPlan.NodeEntry;
 import io.quiesce.openvstorage.ShutdownPlan.Pool;
 import io.quiesce.plan.Naming;
-import io.quiesce.steps.Drains;
 import io.quiesce.steps.ShownFinding;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ record PlanView(
                         : "shut down " + plan.cluster(),
                 lease.reason(),
                 lease.person(),
-                Drains.words(Duration.parse(lease.setting("drainLimit"))),
+                Durations.text(Duration.parse(lease.setting("drainLimit"))),
                 others(lease, plan),
                 steps(plan),
                 bounded(surveyed.findings()).stream().map(ShownFinding::of).toList(),

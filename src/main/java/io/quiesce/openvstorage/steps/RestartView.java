@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.basics.Durations;
 import io.quiesce.command.NodePresence;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
@@ -10,7 +11,6 @@ import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.openvstorage.RestartPlan.Machine;
 import io.quiesce.openvstorage.steps.PlanView.PlannedStep;
 import io.quiesce.plan.Naming;
-import io.quiesce.steps.Drains;
 import io.quiesce.steps.ShownFinding;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ record RestartView(
                         .orElse("restart " + plan.cluster()),
                 lease.reason(),
                 lease.person(),
-                Drains.words(Duration.parse(lease.setting("drainLimit"))),
+                Durations.text(Duration.parse(lease.setting("drainLimit"))),
                 before.map(record -> "Back to what it was before " + LastShutdown.words(record))
                         .orElse("No record of a shutdown: from the inventory alone"),
                 steps(

@@ -1,5 +1,6 @@
 package io.quiesce.vxvm.steps;
 
+import io.quiesce.basics.Durations;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.hosts.Asked;
@@ -113,7 +114,8 @@ final class JoinCluster implements Step {
                 }
                 Duration quiet = quietFor(assignment);
                 if (quiet.compareTo(LeaveSteps.drainLimit(assignment)) >= 0) {
-                    return steps.failed(assignment, STEP, node, REFUSED_FOR_NOTHING.formatted(Drains.words(quiet)), "");
+                    return steps.failed(
+                            assignment, STEP, node, REFUSED_FOR_NOTHING.formatted(Durations.text(quiet)), "");
                 }
             }
             Optional<Outcome> refused = ask(assignment, plan, node);

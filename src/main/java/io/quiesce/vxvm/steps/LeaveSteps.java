@@ -1,5 +1,6 @@
 package io.quiesce.vxvm.steps;
 
+import io.quiesce.basics.Durations;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
@@ -74,7 +75,7 @@ final class LeaveSteps {
                         assignment,
                         step,
                         where,
-                        "%s That has been so for %s.".formatted(text, Drains.words(waited)),
+                        "%s That has been so for %s.".formatted(text, Durations.text(waited)),
                         skipping);
     }
 

@@ -1,9 +1,9 @@
 package io.quiesce.vxvm.steps;
 
+import io.quiesce.basics.Durations;
 import io.quiesce.command.Reading;
 import io.quiesce.lease.Lease;
 import io.quiesce.plan.PlannedAct;
-import io.quiesce.steps.Drains;
 import io.quiesce.steps.ShownFinding;
 import io.quiesce.vxvm.Actor;
 import io.quiesce.vxvm.ClusterMount;
@@ -46,7 +46,7 @@ record LeaveView(
                 "take %s out of %s".formatted(plan.node(), plan.cluster()),
                 lease.reason(),
                 lease.person(),
-                Drains.words(Duration.parse(lease.setting("drainLimit"))),
+                Durations.text(Duration.parse(lease.setting("drainLimit"))),
                 "While %s leaves, no node can use the shared disks. That usually takes seconds.".formatted(plan.node()),
                 steps(plan),
                 surveyed.findings().stream().map(ShownFinding::of).toList(),
@@ -139,7 +139,7 @@ record LeaveView(
                 "bring %s back into %s".formatted(plan.node(), plan.cluster()),
                 lease.reason(),
                 lease.person(),
-                Drains.words(Duration.parse(lease.setting("drainLimit"))),
+                Durations.text(Duration.parse(lease.setting("drainLimit"))),
                 plan.leaveRun().isEmpty()
                         ? "No leave of this node is open: nothing is put back."
                         : "What the run of %s took from the node is put back.".formatted(plan.leftAt()),
