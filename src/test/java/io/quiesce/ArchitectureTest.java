@@ -389,7 +389,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void whatCommandsAreGivenOnStandardInputMayBeReadByWhoeverReadsARunOrGoesBesideTheTranscript() {
+    void onlyKnownClassesGiveACommandStandardInput() {
         JavaClass command = PRODUCT.get(Command.class);
 
         assertThat(command.getMethod("withInput", String.class).getCallsOfSelf())

@@ -214,7 +214,7 @@ class ProcessModelTest {
     // ---- steps
 
     @Test
-    void everyServiceTaskNamesABeanAndRunsInItsOwnTransactionButTakingTheLease() {
+    void everyServiceTaskButTheLeaseRunsABeanInItsOwnTransaction() {
         assertThat(all(ServiceTask.class)).allSatisfy(task -> {
             assertThat(task.getCamundaDelegateExpression()).as(task.getId()).matches(BEAN);
             assertThat(task.isCamundaAsyncBefore()).as(task.getId()).isEqualTo(!isTakeLease(task));
@@ -226,7 +226,7 @@ class ProcessModelTest {
 
     /** {@code tools/modeler-check} also checks that applying a template again changes nothing. */
     @Test
-    void everyServiceTaskHasTheNewestTemplateOfItsStepAndGivesWhatThatAsksFor() {
+    void everyServiceTaskFitsTheNewestTemplateOfItsStep() {
         assertThat(all(ServiceTask.class)).allSatisfy(task -> {
             StepDescription step = STEPS.find(bean(task)).orElseThrow();
             assertThat(task.getAttributeValueNs(CAMUNDA_NS, "modelerTemplate"))
@@ -315,7 +315,7 @@ class ProcessModelTest {
     }
 
     @Test
-    void anAbandonedPhaseRaisesThatAndARunbookLeavesItsPhasesByOneEvent() {
+    void anAbandonedPhaseReachesItsRunbookByOneEvent() {
         assertThat(all(Escalation.class)).allSatisfy(escalation -> {
             assertThat(escalation.getEscalationCode()).isEqualTo("Abandoned");
             assertThat(escalation.getId()).isEqualTo("Escalation_Abandoned");
@@ -361,7 +361,7 @@ class ProcessModelTest {
     // ---- calls
 
     @Test
-    void callsReachAProcessOfThisFolderWithTheBusinessKeyAndBringItsOutcomeBack() {
+    void callsPassTheBusinessKeyInAndTheOutcomeBack() {
         assertThat(all(CallActivity.class)).allSatisfy(call -> {
             assertThat(MODELS).as(call.getId()).containsKey(call.getCalledElement() + ".bpmn");
             assertThat(call.getCamundaCalledElementBinding()).isEqualTo("deployment");
@@ -431,7 +431,7 @@ class ProcessModelTest {
     }
 
     @Test
-    void aDecisionIsMadeByRadioButtonsInTheOrderOfItsChoicesAndAForcefulOneSaysWhy() {
+    void theFormOfADecisionFitsItsChoices() {
         assertThat(all(UserTask.class)).allSatisfy(task -> {
             List<String> choices = choices(task, "choices");
             JsonNode decision = field(task.getAttributeValueNs(CAMUNDA_NS, "formRef"), "decision");
@@ -487,7 +487,7 @@ class ProcessModelTest {
     // ---- flows
 
     @Test
-    void conditionsStandBehindGatewaysOnlyAndAskForOneAnswerOrForFlags() {
+    void conditionsAreSimpleAndStandBehindGatewaysOnly() {
         List<SequenceFlow> conditional = all(SequenceFlow.class).stream()
                 .filter(flow -> flow.getConditionExpression() != null)
                 .toList();

@@ -156,7 +156,7 @@ class AskedInBrowserIT {
     }
 
     @Test
-    void theListTellsThatARunWaitsAndItsPageWhyItWasRefusedWithoutScrolling() {
+    void aWaitAndARefusalAreVisibleWithoutScrolling() {
         pages.logIn(port, "nina", PASSWORD);
         pages.open(port, "/runs");
         By row = By.xpath("//tr[.//a[contains(@href, '" + run + "')]]");
@@ -188,7 +188,7 @@ class AskedInBrowserIT {
     }
 
     @Test
-    void tasklistLeadsToTheRunAfterAStartAndAfterAnAnswerAndAdvertisesNothing() {
+    void tasklistLeadsToTheRunAfterAStartOrAnAnswer() {
         Tasklist tasklist = new Tasklist(browser.driver(), port);
         tasklist.logIn("nina", PASSWORD);
         tasklist.showsNoAdvertisement();

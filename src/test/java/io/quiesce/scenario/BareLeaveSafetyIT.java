@@ -55,7 +55,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     }
 
     @Test
-    void aLeaveThatNeverReachedTheNodeIsNotSentWhileAVolumeIsOpenAndThenOnce() {
+    void aLostLeaveIsSentAgainOnlyWhenTheVolumesAreClosed() {
         hosts.fault("vb-2", "drops-line", Map.of("match", "stopnode", "when", "before", "count", 1000));
         Run run = leaving("vb-2");
         await().atMost(Duration.ofSeconds(60)).until(() -> sent("stopnode") > 0);
@@ -108,7 +108,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     }
 
     @Test
-    void aLeaveThatIsTooFarAdvancedFinishesBeforeAnotherReconfiguration() {
+    void anAdvancedLeaveFinishesBeforeAnotherReconfiguration() {
         Run run = waiting();
         hosts.fault("vb-1", "other-reconfiguration", Map.of("seconds", 0, "tooLate", 1));
         awaitSample(run, "leave", "join");
@@ -123,7 +123,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     }
 
     @Test
-    void aLeaveThatWaitsIsSuspendedByAnotherReconfigurationAndGoesOnAfterIt() {
+    void aWaitingLeavePausesForAnotherReconfiguration() {
         Run run = waiting();
         hosts.fault("vb-1", "other-reconfiguration", UNTIL_SWITCHED_OFF);
         backupEnds();
@@ -194,7 +194,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     // Left, but not cleanly
 
     @Test
-    void aNodeThatCrashesWhileItLeavesHasNotLeftCleanlyAndTheRecoveryIsWatched() {
+    void aNodeThatCrashesWhileItLeavesHasNotLeftCleanly() {
         hosts.fault("vb-2", "crash-while-leaving", Map.of());
 
         Run run = waiting();
@@ -220,7 +220,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     }
 
     @Test
-    void aResynchronisationThatIsOverBeforeAnybodyLooksHasLeftItsTrace() {
+    void aResynchronisationIsNoticedEvenAfterItsEnd() {
         hosts.fault("vb-1", "resync-after-leave", Map.of("volume", "datadg/journal"));
 
         assertEnd(leaving("vb-2"), "End_NodeHasLeftNotCleanly");
@@ -231,7 +231,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
 
     @Tag("ci")
     @Test
-    void aLeaveThatASurvivorDoesNotBearOutCannotBeAbandonedAndIsNotCleanHoweverItIsSkipped() {
+    void aLeaveThatASurvivorDeniesNeverEndsAsClean() {
         hosts.fault("vb-1", "survivor-disagrees", Map.of());
         Run run = leaving("vb-2");
         assertThat(run.shown("Task_ResolveFailure", "failure").toString()).contains("Verify leave", "vb-1 counts");
@@ -296,7 +296,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
 
     @Tag("ci")
     @Test
-    void aNodeThatHasBecomeTheMasterSinceThePlanDoesNotLeaveAsMasterUnasked() {
+    void aNodeThatBecameMasterAfterThePlanDoesNotLeaveUnasked() {
         Run run = start(LEAVE, of("vb-2"));
         run.awaitTask("Task_ApprovePlan");
         byHand("vb-1", "vxclustadm setmaster vb-2");
@@ -312,7 +312,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     }
 
     @Test
-    void aNodeThatCameBackBeforeItsLeaveWasProvedIsNotAskedASecondTime() {
+    void aNodeThatRejoinedBeforeTheProofIsNotAskedToLeaveAgain() {
         hosts.fault("vb-1", "survivor-disagrees", Map.of());
         Run run = leaving("vb-2");
         run.awaitTask("Task_ResolveFailure");

@@ -22,7 +22,7 @@ class CephAbortIT extends CephScenarioIT {
     }
 
     @Test
-    void aShutdownThatIsAbortedWithAllServicesStoppedIsTakenBackByARestart() {
+    void aRestartUndoesAShutdownAbortedWithAllServicesStopped() {
         for (String node : CEPH) {
             hosts.fault(node, "ignores-shutdown", Map.of());
         }
@@ -53,7 +53,7 @@ class CephAbortIT extends CephScenarioIT {
 
     @Tag("matrix")
     @Test
-    void aHostThatDidNotGoOffIsTakenBackThoughTheRunsAboutItWereGivenUp() {
+    void aHostThatStayedOnIsTakenBackAfterAbandonedRuns() {
         hosts.fault("ce-1", "ignores-shutdown", Map.of());
         Run first = approved("ceph-stop-host", of("ce-1"));
         assertThat(first.shown("Task_ResolveFailure", "failure").toString()).contains("ce-1: it still answers");

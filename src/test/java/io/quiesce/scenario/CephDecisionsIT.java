@@ -260,7 +260,7 @@ class CephDecisionsIT extends CephScenarioIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"ceph-shutdown", "ceph-restart", "ceph-stop-host", "ceph-start-host"})
-    void aPlanThatHasChangedIsShownAgainAndNothingIsTouchedIfItIsRejected(String runbook) {
+    void aChangedPlanNeedsANewApproval(String runbook) {
         Run run = start(runbook, runbook.endsWith("host") ? of("ce-1") : WHOLE);
         growsOld(run);
         hosts.fault("ce-2", "clock-skew", Map.of("seconds", 300));

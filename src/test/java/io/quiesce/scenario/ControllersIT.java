@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ControllersIT extends ScenarioIT {
 
     @Test
-    void asksAboutAnExtraThatLeftTheNetworkButStillHasPowerAndTouchesNoMasterMeanwhile() {
+    void mastersWaitForAnExtraThatIsSilentButHasPower() {
         hosts.fault("ovs-e2", "hangs-in-shutdown", Map.of());
         Run run = startAndApprove();
 

@@ -29,7 +29,7 @@ class CrashIT {
     final OwnProcesses processes = new OwnProcesses();
 
     @Test
-    void finishesTheRunWithEachActDoneOnceWhenItIsKilledInTheFlushAndAgainAtPowerOff() {
+    void eachActIsDoneOnceDespiteKillsAtFlushAndPowerOff() {
         LabHosts hosts = new LabHosts(processes.own(Forked.lab(directory, 0.05)).awaitPort());
         Forked first = engine();
         Run run = start(first);

@@ -76,7 +76,7 @@ class DecisionsIT extends ScenarioIT {
     }
 
     @Test
-    void goesOnWithoutTheMachinesOfANodeWhoseLibvirtDiedIfAPersonSkipsThem() {
+    void aPersonMaySkipTheMachinesOfANodeWhoseLibvirtDied() {
         Run run = start(SHUTDOWN);
         run.awaitTask("Task_ApprovePlan");
         hosts.fault("ovs-m3", "libvirt-down", Map.of());
@@ -90,7 +90,7 @@ class DecisionsIT extends ScenarioIT {
 
     /** A guest that somebody started there meanwhile would lose its power. */
     @Test
-    void leavesTheExtrasOnIfAPersonSkipsThemSinceALibvirtDiedDuringTheFlush() {
+    void skippedExtrasStayOnAfterALibvirtDiedInTheFlush() {
         hosts.fault("ovs-m2", "frozen-flush", Map.of());
         Run run = startAndApprove();
         run.awaitTask("Task_DecideLongFlush");

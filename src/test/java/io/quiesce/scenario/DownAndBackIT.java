@@ -63,7 +63,7 @@ class DownAndBackIT extends SharedRunIT {
     }
 
     @Test
-    void theMachinesStopBeforeTheFlushAndTheNodesGoOffAfterTheLastSnapshot() {
+    void theOrderIsMachinesThenFlushThenPower() {
         Effect lastStop = last("vm stopped");
         Effect lastDeletion = last("snapshot deleted");
 

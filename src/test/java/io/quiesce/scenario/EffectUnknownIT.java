@@ -15,7 +15,7 @@ class EffectUnknownIT extends VxScenarioIT {
     private static final Map<String, Object> SEEN = Map.of("reason", "vx-4 has left, as all members say");
 
     @Test
-    void aDeletedLeaveGoesOnAndItsClusterIsKeptUntilAnAdministratorHasLooked() {
+    void aDeletedLeaveKeepsTheClusterForAnAdministrator() {
         hosts.fault("vx-4", "volume-reopened", Map.of("volume", "rawdg/rawvol", "when", "leave"));
         Run run = leaving("vx-4");
         awaitEffect("leave begun");

@@ -65,7 +65,7 @@ class FrontPageIT {
     }
 
     @Test
-    void anEditorSeesWhyARunbookIsNotDeployedUntilItIsAndNothingOfRuns() throws IOException {
+    void anEditorSeesRefusedRunbooksButNoRuns() throws IOException {
         logIn("editor");
 
         pages.sees(REFUSED, "Task_AssessRecovery [unknown-step]: There is no step named 'assesRecovery'.");
@@ -93,7 +93,7 @@ class FrontPageIT {
     }
 
     @Test
-    void whoeverLooksIsToldThatTheServerDoesNotAnswerUntilItDoesAndIsLedToTheLogin() {
+    void thePageReportsASilentServerUntilItIsBack() {
         By trouble = By.cssSelector("main [role=status]");
         logIn("operator");
 

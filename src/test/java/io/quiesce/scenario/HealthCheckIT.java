@@ -55,7 +55,7 @@ class HealthCheckIT extends ScenarioIT {
 
     @Tag("slice")
     @Test
-    void startsAgainWhatIsDownAndOnlyThatAndTriesEachVPoolWhereItIsMounted() {
+    void startsAgainOnlyWhatIsDown() {
         byHand("ovs-m2", "service memcached stop; service nginx stop");
 
         Run run = check();
@@ -83,7 +83,7 @@ class HealthCheckIT extends ScenarioIT {
     }
 
     @Test
-    void acceptingWritesABugReportThatHoldsTheLogOfTheServiceInTrouble() {
+    void acceptingWritesABugReportWithTheLogOfTheFailedService() {
         hosts.fault("ovs-e1", "service-will-not-start", Map.of("service", "ovs-workers"));
         Run run = check();
         run.decide("operator", "Task_ResolveServices", "accept");
@@ -189,7 +189,7 @@ class HealthCheckIT extends ScenarioIT {
     }
 
     @Test
-    void startsTheVolumesOfAVolumedriverThatWasUpBeforeItsBackendWhenAPersonSaysSo() {
+    void aPersonMayStartTheVolumesOfAnEarlyVolumedriver() {
         hosts.fault("ovs-b1", "asds-down", Map.of());
         hosts.fault("ovs-b2", "asds-down", Map.of());
         byHand("ovs-m1", "restart ovs-volumedriver_vpool1");

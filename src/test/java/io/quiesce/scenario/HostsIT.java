@@ -77,7 +77,7 @@ class HostsIT extends ScenarioIT {
     }
 
     @Test
-    void anApplicationThatDoesNotStopKeepsTheHostsOnUntilAPersonDecides() {
+    void anApplicationThatDoesNotStopKeepsTheHostsOn() {
         hosts.fault("db-1", "service-will-not-stop", Map.of());
         Run run = approved("hosts-shutdown");
 
@@ -152,7 +152,7 @@ class HostsIT extends ScenarioIT {
     @Tag("matrix")
     @ParameterizedTest
     @ValueSource(strings = {"hosts-shutdown", "hosts-restart"})
-    void aPlanThatHasChangedIsShownAgainAndNothingIsTouchedIfItIsRejected(String runbook) {
+    void aChangedPlanNeedsANewApproval(String runbook) {
         Run run = start(runbook, ALL);
         run.awaitTask("Task_ApprovePlan");
         jdbc.sql("update plan set made_at = ? where root_id = ?")

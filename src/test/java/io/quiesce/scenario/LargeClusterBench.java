@@ -33,7 +33,7 @@ class LargeClusterBench {
     Path directory;
 
     @Test
-    void aShutdownOfTenTimesAsManyVolumesCostsLittleMoreThanTenTimesAsMuch() throws IOException {
+    void theCostOfAShutdownGrowsInStepWithItsVolumes() throws IOException {
         Map<String, double[]> figures = new LinkedHashMap<>();
         for (int column = 0; column < CLUSTERS.size(); column++) {
             int at = column;

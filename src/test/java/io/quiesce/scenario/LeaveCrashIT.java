@@ -26,7 +26,7 @@ class LeaveCrashIT {
     final OwnProcesses processes = new OwnProcesses();
 
     @Test
-    void aLeaveThatWaitsGoesOnAfterTheEngineWasKilledAndIsNotAskedForAgain() {
+    void aWaitingLeaveIsNotSentAgainAfterTheEngineWasKilled() {
         killedWhileLeaving("vx-lab-bare", "vb-2", "datadg/journal", "stopnode");
     }
 

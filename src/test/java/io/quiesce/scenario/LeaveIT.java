@@ -14,7 +14,7 @@ class LeaveIT extends VxScenarioIT {
 
     @Tag("ci")
     @Test
-    void aSlaveLeavesCleanlyAfterItsGroupsAndApplicationsAndComesBackWithThem() {
+    void aSlaveLeavesAndComesBackWithItsGroupsAndApplications() {
         Run leave = leaving("vx-3");
 
         assertEnd(leave, "End_NodeHasLeftCleanly");
@@ -46,7 +46,7 @@ class LeaveIT extends VxScenarioIT {
     }
 
     @Test
-    void aDrainThatTakesLongAsksAPersonAndEndsByItselfWhenTheProcessLetsGo() {
+    void theQuestionOfALongDrainClosesWhenTheProcessLetsGo() {
         hosts.fault("vx-4", "process-holder", Map.of("target", "/oradata", "command", "rman", "user", "oracle"));
         Run leave = leaving("vx-4", Map.of("drainLimit", "PT2S"));
 

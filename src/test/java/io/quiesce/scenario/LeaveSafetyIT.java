@@ -21,7 +21,7 @@ class LeaveSafetyIT extends VxScenarioIT {
 
     @Tag("ci")
     @Test
-    void aNodeLeavesWithAnOpenVolumeOnlyIfASecondPersonAgreesAndThenWaitsVisibly() {
+    void aLeaveWithAnOpenVolumeNeedsASecondPerson() {
         hosts.fault("vx-4", "process-holder", RAW_HOLDER);
         Run run = leaving("vx-4", Map.of("drainLimit", "PT2S"));
         goOnAnyway(run, "dd");
@@ -40,7 +40,7 @@ class LeaveSafetyIT extends VxScenarioIT {
     }
 
     @Test
-    void aLeaveIsHeldUpByAnotherReconfigurationByAFrozenGroupAndByAVolumeThatWasOpenedMeanwhile() {
+    void aLeaveWaitsForEachObstacleThatCameAfterThePlan() {
         Run run = leaving("vx-4");
         hosts.fault("vx-2", "other-reconfiguration", Map.of("seconds", 0));
         awaitSample(run, "leave", "another reconfiguration is running");
@@ -144,7 +144,7 @@ class LeaveSafetyIT extends VxScenarioIT {
     }
 
     @Test
-    void aCheckpointIsUnmountedBeforeItsFileSystemAndVcsIsNeverStopped() {
+    void aCheckpointIsUnmountedBeforeItsFileSystem() {
         hosts.fault("vx-4", "checkpoint-mounted", Map.of("mount", "/oradata", "name", "nightly"));
         hosts.fault("vx-1", "engine-shutdown", Map.of("value", "PromptLocal"));
         Run run = start(LEAVE, of("vx-4"));

@@ -88,7 +88,7 @@ class PowerFailureIT extends ScenarioIT {
     @Tag("matrix")
     @Tag("ci")
     @Test
-    void whatNobodyApprovedBeforeWaitsForAPersonAndEverybodyIsToldOnce() throws Exception {
+    void aShutdownWithoutEarlierApprovalWaitsForAPerson() throws Exception {
         hosts.fault("ovs-e2", "unreachable", Map.of());
         approveInAdvance();
 

@@ -128,7 +128,7 @@ class PowerOnIT extends ScenarioIT {
     }
 
     @Test
-    void aNodeThatItsPowerControlDoesNotSwitchOnIsSwitchedOnByHandAndTheTaskDisappears() {
+    void switchingANodeOnByHandClosesItsTask() {
         hosts.fault(NODE, "power-stuck-off", Map.of());
         Run run = restart();
         JsonNode nodes = asked(run);
@@ -141,7 +141,7 @@ class PowerOnIT extends ScenarioIT {
     }
 
     @Test
-    void aControllerWithAnotherPasswordIsNotWaitedForAndIsAskedAgainWhenThatIsMended() {
+    void aWrongPasswordOfAControllerFailsAtOnceAndCanBeRetried() {
         hosts.fault(NODE, "bmc-wrong-password", Map.of());
         Run run = restart();
         assertThat(controlsSaid(run)).contains(NODE, "refused the login").doesNotContain("ovs-e2");
@@ -271,7 +271,7 @@ class PowerOnIT extends ScenarioIT {
     }
 
     @Test
-    void anAbortWhileANodeIsWaitedForEndsTheRunAndSaysWhatStateTheNodesAreIn() {
+    void anAbortDuringTheWaitReportsTheStateOfEachNode() {
         hosts.fault(NODE, "bmc-dead", Map.of());
         Run run = restart();
         asked(run);

@@ -65,7 +65,7 @@ class RecoveryIT extends VxScenarioIT {
 
     @Tag("slice")
     @Test
-    void theResynchronisationAfterACrashIsWatchedUntilTheClusterIsWhole() {
+    void theResynchronisationAfterACrashIsWatchedToItsEnd() {
         crashWithSlowResync(200);
 
         Run run = assessing("PT30M");
@@ -97,7 +97,7 @@ class RecoveryIT extends VxScenarioIT {
     }
 
     @Test
-    void whereTheTaskListIsNotForSharedGroupsTheRecoveryIoTellsThatItGoesOn() {
+    void recoveryIoShowsProgressWhereNoSharedTaskIsListed() {
         hosts.nodes().forEach(node -> hosts.fault(node, "vxtask-unsupported", Map.of()));
         crashWithSlowResync(40);
 
@@ -144,7 +144,7 @@ class RecoveryIT extends VxScenarioIT {
     }
 
     @Test
-    void aResynchronisationThatDoesNotMoveIsCalledStuckAndIsNotWatchedForEver() {
+    void aResynchronisationThatDoesNotMoveIsCalledStuck() {
         crashWithSlowResync(1_000_000);
         Run run = assessing("PT30M");
 

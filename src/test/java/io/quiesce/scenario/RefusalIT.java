@@ -81,7 +81,7 @@ class RefusalIT extends SharedRunIT {
         "yes, 'The decision ''yes'' is unknown'",
         "reject, needs a comment"
     })
-    void aDecisionThatIsMissingUnknownOrLacksItsCommentIsRefusedAndTheTaskStays(String decision, String sentence) {
+    void anInvalidDecisionLeavesTheTaskOpen(String decision, String sentence) {
         Desk.Answer answer = run.answer("operator", "Task_ApprovePlan", Map.of("decision", decision, "comment", " "));
 
         assertThat(answer.ok()).isFalse();

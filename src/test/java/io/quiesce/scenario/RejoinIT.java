@@ -54,7 +54,7 @@ class RejoinIT extends VxScenarioIT {
     // Restoring the workload
 
     @Test
-    void theFormerMasterComesBackWithItsMountsApplicationsAndPrimaries() {
+    void theFormerMasterGetsBackAllThatItsLeaveTook() {
         assertEnd(leaving("vx-1"), "End_NodeHasLeftCleanly");
         assertThat(happenedOn("vx-1", "primary moved")).isEmpty();
 

@@ -107,7 +107,7 @@ class RestartIT extends ScenarioIT {
     }
 
     @Test
-    void threeOdditiesAreThereAfterAsTheyWereBeforeAndNothingElseDiffers() {
+    void odditiesFromBeforeTheShutdownAreNoDifference() {
         hosts.fault("ovs-m2", "service-will-not-start", Map.of("service", "nginx"));
         byHand("ovs-e1", "virsh destroy web01");
         hosts.power("ovs-e2", "off");
@@ -129,7 +129,7 @@ class RestartIT extends ScenarioIT {
     }
 
     @Test
-    void aRecordWithTheWrongOrderCostsBrokersTheirBootAndTheyAreStartedAgain() {
+    void brokersThatFailedInTheWrongOrderAreStartedAgain() {
         shutDown();
         String order =
                 jdbc.sql("select body from shutdown_record").query(String.class).single();
@@ -146,7 +146,7 @@ class RestartIT extends ScenarioIT {
     }
 
     @Test
-    void aServiceThatNeverStartsIsAnOpenIssueUntilItIsMendedAndCheckedAgain() {
+    void aFailedServiceStaysAnOpenIssueUntilACheckPasses() {
         recordOfAShutdown("\"ovs-e1\": [\"ovs-workers\"]");
         hosts.fault("ovs-e1", "service-will-not-start", Map.of("service", "ovs-workers"));
         Run run = restart();

@@ -46,7 +46,7 @@ class ResumeIT {
     }
 
     @Test
-    void theStepAndTheLockedJobOfAKilledEngineGoOnWithinSecondsOfItsStart() {
+    void theWorkOfAKilledEngineGoesOnSoonAfterItsStart() {
         Run run = killedInTheStep();
         Instant killed = lastLine();
         assertThat(database()
@@ -106,7 +106,7 @@ class ResumeIT {
 
     /** Job directories are removed once a connection is idle. If the engine dies first, the next one does it. */
     @Test
-    void whatHostsKeepIsRemovedByTheNextEngineWhenOneIsKilledRightAfterARun() {
+    void theNextEngineRemovesWhatAKilledOneLeftOnHosts() {
         Forked first = engine("NEVER", "");
         hosts.fault("ovs-m1", "service-stopped", Map.of("service", "nginx"));
         Run run = start(

@@ -38,7 +38,7 @@ class ShutdownIT extends ScenarioIT {
 
     @Tag("ci")
     @Test
-    void endsWithoutAnyChangeWhenThePlanIsRejectedAndStartsAgainWithTheSameValues() {
+    void aRejectedPlanChangesNothingAndCanBeStartedAgain() {
         Run run = start(Run.with(Run.with(SHUTDOWN, "drainLimit", "20 minutes"), "powerOffBackend", true));
         run.decide("approver", "Task_ApprovePlan", "reject");
 
@@ -241,7 +241,7 @@ class ShutdownIT extends ScenarioIT {
     }
 
     @Test
-    void asksAboutAnExtraThatIgnoresTheShutdownAndThenAboutAMasterThatCannotBeAsked() {
+    void asksAboutEachNodeThatDoesNotGoOff() {
         hosts.fault("ovs-e2", "ignores-shutdown", Map.of());
         Run run = startAndApprove();
 
@@ -337,7 +337,7 @@ class ShutdownIT extends ScenarioIT {
 
     @Tag("ci")
     @Test
-    void takesClusterAndPlanFromTheLeaseWhateverIsWrittenIntoVariables() {
+    void takesClusterAndPlanFromTheLeaseAndNotFromVariables() {
         Run run = start(SHUTDOWN);
         run.awaitTask("Task_ApprovePlan");
 

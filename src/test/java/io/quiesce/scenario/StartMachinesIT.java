@@ -165,7 +165,7 @@ class StartMachinesIT extends ScenarioIT {
     }
 
     @Test
-    void asksAPersonAboutAMachineThatDiesSoonAfterItsStartAndStartsOnlyThatOneAgain() {
+    void aRetryStartsOnlyTheMachineThatDiedAfterItsStart() {
         hosts.fault("ovs-e1", "vm-dies-after-start", Map.of("vm", "web01", "seconds", 60));
         Run run = run(WEB01, FILES01);
 

@@ -66,7 +66,7 @@ class StopServerIT extends ScenarioIT {
 
     @Tag("ci")
     @Test
-    void keepsAMasterOnlineIfAnotherFailsBetweenTheApprovalAndThePowerOff() {
+    void keepsAMasterOnlineIfAnotherFailsAfterTheApproval() {
         hosts.fault("ovs-m1", "frozen-flush", Map.of());
         Run run = approved("ovs-m1");
         run.awaitTask("Task_DecideLongFlush");

@@ -129,7 +129,7 @@ class SwappedInventoryIT {
     }
 
     @Test
-    void aNodeThatAnswersWhileItsControllerSaysOffIsEnoughWhereNoneShowsAUuid() throws IOException {
+    void withoutUuidsAnAnsweringNodeExposesAControllerThatSaysOff() throws IOException {
         LabHosts hosts = new LabHosts(lab);
         hosts.nodes().forEach(node -> hosts.fault(node, "bmc-uuid", Map.of()));
         startWith(swapped(inventory(), "ovs-e1", "ovs-m1", CONTROLLER));

@@ -27,7 +27,7 @@ class TasklistIT extends ScenarioIT {
     private final OurPages pages = new OurPages(auditor);
 
     @Test
-    void anOperatorStopsAServerInTasklistWhileAnAuditorWatchesWithoutAReloadAndThroughABrokenLine() throws IOException {
+    void anAuditorWatchesLiveWhileAnOperatorStopsAServer() throws IOException {
         hosts.fault("ovs-e1", FROZEN, Map.of());
         Tasklist tasklist = new Tasklist(browser.driver(), port);
         tasklist.logIn("operator", "lab");

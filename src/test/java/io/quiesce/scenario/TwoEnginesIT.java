@@ -88,7 +88,7 @@ class TwoEnginesIT {
     }
 
     @Test
-    void aRunThatBothWorkOnIsDoneOnceAndCanBeWatchedAndDecidedFromEither() {
+    void bothEnginesShareOneRunWithoutRepeatingAnAct() {
         Run run = SharedDatabase.start(east, SHUTDOWN);
         new Run(west, run.id()).approve();
 
@@ -112,7 +112,7 @@ class TwoEnginesIT {
     }
 
     @Test
-    void anEngineThatStandsStillForLongDoesNothingAnyMoreThatTheOtherHasTakenOver() {
+    void anEngineThatWakesLeavesTakenOverWorkAlone() {
         Run run = SharedDatabase.start(east, SHUTDOWN);
         run.approve();
         String frozen = freezeAt("Task_BeginFlush");
