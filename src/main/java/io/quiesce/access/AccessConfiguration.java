@@ -55,6 +55,10 @@ class AccessConfiguration {
             + " img-src 'self' data:; font-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none';"
             + " frame-ancestors 'self'";
 
+    private static final String[] OUR_PAGES = {
+        "/", "/runs", "/runs.csv", "/runs/**", "/notices/**", "/in-advance/**", "/power-failure", "/login", "/logout"
+    };
+
     /** The groups that may look at runs. */
     private static final String[] ONLOOKERS = {
         WorkGroup.OPERATOR.id(),
@@ -147,12 +151,8 @@ class AccessConfiguration {
     @Order(1)
     SecurityFilterChain rest(HttpSecurity http, EngineLogin login, IdentityService identities, OpenLines lines)
             throws Exception {
-        LoginFirst loginFirst = LoginFirst.forRest();
-        return stateless(http)
+        return withBasicLogin(http, login, LoginFirst.forRest())
                 .securityMatcher(paths("/engine-rest/**"))
-                .authenticationProvider(login)
-                .httpBasic(basic -> basic.authenticationEntryPoint(loginFirst))
-                .exceptionHandling(refused -> refused.authenticationEntryPoint(loginFirst))
                 .authorizeHttpRequests(requests -> requests.dispatcherTypeMatchers(ERROR, FORWARD)
                         .permitAll()
                         .anyRequest()
@@ -189,21 +189,8 @@ class AccessConfiguration {
     SecurityFilterChain pages(
             HttpSecurity http, EngineLogin login, IdentityService identities, OpenLines lines, ProcessEngine engine)
             throws Exception {
-        LoginFirst loginFirst = LoginFirst.forPages();
-        return stateless(http)
-                .securityMatcher(paths(
-                        "/",
-                        "/runs",
-                        "/runs.csv",
-                        "/runs/**",
-                        "/notices/**",
-                        "/in-advance/**",
-                        "/power-failure",
-                        "/login",
-                        "/logout"))
-                .authenticationProvider(login)
-                .httpBasic(basic -> basic.authenticationEntryPoint(loginFirst))
-                .exceptionHandling(refused -> refused.authenticationEntryPoint(loginFirst))
+        return withBasicLogin(http, login, LoginFirst.forPages())
+                .securityMatcher(paths(OUR_PAGES))
                 .headers(headers -> headers.frameOptions(FrameOptionsConfig::sameOrigin)
                         .contentSecurityPolicy(policy -> policy.policyDirectives(CONTENT_SECURITY))
                         // not the default no-referrer: with it a browser hides the Origin of our own forms
@@ -229,17 +216,13 @@ class AccessConfiguration {
     @Bean
     @Order(4)
     SecurityFilterChain monitoring(HttpSecurity http, EngineLogin login) throws Exception {
-        LoginFirst loginFirst = LoginFirst.forRest();
-        return stateless(http)
+        return withBasicLogin(http, login, LoginFirst.forRest())
                 .securityMatcher(paths("/actuator/health", "/actuator/health/**", "/actuator/prometheus"))
-                .authenticationProvider(login)
-                .httpBasic(basic -> basic.authenticationEntryPoint(loginFirst))
-                .exceptionHandling(refused -> refused.authenticationEntryPoint(loginFirst)
-                        .accessDeniedHandler((request, response, why) -> Refusal.write(
-                                response,
-                                HttpStatus.FORBIDDEN.value(),
-                                "Forbidden",
-                                "Only operators, approvers, auditors and administrators may look at this.")))
+                .exceptionHandling(refused -> refused.accessDeniedHandler((request, response, why) -> Refusal.write(
+                        response,
+                        HttpStatus.FORBIDDEN.value(),
+                        "Forbidden",
+                        "Only operators, approvers, auditors and administrators may look at this.")))
                 .authorizeHttpRequests(requests -> requests.dispatcherTypeMatchers(ERROR, FORWARD)
                         .permitAll()
                         .requestMatchers(paths("/actuator/health/liveness", "/actuator/health/readiness"))
@@ -273,6 +256,14 @@ class AccessConfiguration {
                 .logout(AbstractHttpConfigurer::disable)
                 .sessionManagement(sessions -> sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS)
                         .sessionFixation(SessionFixationConfigurer::none));
+    }
+
+    private static HttpSecurity withBasicLogin(HttpSecurity http, EngineLogin login, LoginFirst loginFirst)
+            throws Exception {
+        return stateless(http)
+                .authenticationProvider(login)
+                .httpBasic(basic -> basic.authenticationEntryPoint(loginFirst))
+                .exceptionHandling(refused -> refused.authenticationEntryPoint(loginFirst));
     }
 
     private static void answerNotFound(ExceptionHandlingConfigurer<HttpSecurity> refused) {

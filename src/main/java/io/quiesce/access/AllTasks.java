@@ -32,17 +32,12 @@ final class AllTasks {
         TaskQuery newestFirst =
                 tasks.createTaskQuery().active().orderByTaskCreateTime().desc();
         filter.setQuery(newestFirst);
-        filter.setProperties(Map.of(
-                "description",
-                "Everything that waits for a decision of yours",
-                "priority",
-                -10,
-                "refresh",
-                true,
-                "showUndefinedVariable",
-                false,
-                "variables",
-                List.of(Map.of("name", "cluster", "label", "Cluster"))));
+        filter.setProperties(Map.ofEntries(
+                Map.entry("description", "Everything that waits for a decision of yours"),
+                Map.entry("priority", -10),
+                Map.entry("refresh", true),
+                Map.entry("showUndefinedVariable", false),
+                Map.entry("variables", List.of(Map.of("name", "cluster", "label", "Cluster")))));
         return filters.saveFilter(filter).getId();
     }
 }

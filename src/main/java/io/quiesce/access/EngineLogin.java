@@ -29,7 +29,7 @@ final class EngineLogin implements AuthenticationProvider {
     }
 
     /** Authenticates a user who already has a session; empty if the login has since been deleted. */
-    Optional<Authentication> known(String user) {
+    Optional<Authentication> sessionLogin(String user) {
         return identities.createUserQuery().userId(user).count() == 1
                 ? Optional.of(authenticated(user))
                 : Optional.empty();

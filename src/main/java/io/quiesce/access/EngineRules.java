@@ -2,6 +2,7 @@ package io.quiesce.access;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.camunda.bpm.engine.AuthorizationException;
 import org.camunda.bpm.engine.authorization.Groups;
@@ -33,13 +34,13 @@ final class EngineRules extends AbstractProcessEnginePlugin {
         engine.setDefaultUserPermissionNameForTask(Permissions.TASK_WORK.getName());
         engine.setResourceAuthorizationProvider(new DeployersMayOnlyRead());
         engine.setCustomPreCommandInterceptorsTxRequired(
-                with(engine.getCustomPreCommandInterceptorsTxRequired(), engine));
+                withStartCheck(engine.getCustomPreCommandInterceptorsTxRequired(), engine));
         engine.setCustomPreCommandInterceptorsTxRequiresNew(
-                with(engine.getCustomPreCommandInterceptorsTxRequiresNew(), engine));
+                withStartCheck(engine.getCustomPreCommandInterceptorsTxRequiresNew(), engine));
     }
 
     @SuppressWarnings("NullAway") // the engine's lists are null until somebody sets them
-    private static List<CommandInterceptor> with(
+    private static List<CommandInterceptor> withStartCheck(
             List<CommandInterceptor> others, ProcessEngineConfigurationImpl engine) {
         List<CommandInterceptor> interceptors = others == null ? new ArrayList<>() : new ArrayList<>(others);
         interceptors.add(new StartsAtTheBeginning(engine));
@@ -82,7 +83,7 @@ final class EngineRules extends AbstractProcessEnginePlugin {
         }
 
         private static boolean isAdministrator(Authentication person) {
-            List<String> groups = Optional.ofNullable(person.getGroupIds()).orElse(List.of());
+            List<String> groups = Objects.requireNonNullElse(person.getGroupIds(), List.of());
             return groups.contains(WorkGroup.ADMINISTRATOR.id()) || groups.contains(Groups.CAMUNDA_ADMIN);
         }
     }

@@ -26,9 +26,9 @@ final class Guesses {
     private static final int AT_ONCE_OF_ONE_ADDRESS = 8;
 
     /** Logins are hashed into this many slots, because strangers invent names. Logins in a slot share a pause. */
-    private static final int PLACES = 4096;
+    private static final int SLOTS = 4096;
 
-    private final Map<Integer, Wrong> wrong = new ConcurrentHashMap<>();
+    private final Map<Integer, WrongStreak> wrong = new ConcurrentHashMap<>();
     private final Map<String, Integer> waiting = new ConcurrentHashMap<>();
     private final Semaphore room = new Semaphore(AT_ONCE);
     private final LongSupplier nanos;
@@ -48,10 +48,10 @@ final class Guesses {
      *
      * @param lastNanos when the last one came
      */
-    private record Wrong(int times, long lastNanos) {
+    private record WrongStreak(int times, long lastNanos) {
 
-        Wrong andOneMore(long now) {
-            return new Wrong(isForgotten(now) ? 1 : times + 1, now);
+        WrongStreak andOneMore(long now) {
+            return new WrongStreak(isForgotten(now) ? 1 : times + 1, now);
         }
 
         boolean isForgotten(long now) {
@@ -76,18 +76,18 @@ final class Guesses {
      * @return whether the password is right; false without a check if too many attempts are already waiting
      */
     boolean accept(String login, String address, BooleanSupplier password) {
-        int place = Math.floorMod(login.hashCode(), PLACES);
-        Wrong before = wrong.getOrDefault(place, new Wrong(0, nanos.getAsLong()));
+        int slot = Math.floorMod(login.hashCode(), SLOTS);
+        WrongStreak before = wrong.getOrDefault(slot, new WrongStreak(0, nanos.getAsLong()));
         Duration due = before.isForgotten(nanos.getAsLong()) ? Duration.ZERO : pauseAfter(before.times());
         if (!due.isZero() && !hasWaited(due, address)) {
             return false;
         }
         boolean right = password.getAsBoolean();
         if (right) {
-            wrong.remove(place);
+            wrong.remove(slot);
         } else {
             long now = nanos.getAsLong();
-            wrong.compute(place, (same, sofar) -> sofar == null ? new Wrong(1, now) : sofar.andOneMore(now));
+            wrong.compute(slot, (same, sofar) -> sofar == null ? new WrongStreak(1, now) : sofar.andOneMore(now));
         }
         return right;
     }

@@ -5,7 +5,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.core.AuthenticationException;
@@ -41,7 +40,7 @@ final class LoginFirst implements AuthenticationEntryPoint {
     public void commence(HttpServletRequest request, HttpServletResponse response, AuthenticationException why)
             throws IOException {
         if (pages && opensPage(request)) {
-            response.sendRedirect(request.getContextPath() + "/login?to=" + asked(request));
+            response.sendRedirect(request.getContextPath() + "/login?to=" + encodedTarget(request));
             return;
         }
         if (!pages && !isBrowser(request)) {
@@ -61,9 +60,8 @@ final class LoginFirst implements AuthenticationEntryPoint {
     }
 
     private static boolean acceptsPages(HttpServletRequest request) {
-        String accept =
-                Optional.ofNullable(request.getHeader(HttpHeaders.ACCEPT)).orElse("");
-        return accept.contains("text/html");
+        String accept = request.getHeader(HttpHeaders.ACCEPT);
+        return accept != null && accept.contains("text/html");
     }
 
     private static boolean opensPage(HttpServletRequest request) {
@@ -72,7 +70,7 @@ final class LoginFirst implements AuthenticationEntryPoint {
                 && request.getHeader(HttpHeaders.AUTHORIZATION) == null;
     }
 
-    private static String asked(HttpServletRequest request) {
+    private static String encodedTarget(HttpServletRequest request) {
         String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
         return URLEncoder.encode(request.getServletPath() + query, StandardCharsets.UTF_8);
     }

@@ -2,13 +2,13 @@ package io.quiesce.access;
 
 import jakarta.servlet.AsyncContext;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.identity.Group;
 import org.camunda.bpm.engine.identity.User;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -31,7 +31,7 @@ final class OpenLines {
     }
 
     /** A snapshot of a user's password hash and groups. */
-    private record Standing(String person, String passwordHash, Set<String> groups) {}
+    private record Standing(String person, @Nullable String passwordHash, Set<String> groups) {}
 
     void watch(AsyncContext line, String person) {
         lines.put(line, standing(person));
@@ -71,13 +71,10 @@ final class OpenLines {
     }
 
     private Standing standing(String person) {
-        String hash = Optional.ofNullable(
-                        identities.createUserQuery().userId(person).singleResult())
-                .map(User::getPassword)
-                .orElse("");
+        User user = identities.createUserQuery().userId(person).singleResult();
         Set<String> groups = identities.createGroupQuery().groupMember(person).list().stream()
                 .map(Group::getId)
                 .collect(Collectors.toSet());
-        return new Standing(person, hash, groups);
+        return new Standing(person, user == null ? null : user.getPassword(), groups);
     }
 }

@@ -2,7 +2,7 @@ package io.quiesce.access;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.camunda.bpm.engine.BadUserRequestException;
 import org.camunda.bpm.engine.authorization.Permissions;
@@ -41,6 +41,9 @@ final class PasswordRules extends AbstractProcessEnginePlugin {
 
     private static final class SlowToGuess extends IdentityServiceImpl {
 
+        /** Attempts outside a web request share one limit. */
+        private static final String NO_ADDRESS = "";
+
         private final Guesses guesses = new Guesses(System::nanoTime, SlowToGuess::pause);
 
         /** Waits outside of any command of the engine, which would hold a connection to the database. */
@@ -56,11 +59,9 @@ final class PasswordRules extends AbstractProcessEnginePlugin {
         }
 
         private static String address() {
-            return Optional.ofNullable(RequestContextHolder.getRequestAttributes())
-                    .filter(ServletRequestAttributes.class::isInstance)
-                    .map(request ->
-                            ((ServletRequestAttributes) request).getRequest().getRemoteAddr())
-                    .orElse("");
+            return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current
+                    ? Objects.requireNonNullElse(current.getRequest().getRemoteAddr(), NO_ADDRESS)
+                    : NO_ADDRESS;
         }
 
         private static void pause(Duration duration) {

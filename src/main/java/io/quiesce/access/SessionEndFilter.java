@@ -6,7 +6,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
-import java.util.Optional;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.identity.User;
@@ -65,8 +64,7 @@ final class SessionEndFilter extends OncePerRequestFilter {
     /** Null if nobody has logged in, or the login is gone. */
     private @Nullable String hashOf(HttpSession session) {
         return WebappSessionFilter.personIn(session, engineName)
-                .flatMap(id -> Optional.ofNullable(
-                        identities.createUserQuery().userId(id).singleResult()))
+                .map(id -> identities.createUserQuery().userId(id).singleResult())
                 .map(User::getPassword)
                 .orElse(null);
     }

@@ -30,7 +30,7 @@ final class WebappSessionFilter extends OncePerRequestFilter {
             throws ServletException, IOException {
         if (SecurityContextHolder.getContext().getAuthentication() == null) {
             personIn(request.getSession(false), engineName)
-                    .flatMap(login::known)
+                    .flatMap(login::sessionLogin)
                     .ifPresent(person -> {
                         SecurityContext context = SecurityContextHolder.createEmptyContext();
                         context.setAuthentication(person);

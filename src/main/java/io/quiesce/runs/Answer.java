@@ -11,6 +11,7 @@ import io.quiesce.runs.SearchChoices.End;
 import io.quiesce.runs.SearchChoices.Ends;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -57,8 +58,8 @@ record Answer(Tone tone, String word, String sentence, String todo, @Nullable Ne
             List<Span> spans,
             Ends ends,
             Instant now) {
-        if (run.state() != State.running) {
-            return over(run, ends);
+        if (!run.goesOn()) {
+            return ofEnded(run, ends);
         }
         if (broken) {
             return new Answer(
@@ -70,12 +71,12 @@ record Answer(Tone tone, String word, String sentence, String todo, @Nullable Ne
             return new Answer(
                     Tone.waits,
                     "%s: %s waits for an answer.%s"
-                            .formatted(run.place(), tasks.get(0).name(), left(drain, spans, now)),
+                            .formatted(run.place(), tasks.get(0).name(), drainProgress(drain, spans, now)),
                     "Answer below. The run stands still until somebody does.");
         }
         return new Answer(
                 Tone.work,
-                "%s: %s.%s".formatted(run.place(), atWork(run, spans), left(drain, spans, now)),
+                "%s: %s.%s".formatted(run.place(), currentActivity(run, spans), drainProgress(drain, spans, now)),
                 "Nothing. People are asked when the run needs one.");
     }
 
@@ -94,31 +95,26 @@ record Answer(Tone tone, String word, String sentence, String todo, @Nullable Ne
         return tone == Tone.work ? new Answer(tone, word, sentence + turn, todo, next) : this;
     }
 
-    /** Replaces the advice with the reason for the outcome, unless the reason is empty. */
+    /** Replaces the advice with the reason for the outcome. */
     Answer because(String reason) {
-        return reason.isEmpty() ? this : new Answer(tone, word, sentence, reason, next);
+        return new Answer(tone, word, sentence, reason, next);
     }
 
-    private static Answer over(Facts run, Ends ends) {
+    private static Answer ofEnded(Facts run, Ends ends) {
         Tone tone = tone(run, ends.of(run));
-        Optional<Next> next = ends.next(run);
-        return new Answer(
-                tone,
-                tone.word(),
-                "%s: %s."
-                        .formatted(
-                                run.place(), Optional.ofNullable(run.ending()).orElse("ended")),
+        Next next = ends.next(run).orElse(null);
+        String sentence = "%s: %s.".formatted(run.place(), Objects.requireNonNullElse(run.ending(), "ended"));
+        String todo =
                 switch (tone) {
-                    case remarks -> lookAfter(run.owed());
+                    case remarks -> debtAdvice(run.owed());
                     case bad -> "Read the decisions and notes below for the reason.";
                     default ->
-                        next.map(then -> "When your work is done, choose \"%s\".".formatted(then.name()))
-                                .orElse("Nothing.");
-                },
-                next.orElse(null));
+                        next == null ? "Nothing." : "When your work is done, choose \"%s\".".formatted(next.name());
+                };
+        return new Answer(tone, tone.word(), sentence, todo, next);
     }
 
-    private static String lookAfter(List<Debt> owed) {
+    private static String debtAdvice(List<Debt> owed) {
         String things = owed.stream()
                 .flatMap(debt -> debt.things().stream())
                 .distinct()
@@ -137,20 +133,20 @@ record Answer(Tone tone, String word, String sentence, String todo, @Nullable Ne
     }
 
     /** Returns the name of the latest active phase, or else of the latest active step, or else of the runbook. */
-    private static String atWork(Facts run, List<Span> spans) {
-        List<Span> on = spans.stream().filter(span -> span.ended() == null).toList();
-        return on.stream()
+    private static String currentActivity(Facts run, List<Span> spans) {
+        List<Span> active = spans.stream().filter(span -> span.ended() == null).toList();
+        return active.stream()
                 .filter(span -> span.kind() == Kind.phase)
                 .reduce((first, last) -> last)
-                .or(() -> on.stream().reduce((first, last) -> last))
+                .or(() -> active.stream().reduce((first, last) -> last))
                 .map(Span::name)
                 .orElse(run.runbook().name());
     }
 
     /** Describes the progress of the current drain. Ignores a drain that an earlier phase left unfinished. */
-    private static String left(@Nullable Drain drain, List<Span> spans, Instant now) {
+    private static String drainProgress(@Nullable Drain drain, List<Span> spans, Instant now) {
         return drain == null || drain.left() == 0 || NOT_COUNTED.contains(drain.unit()) || !drain.isAtWork(spans)
                 ? ""
-                : " %s.".formatted(drain.known(now));
+                : " %s.".formatted(drain.progressSentence(now));
     }
 }

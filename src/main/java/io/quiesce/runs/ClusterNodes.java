@@ -4,6 +4,9 @@ import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.PlannedActs;
+import io.quiesce.lease.Plans;
+import io.quiesce.runs.LiveRun.Drain;
 import io.quiesce.runs.LiveRun.Facts;
 import io.quiesce.transcript.SeenNodes;
 import io.quiesce.transcript.SeenNodes.Seen;
@@ -13,10 +16,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Reports the last known state of the inventory's nodes. Thread-safe. */
+/** Reports the last known state of the inventory's nodes, and what a run still plans for them. Thread-safe. */
 @Component
 final class ClusterNodes {
 
@@ -25,10 +29,14 @@ final class ClusterNodes {
 
     private final Inventory inventory;
     private final SeenNodes seen;
+    private final Plans plans;
+    private final PlannedActs acts;
 
-    ClusterNodes(Inventory inventory, SeenNodes seen) {
+    ClusterNodes(Inventory inventory, SeenNodes seen, Plans plans, PlannedActs acts) {
         this.inventory = inventory;
         this.seen = seen;
+        this.plans = plans;
+        this.acts = acts;
     }
 
     /** @param at when the node was last probed; null if never */
@@ -50,10 +58,10 @@ final class ClusterNodes {
 
     /** Returns the nodes of each cluster, in inventory order. */
     Map<String, List<NodeSeen>> all() {
-        Map<Target, Seen> known = new HashMap<>();
-        seen.all().forEach(each -> known.put(each.target(), each));
+        Map<Target, Seen> sightings = new HashMap<>();
+        seen.all().forEach(each -> sightings.put(each.target(), each));
         Map<String, List<NodeSeen>> nodes = new HashMap<>();
-        inventory.clusters().forEach(cluster -> nodes.put(cluster.name(), of(cluster, known)));
+        inventory.clusters().forEach(cluster -> nodes.put(cluster.name(), of(cluster, sightings)));
         return nodes;
     }
 
@@ -64,10 +72,18 @@ final class ClusterNodes {
         return nodes.stream().anyMatch(node -> node.at() != null && node.at().isAfter(over)) ? List.of() : nodes;
     }
 
-    private static List<NodeSeen> of(Cluster cluster, Map<Target, Seen> known) {
+    /** Maps each node to its remaining work. The map is empty until the plan is approved. */
+    Map<String, String> workAhead(String rootId, List<NodeSeen> nodes, Optional<Drain> awaited) {
+        return plans.of(rootId)
+                .filter(plan -> plan.approvedBy() != null)
+                .map(plan -> NodesAhead.of(acts.of(plan), nodes, awaited))
+                .orElse(Map.of());
+    }
+
+    private static List<NodeSeen> of(Cluster cluster, Map<Target, Seen> sightings) {
         return cluster.nodes().stream()
                 .map(node -> {
-                    Seen last = known.get(new Target(cluster.name(), node.name()));
+                    Seen last = sightings.get(new Target(cluster.name(), node.name()));
                     return last == null
                             ? new NodeSeen(node.name(), NodePresence.UNKNOWN, null)
                             : new NodeSeen(node.name(), last.presence(), last.at());

@@ -71,11 +71,11 @@ record ClusterNow(
     public List<Start> starts(List<Runbook> all, Instant now) {
         return all.stream()
                 .filter(runbook -> stack.isOf(runbook.key()))
-                .map(runbook -> new Start(runbook, runbook.needsNodes() ? off(now) : Optional.empty()))
+                .map(runbook -> new Start(runbook, runbook.needsNodes() ? offReason(now) : Optional.empty()))
                 .toList();
     }
 
-    private Optional<String> off(Instant now) {
+    private Optional<String> offReason(Instant now) {
         if (isOff()) {
             return Optional.of(state());
         }
@@ -92,7 +92,7 @@ record ClusterNow(
         return last != null
                 && last.node().isEmpty()
                 && next().isPresent()
-                && List.of(Tone.good, Tone.remarks).contains(Answer.tone(last, end))
+                && Answer.tone(last, end).isDone()
                 && nodes.stream().anyMatch(node -> node.presence() == NodePresence.DOWN);
     }
 
@@ -112,7 +112,7 @@ record ClusterNow(
     /** Describes the cluster's state in a few words. */
     public String state() {
         if (kept != null) {
-            return kept.words();
+            return kept.label();
         }
         if (lease != null) {
             String runbook = holder == null ? lease.runbook() : holder.runbook().name();
@@ -148,10 +148,10 @@ record ClusterNow(
 
     /** Counts the nodes that are off or unknown and not listed by name. */
     public long othersNotOn() {
-        return nodes.size() - named().size() - othersOn();
+        return nodes.size() - namedNodes().size() - othersOn();
     }
 
-    public List<NodeSeen> named() {
+    public List<NodeSeen> namedNodes() {
         return nodes.size() <= NAMED
                 ? nodes
                 : nodes.stream()
@@ -160,10 +160,7 @@ record ClusterNow(
                         .toList();
     }
 
-    /** Returns the time of the latest sighting of any node. */
-    public Optional<Instant> seen() {
-        return nodes.stream()
-                .flatMap(node -> Optional.ofNullable(node.at()).stream())
-                .max(Comparator.naturalOrder());
+    public Optional<Instant> latestSighting() {
+        return nodes.stream().map(NodeSeen::at).filter(Objects::nonNull).max(Comparator.naturalOrder());
     }
 }

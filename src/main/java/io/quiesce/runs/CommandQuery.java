@@ -1,7 +1,6 @@
 package io.quiesce.runs;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -65,25 +64,18 @@ record CommandQuery(String text, String node, String step, How how) {
             conditions.add(how.condition);
         }
         if (!text.isEmpty()) {
-            conditions.add("(lower(line) like :text escape '!' or lower(coalesce(detail, '')) like :text escape '!'"
-                    + " or exists (select 1 from command_output o where o.command_no = no"
-                    + " and lower(o.text) like :text escape '!'))");
+            conditions.add(
+                    """
+                    (lower(line) like :text escape '!' or lower(coalesce(detail, '')) like :text escape '!'
+                        or exists (select 1 from command_output o
+                            where o.command_no = no and lower(o.text) like :text escape '!'))""");
         }
         return conditions.isEmpty() ? "" : " and " + String.join(" and ", conditions);
     }
 
     /** Returns the values of the named parameters in {@link #condition}. */
     Map<String, Object> parameters() {
-        Map<String, Object> parameters = new HashMap<>();
-        if (!node.isEmpty()) {
-            parameters.put("node", node);
-        }
-        if (!step.isEmpty()) {
-            parameters.put("step", step);
-        }
-        if (!text.isEmpty()) {
-            parameters.put("text", "%" + text.toLowerCase(Locale.ROOT).replaceAll("([!%_])", "!$1") + "%");
-        }
-        return parameters;
+        String pattern = "%" + RunConditions.escapedForLike(text.toLowerCase(Locale.ROOT)) + "%";
+        return Map.of("node", node, "step", step, "text", pattern);
     }
 }

@@ -1,10 +1,9 @@
 package io.quiesce.runs;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.quiesce.basics.Sha256;
+import io.quiesce.json.Json;
 import io.quiesce.runs.LeftOut.Way;
 import io.quiesce.runs.LiveRun.Command;
 import io.quiesce.runs.LiveRun.Decision;
@@ -12,9 +11,11 @@ import io.quiesce.runs.LiveRun.Drain;
 import io.quiesce.runs.LiveRun.Input;
 import io.quiesce.runs.LiveRun.Note;
 import io.quiesce.runs.LiveRun.Output;
+import io.quiesce.runs.LiveRun.Report;
 import io.quiesce.runs.LiveRun.Tally;
 import io.quiesce.runs.RunRecord.Given;
 import io.quiesce.runs.RunRecord.Taken;
+import io.quiesce.transcript.BugReports;
 import io.quiesce.transcript.Repetition;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
@@ -42,8 +43,10 @@ final class Evidence {
     static final int FIRST_CHARACTERS = 4096;
 
     private static final String COMMANDS =
-            "select no, step, node, kind, line, input, person, sent_at, ended_at, outcome,"
-                    + " exit_code, coalesce(detail, '') as detail from command";
+            """
+            select no, step, node, kind, line, input, person, sent_at, ended_at, outcome, exit_code,
+                coalesce(detail, '') as detail
+            from command""";
 
     /** Longer than any stored output. H2 rejects a length near the largest integer. */
     private static final int ALL_CHARACTERS = 100_000_000;
@@ -59,11 +62,11 @@ final class Evidence {
     static final String UNDERWAY = "outcome is null";
 
     private final JdbcClient jdbc;
-    private final ObjectMapper json;
+    private final BugReports reports;
 
-    Evidence(JdbcClient jdbc, ObjectMapper json) {
+    Evidence(JdbcClient jdbc, BugReports reports) {
         this.jdbc = jdbc;
-        this.json = json;
+        this.reports = reports;
     }
 
     /** The drains of a run, in the order in which each was last sampled. */
@@ -76,36 +79,37 @@ final class Evidence {
 
     /** Returns a drain with its latest {@code atMost} samples. */
     Drain drain(String rootId, String name, int atMost) {
-        record Row(Instant at, long left, long total, String unit) {}
-        List<Row> rows = new ArrayList<>(
-                jdbc.sql("select taken_at, remaining, total, unit from sample where root_id = ? and drain = ?"
-                                + " order by no desc fetch first " + atMost + " rows only")
-                        .params(rootId, name)
-                        .query((row, index) -> new Row(
-                                row.getTimestamp("taken_at").toInstant(),
-                                row.getLong("remaining"),
-                                row.getLong("total"),
-                                row.getString("unit")))
-                        .list());
-        String rest = jdbc.sql("select rest from sample where root_id = ? and drain = ? order by no desc"
-                        + " fetch first 1 rows only")
+        List<ChartSample> newestFirst = samples(rootId, name, atMost);
+        String rest = jdbc.sql(
+                        "select rest from sample where root_id = ? and drain = ? order by no desc fetch first 1 rows only")
                 .params(rootId, name)
                 .query(String.class)
                 .single();
-        Row latest = rows.get(0);
-        Collections.reverse(rows);
-        List<long[]> samples = rows.stream()
-                .map(row -> new long[] {row.at().toEpochMilli(), row.left()})
-                .toList();
-        return new Drain(name, latest.unit(), latest.total(), latest.left(), latest.at(), samples, parsed(rest));
+        List<long[]> points = new ArrayList<>();
+        newestFirst.forEach(sample -> points.add(new long[] {sample.at().toEpochMilli(), sample.left()}));
+        Collections.reverse(points);
+        ChartSample latest = newestFirst.get(0);
+        return new Drain(name, latest.unit(), latest.total(), latest.left(), latest.at(), points, jsonOrText(rest));
     }
 
-    private JsonNode parsed(String rest) {
-        try {
-            return json.readTree(rest);
-        } catch (JsonProcessingException unreadable) {
-            return TextNode.valueOf(rest);
-        }
+    private record ChartSample(Instant at, long left, long total, String unit) {}
+
+    private List<ChartSample> samples(String rootId, String drain, int atMost) {
+        return jdbc.sql(
+                        """
+                        select taken_at, remaining, total, unit
+                        from sample
+                        where root_id = ? and drain = ?
+                        order by no desc fetch first %s rows only"""
+                                .formatted(atMost))
+                .params(rootId, drain)
+                .query((row, index) -> new ChartSample(
+                        row.getTimestamp(1).toInstant(), row.getLong(2), row.getLong(3), row.getString(4)))
+                .list();
+    }
+
+    private static JsonNode jsonOrText(String stored) {
+        return Json.parse(stored).orElseGet(() -> TextNode.valueOf(stored));
     }
 
     long count(String rootId, CommandQuery query) {
@@ -130,36 +134,40 @@ final class Evidence {
                 .params(query.parameters())
                 .query((row, index) -> command(row, names))
                 .list();
-        if (sent.isEmpty()) {
-            return List.of();
-        }
         return withOutputs(sent, FIRST_CHARACTERS);
     }
 
-    /** Returns the commands after number {@code behind}, the oldest first, with their whole stored output. */
-    List<Command> commandsInFull(String rootId, long behind, int atMost, UnaryOperator<String> names) {
+    /** Returns the commands after number {@code after}, the oldest first, with their whole stored output. */
+    List<Command> commandsInFull(String rootId, long after, int atMost, UnaryOperator<String> names) {
         List<Command> sent = jdbc.sql(
                         COMMANDS + " where root_id = ? and no > ? order by no fetch first " + atMost + " rows only")
-                .params(rootId, behind)
+                .params(rootId, after)
                 .query((row, index) -> command(row, names))
                 .list();
-        return sent.isEmpty() ? List.of() : withOutputs(sent, ALL_CHARACTERS);
+        return withOutputs(sent, ALL_CHARACTERS);
     }
 
     private List<Command> withOutputs(List<Command> sent, int characters) {
+        if (sent.isEmpty()) {
+            return List.of();
+        }
         Map<String, Output> outputs = outputs(sent.stream().map(Command::no).toList(), characters);
         return sent.stream()
-                .map(bare -> with(bare, outputs.get(bare.no() + " out"), outputs.get(bare.no() + " err")))
+                .map(bare -> bare.withOutputs(outputs.get(bare.no() + " out"), outputs.get(bare.no() + " err")))
                 .toList();
     }
 
     /** Counts command outcomes per node and step. The tallies are ordered by their first command. */
     List<Tally> grid(String rootId, UnaryOperator<String> names) {
-        return jdbc.sql("select node, step, sum(case when " + FINE + " then 1 else 0 end),"
-                        + " sum(case when " + ANSWERED + " then 1 else 0 end),"
-                        + " sum(case when " + UNKNOWN + " then 1 else 0 end),"
-                        + " sum(case when " + UNDERWAY + " then 1 else 0 end)"
-                        + " from command where root_id = ? group by node, step order by min(no)")
+        return jdbc.sql(
+                        """
+                        select node, step, sum(case when %s then 1 else 0 end), sum(case when %s then 1 else 0 end),
+                            sum(case when %s then 1 else 0 end), sum(case when %s then 1 else 0 end)
+                        from command
+                        where root_id = ?
+                        group by node, step
+                        order by min(no)"""
+                                .formatted(FINE, ANSWERED, UNKNOWN, UNDERWAY))
                 .param(rootId)
                 .query((row, index) -> new Tally(
                         row.getString(1),
@@ -204,42 +212,23 @@ final class Evidence {
         return new Input(bytes.length, Sha256.of(bytes));
     }
 
-    private static Command with(Command bare, @Nullable Output out, @Nullable Output err) {
-        return new Command(
-                bare.no(),
-                bare.step(),
-                bare.stepName(),
-                bare.node(),
-                bare.kind(),
-                bare.line(),
-                bare.input(),
-                bare.person(),
-                bare.sent(),
-                bare.ended(),
-                bare.millis(),
-                bare.outcome(),
-                bare.exit(),
-                bare.detail(),
-                out,
-                err);
-    }
-
     private Map<String, Output> outputs(List<Long> numbers, int characters) {
         Map<String, Output> outputs = new HashMap<>();
         jdbc.sql(
-                        "select command_no, stream, substring(text from 1 for " + characters + ") as beginning,"
-                                + " char_length(text) as kept, bytes, sha256, repeats from command_output where command_no in (:numbers)")
+                        """
+                        select command_no, stream, substring(text from 1 for %s) as beginning,
+                            char_length(text) as kept, bytes, sha256, repeats
+                        from command_output
+                        where command_no in (:numbers)"""
+                                .formatted(characters))
                 .param("numbers", numbers)
                 .query(row -> {
+                    // an exported file cannot fetch the lines that an output repeats
+                    boolean offersRepeated = characters < ALL_CHARACTERS && row.getObject("repeats") != null;
+                    boolean cut = row.getLong("kept") > characters || offersRepeated;
                     outputs.put(
                             row.getLong("command_no") + " " + row.getString("stream"),
-                            new Output(
-                                    row.getString("beginning"),
-                                    row.getLong("bytes"),
-                                    row.getLong("kept") > characters
-                                            // not in an exported file, which cannot fetch the rest
-                                            || characters < ALL_CHARACTERS && row.getObject("repeats") != null,
-                                    row.getString("sha256")));
+                            new Output(row.getString("beginning"), row.getLong("bytes"), cut, row.getString("sha256")));
                 });
         return outputs;
     }
@@ -276,14 +265,19 @@ final class Evidence {
                 .query(String.class)
                 .list()
                 .stream()
-                .map(text -> new Given(Sha256.of(text.getBytes(StandardCharsets.UTF_8)), text))
+                .map(text -> new Given(Sha256.of(text), text))
                 .toList();
     }
 
     /** Returns the latest decisions, the newest first. */
     List<Decision> decisions(String rootId, int atMost, UnaryOperator<String> names) {
-        return jdbc.sql("select no, decided_at, task, person, choice, comment_text from decision where root_id = ?"
-                        + " order by no desc fetch first " + atMost + " rows only")
+        return jdbc.sql(
+                        """
+                        select no, decided_at, task, person, choice, comment_text
+                        from decision
+                        where root_id = ?
+                        order by no desc fetch first %s rows only"""
+                                .formatted(atMost))
                 .param(rootId)
                 .query((row, index) -> new Decision(
                         row.getLong("no"),
@@ -296,35 +290,39 @@ final class Evidence {
                 .list();
     }
 
-    /** Maps each process instance's id to the nodes it acted on. Instances that only read have no entry. */
-    Map<String, List<String>> actedOn(String rootId) {
-        Map<String, List<String>> nodes = new HashMap<>();
-        jdbc.sql("select w.instance_id, c.node from command c join work w on w.id = c.work_id"
-                        + " where c.root_id = ? and " + ACTS + " group by w.instance_id, c.node order by min(c.no)")
-                .param(rootId)
-                .query(row -> {
-                    nodes.computeIfAbsent(row.getString(1), instance -> new ArrayList<>())
-                            .add(row.getString(2));
-                });
-        return nodes;
-    }
-
     /** Returns the work that people decided to skip, force or accept as it is, the earliest first. */
     List<LeftOut> leftOut(String rootId) {
-        record Answered(
-                String question,
-                String choice,
-                String person,
-                Instant at,
-                String instance,
-                String task,
-                Instant since) {}
-        List<Answered> answers = jdbc.sql(
-                        "select d.task, d.choice, d.person, d.decided_at, t.PROC_INST_ID_, t.TASK_DEF_KEY_, p.START_TIME_"
-                                + " from decision d join ACT_HI_TASKINST t on t.ID_ = d.task_id"
-                                + " join ACT_HI_PROCINST p on p.ID_ = t.PROC_INST_ID_ where d.root_id = ? order by d.no")
+        List<AnsweredTask> answers = answeredTasks(rootId);
+        List<LeftOut> leftOut = new ArrayList<>();
+        for (int i = 0; i < answers.size(); i++) {
+            AnsweredTask answer = answers.get(i);
+            String before = i > 0 ? answers.get(i - 1).choice() : null;
+            String next = i + 1 < answers.size() ? answers.get(i + 1).question() : null;
+            Optional<Way> way = Way.of(answer.question(), answer.choice(), before, next);
+            if (way.isPresent()) {
+                String amount = confirmedRemainder(rootId, answer).orElse("");
+                leftOut.add(new LeftOut(answer.instance(), answer.task(), way.get(), amount, answer.person()));
+            }
+        }
+        return leftOut;
+    }
+
+    /** @param since when the process instance that asked began */
+    private record AnsweredTask(
+            String question, String choice, String person, Instant at, String instance, String task, Instant since) {}
+
+    private List<AnsweredTask> answeredTasks(String rootId) {
+        return jdbc.sql(
+                        """
+                        select d.task, d.choice, d.person, d.decided_at, t.PROC_INST_ID_, t.TASK_DEF_KEY_,
+                            p.START_TIME_
+                        from decision d
+                        join ACT_HI_TASKINST t on t.ID_ = d.task_id
+                        join ACT_HI_PROCINST p on p.ID_ = t.PROC_INST_ID_
+                        where d.root_id = ?
+                        order by d.no""")
                 .param(rootId)
-                .query((row, index) -> new Answered(
+                .query((row, index) -> new AnsweredTask(
                         row.getString(1),
                         row.getString(2),
                         row.getString(3),
@@ -333,32 +331,25 @@ final class Evidence {
                         row.getString(6),
                         row.getTimestamp(7).toInstant()))
                 .list();
-        List<LeftOut> leftOut = new ArrayList<>();
-        String before = "";
-        for (int i = 0; i < answers.size(); i++) {
-            Answered answer = answers.get(i);
-            String next = i + 1 < answers.size() ? answers.get(i + 1).question() : "";
-            Way.of(answer.question(), answer.choice(), before, next)
-                    .map(way -> new LeftOut(
-                            answer.instance(),
-                            answer.task(),
-                            way,
-                            answer.choice().equals(Way.CONFIRM) ? left(rootId, answer.since(), answer.at()) : "",
-                            answer.person()))
-                    .ifPresent(leftOut::add);
-            before = answer.choice();
-        }
-        return leftOut;
     }
 
-    /** Returns the remaining amount in the last drain sample of the period; empty if there is no sample. */
-    private String left(String rootId, Instant from, Instant to) {
-        return jdbc.sql("select remaining, unit from sample where root_id = ? and taken_at between ? and ?"
-                        + " order by no desc fetch first 1 rows only")
-                .params(rootId, from.atOffset(ZoneOffset.UTC), to.atOffset(ZoneOffset.UTC))
+    /** Returns the amount in the last sample before a second person confirmed. */
+    private Optional<String> confirmedRemainder(String rootId, AnsweredTask answer) {
+        if (!answer.choice().equals(Way.CONFIRM)) {
+            return Optional.empty();
+        }
+        return jdbc.sql(
+                        """
+                        select remaining, unit
+                        from sample
+                        where root_id = ? and taken_at between ? and ?
+                        order by no desc fetch first 1 rows only""")
+                .params(
+                        rootId,
+                        answer.since().atOffset(ZoneOffset.UTC),
+                        answer.at().atOffset(ZoneOffset.UTC))
                 .query((row, index) -> Drain.amount(row.getLong(1), row.getString(2)))
-                .optional()
-                .orElse("");
+                .optional();
     }
 
     long decisionCount(String rootId) {
@@ -369,8 +360,8 @@ final class Evidence {
         return count("select count(*) from note where root_id = ?", rootId);
     }
 
-    private long count(String entries, String rootId) {
-        return jdbc.sql(entries).param(rootId).query(Long.class).single();
+    private long count(String sql, String rootId) {
+        return jdbc.sql(sql).param(rootId).query(Long.class).single();
     }
 
     /** Returns the sequence flows in the order in which the run took them. */
@@ -385,21 +376,32 @@ final class Evidence {
     }
 
     /** Returns the data that a task showed when a person answered it; empty if the run has no such decision. */
-    Optional<JsonNode> shown(String rootId, long number) {
+    Optional<JsonNode> formValues(String rootId, long number) {
         return jdbc.sql("select shown from decision where root_id = ? and no = ?")
                 .params(rootId, number)
                 .query(String.class)
                 .optional()
-                .map(this::parsed)
+                .map(Evidence::jsonOrText)
                 .map(ShownTables::asInForm);
     }
 
     /** Returns the latest notes, the newest first. */
     List<Note> notes(String rootId, int atMost) {
-        return jdbc.sql("select noted_at, text from note where root_id = ? order by no desc fetch first " + atMost
-                        + " rows only")
+        return jdbc.sql(
+                        """
+                        select noted_at, text
+                        from note
+                        where root_id = ?
+                        order by no desc fetch first %s rows only"""
+                                .formatted(atMost))
                 .param(rootId)
                 .query((row, index) -> new Note(row.getTimestamp("noted_at").toInstant(), row.getString("text")))
                 .list();
+    }
+
+    List<Report> reports(String rootId) {
+        return reports.of(rootId).stream()
+                .map(report -> new Report(report.number(), report.at(), report.title()))
+                .toList();
     }
 }

@@ -7,6 +7,8 @@ import io.quiesce.runs.ClusterNodes.NodeSeen;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The first line of the front page: open questions, stuck steps and the state of the clusters. Pure. */
@@ -21,6 +23,25 @@ record Headline(Tone tone, String sentence) {
      * @param stuck the number of stuck steps
      */
     static Headline of(long questions, @Nullable Duration longest, long stuck, List<ClusterNow> clusters) {
+        List<String> troubles = troubleSentences(questions, longest, stuck, clusters);
+        String text = String.join(" ", troubles.isEmpty() ? calmSentences(clusters) : troubles);
+        return new Headline(tone(questions, stuck, clusters), text);
+    }
+
+    private static Tone tone(long questions, long stuck, List<ClusterNow> clusters) {
+        if (questions > 0) {
+            return Tone.waits;
+        }
+        if (stuck > 0 || clusters.stream().anyMatch(cluster -> cluster.tone() == Tone.bad)) {
+            return Tone.bad;
+        }
+        boolean anyToBringBack = clusters.stream().map(ClusterNow::next).anyMatch(Optional::isPresent);
+        boolean anySeen = clusters.stream().map(ClusterNow::latestSighting).anyMatch(Optional::isPresent);
+        return anySeen && !anyToBringBack ? Tone.good : Tone.over;
+    }
+
+    private static List<String> troubleSentences(
+            long questions, @Nullable Duration longest, long stuck, List<ClusterNow> clusters) {
         List<String> sentences = new ArrayList<>();
         if (questions > 0 && longest != null) {
             sentences.add("%s %s for a person, the first for %s."
@@ -32,30 +53,26 @@ record Headline(Tone tone, String sentence) {
         if (stuck > 0) {
             sentences.add("%s %s stuck.".formatted(Naming.counted(stuck, "step"), Naming.verb(stuck, "is", "are")));
         }
-        List<ClusterNow> bad =
-                clusters.stream().filter(cluster -> cluster.tone() == Tone.bad).toList();
-        bad.stream().limit(NAMED).forEach(cluster -> sentences.add(cluster.sentence()));
-        List<ClusterNow> left = clusters.stream()
-                .filter(cluster -> cluster.tone() != Tone.bad && cluster.next().isPresent())
+        sentences.addAll(clusterSentences(clusters, cluster -> cluster.tone() == Tone.bad));
+        return sentences;
+    }
+
+    private static List<String> calmSentences(List<ClusterNow> clusters) {
+        List<String> sentences = new ArrayList<>(List.of("No question is open."));
+        sentences.addAll(clusterSentences(clusters, cluster -> cluster.next().isPresent()));
+        sentences.add(nodesSentence(clusters));
+        return sentences;
+    }
+
+    private static List<String> clusterSentences(List<ClusterNow> clusters, Predicate<ClusterNow> wanted) {
+        return clusters.stream()
+                .filter(wanted)
+                .limit(NAMED)
+                .map(ClusterNow::sentence)
                 .toList();
-        if (sentences.isEmpty()) {
-            sentences.add("No question is open.");
-            left.stream().limit(NAMED).forEach(cluster -> sentences.add(cluster.sentence()));
-            sentences.add(nodes(clusters));
-        }
-        Tone tone = questions > 0
-                ? Tone.waits
-                : stuck > 0 || !bad.isEmpty()
-                        ? Tone.bad
-                        : left.isEmpty() && isAnySeen(clusters) ? Tone.good : Tone.over;
-        return new Headline(tone, String.join(" ", sentences));
     }
 
-    private static boolean isAnySeen(List<ClusterNow> clusters) {
-        return clusters.stream().anyMatch(cluster -> cluster.seen().isPresent());
-    }
-
-    private static String nodes(List<ClusterNow> clusters) {
+    private static String nodesSentence(List<ClusterNow> clusters) {
         List<NodeSeen> nodes =
                 clusters.stream().flatMap(cluster -> cluster.nodes().stream()).toList();
         long off = count(nodes, NodePresence.DOWN);
@@ -65,15 +82,13 @@ record Headline(Tone tone, String sentence) {
                     .formatted(off, Naming.counted(nodes.size(), "node"), Naming.verb(off, "is", "are"));
         }
         long unseen = nodes.stream().filter(node -> node.at() == null).count();
-        return on + unseen == nodes.size() && on > 0
-                ? "All %s that were looked at are on.".formatted(Naming.counted(on, "node"))
-                : unseen == nodes.size()
-                        ? "No run has looked at a node yet."
-                        : "%s silent.".formatted(silent(nodes.size() - on - unseen));
-    }
-
-    private static String silent(long number) {
-        return Naming.counted(number, "node") + " " + Naming.verb(number, "was", "were");
+        long silent = nodes.size() - on - unseen;
+        if (silent == 0 && on > 0) {
+            return "All %s that were looked at are on.".formatted(Naming.counted(on, "node"));
+        }
+        return unseen == nodes.size()
+                ? "No run has looked at a node yet."
+                : "%s %s silent.".formatted(Naming.counted(silent, "node"), Naming.verb(silent, "was", "were"));
     }
 
     private static long count(List<NodeSeen> nodes, NodePresence presence) {

@@ -12,7 +12,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.IdentityService;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -30,7 +29,6 @@ final class InAdvancePages {
     private final IdentityService identity;
     private final ZoneId zone;
     private final Clock clock;
-    private final boolean lab;
 
     InAdvancePages(
             Approvals approvals,
@@ -38,15 +36,13 @@ final class InAdvancePages {
             PowerFailures failures,
             IdentityService identity,
             ZoneId zone,
-            Clock clock,
-            @Value("${quiesce.lab:false}") boolean lab) {
+            Clock clock) {
         this.approvals = approvals;
         this.requests = requests;
         this.failures = failures;
         this.identity = identity;
         this.zone = zone;
         this.clock = clock;
-        this.lab = lab;
     }
 
     @GetMapping("/in-advance")
@@ -57,15 +53,12 @@ final class InAdvancePages {
                 Stream.concat(approvals.open().stream(), approvals.past().stream())
                         .toList());
         model.addAttribute("failures", failures);
-        model.addAttribute("zoneId", zone);
         model.addAttribute("moment", Instant.now(clock));
         model.addAttribute("clusters", failures.clusters());
         model.addAttribute("areTold", requests.areTold());
         model.addAttribute("first", today);
         model.addAttribute("last", today.plusYears(1));
         model.addAttribute("longestReason", RunAbort.LONGEST_REASON);
-        model.addAttribute("visitor", visitor());
-        model.addAttribute("lab", lab);
         return "in-advance";
     }
 
@@ -76,7 +69,7 @@ final class InAdvancePages {
             @RequestParam(name = "backend", defaultValue = "false") boolean backend,
             @RequestParam(name = "reason", defaultValue = "") String reason,
             @RequestParam(name = "until", defaultValue = "") String until) {
-        Visitor visitor = visitor();
+        Visitor visitor = Visitor.of(identity);
         if (!visitor.mayAnswer()) {
             throw RunRefused.notAllowed("Only operators, approvers and administrators may ask for this.");
         }
@@ -91,11 +84,11 @@ final class InAdvancePages {
             throw RunRefused.wrong(
                     "The reason has %d characters, expected 1 to %d.".formatted(why.length(), RunAbort.LONGEST_REASON));
         }
-        requests.ask(clusters.stream().distinct().toList(), backend, why, end(until), visitor.person());
+        requests.ask(clusters.stream().distinct().toList(), backend, why, endOfDay(until), visitor.person());
         return "redirect:/in-advance";
     }
 
-    private Instant end(String until) {
+    private Instant endOfDay(String until) {
         LocalDate today = LocalDate.ofInstant(Instant.now(clock), zone);
         try {
             LocalDate day = LocalDate.parse(until);
@@ -111,7 +104,7 @@ final class InAdvancePages {
 
     @PostMapping("/in-advance/{no}/approve")
     String approve(@PathVariable("no") long no) {
-        Visitor visitor = visitor();
+        Visitor visitor = Visitor.of(identity);
         find(no).refusal(visitor.person(), visitor.groups(), Instant.now(clock)).ifPresent(why -> {
             throw RunRefused.notNow(why);
         });
@@ -124,7 +117,7 @@ final class InAdvancePages {
     /** Any user who may answer questions may withdraw. That is safe: without an approval, the run asks people. */
     @PostMapping("/in-advance/{no}/withdraw")
     String withdraw(@PathVariable("no") long no) {
-        Visitor visitor = visitor();
+        Visitor visitor = Visitor.of(identity);
         if (!visitor.mayAnswer()) {
             throw RunRefused.notAllowed("Only operators, approvers and administrators may withdraw this.");
         }
@@ -136,9 +129,5 @@ final class InAdvancePages {
 
     private Approval find(long no) {
         return approvals.find(no).orElseThrow(() -> RunRefused.unknown("approval in advance", Long.toString(no)));
-    }
-
-    private Visitor visitor() {
-        return Visitor.of(identity);
     }
 }

@@ -4,6 +4,7 @@ import io.quiesce.lease.Leases;
 import io.quiesce.runs.LiveRun.Kept;
 import io.quiesce.work.Work;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -32,13 +33,13 @@ final class KeptCluster {
     /**
      * Returns why the lease outlasts the run; empty if the cluster is free or just held by an active run.
      *
-     * @param on whether the run is still active
+     * @param goesOn whether the run is still active
      */
-    Optional<Kept> why(String rootId, boolean on) {
+    Optional<Kept> reason(String rootId, boolean goesOn) {
         if (leases.isEffectUnknown(rootId)) {
             return Optional.of(Kept.unknown);
         }
-        if (on || leases.ofRunIfAny(rootId).isEmpty()) {
+        if (goesOn || leases.ofRunIfAny(rootId).isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(work.isStuck(rootId) ? Kept.stuck : Kept.cleaning);
@@ -50,15 +51,12 @@ final class KeptCluster {
      * @param reason what was seen on the cluster, in the person's words
      * @throws RunRefused if the person may not, the reason is missing or too long, or nothing is kept for this run
      */
-    void giveBack(String rootId, Visitor visitor, String reason) {
+    void giveBack(String rootId, Visitor visitor, @Nullable String reason) {
         if (!visitor.mayGiveBack()) {
             throw RunRefused.notAllowed("Only administrators may give back a cluster whose state is not known.");
         }
-        String why = reason.strip();
-        if (why.isEmpty()) {
-            throw RunRefused.wrong("Giving a cluster back needs what you saw there: {\"reason\": \"…\"}.");
-        }
-        RunAbort.refuseIfTooLong(why);
+        String why =
+                RunAbort.requireReason(reason, "Giving a cluster back needs what you saw there: {\"reason\": \"…\"}.");
         boolean given = Boolean.TRUE.equals(transaction.execute(status -> {
             if (work.giveUpBeside(rootId)) {
                 leases.keepAsEffectUnknown(rootId);

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
@@ -27,59 +26,63 @@ final class LastRuns {
 
     private final RunSearch search;
     private final RunList runs;
-    private final SearchChoices choices;
+    private final SearchChoices startable;
 
-    LastRuns(RunSearch search, RunList runs, SearchChoices choices) {
+    LastRuns(RunSearch search, RunList runs, SearchChoices startable) {
         this.search = search;
         this.runs = runs;
-        this.choices = choices;
+        this.startable = startable;
     }
 
     /** Maps each cluster to the run that determines its state. Clusters without an ended run have no entry. */
     Map<String, Facts> all(Ends ends) {
-        return telling(search.lastEnded("", LOOKED_AT), ends);
+        return telling(search.lastEnded(LOOKED_AT), ends);
     }
 
     /** Returns the ids of the runs that {@link #all} finds. */
     Set<String> ids() {
-        return all(choices.ends()).values().stream().map(Facts::id).collect(Collectors.toCollection(HashSet::new));
+        return all(startable.ends()).values().stream().map(Facts::id).collect(Collectors.toCollection(HashSet::new));
     }
 
     /** Whether this run still determines its cluster's state, because no later run has superseded it. */
     boolean tells(Facts run) {
-        return Optional.ofNullable(telling(search.lastEnded(run.cluster(), LOOKED_AT), choices.ends())
-                        .get(run.cluster()))
-                .filter(last -> last.id().equals(run.id()))
-                .isPresent();
+        Facts last = telling(search.lastEnded(run.cluster(), LOOKED_AT), startable.ends())
+                .get(run.cluster());
+        return last != null && last.id().equals(run.id());
+    }
+
+    /** Whether this run determines its cluster's state, ended well, and names a follow-up such as a restart. */
+    boolean leftClusterOff(String rootId) {
+        Facts run = runs.find(rootId).orElse(null);
+        if (run == null || !tells(run)) {
+            return false;
+        }
+        Ends ends = startable.ends();
+        return Answer.tone(run, ends.of(run)).isDone() && ends.next(run).isPresent();
     }
 
     private Map<String, Facts> telling(Map<String, List<String>> ended, Ends ends) {
-        Map<String, Facts> facts = runs
-                .facts(ended.values().stream().flatMap(Collection::stream).toList())
-                .stream()
-                .collect(Collectors.toMap(Facts::id, Function.identity()));
-        Map<String, Facts> telling = new HashMap<>();
-        ended.forEach((cluster, ids) -> telling(
-                        ids.stream().map(facts::get).filter(Objects::nonNull).toList(), ends)
-                .ifPresent(run -> telling.put(cluster, run)));
-        return telling;
+        Map<String, Facts> facts = runs.factsById(ended.values().stream().flatMap(Collection::stream));
+        Map<String, Facts> byCluster = new HashMap<>();
+        ended.forEach((cluster, ids) -> {
+            List<Facts> ofCluster =
+                    ids.stream().map(facts::get).filter(Objects::nonNull).toList();
+            telling(ofCluster, ends).ifPresent(run -> byCluster.put(cluster, run));
+        });
+        return byCluster;
     }
 
     /** @param ended the ended runs of one cluster, the latest first */
     static Optional<Facts> telling(List<Facts> ended, Ends ends) {
-        Set<String> cleared = new HashSet<>();
+        Set<String> doneLater = new HashSet<>();
         for (Facts run : ended) {
             Optional<End> end = ends.of(run);
-            Optional<String> next = end.flatMap(End::next);
-            boolean isOpen = next.filter(
-                            runbook -> !cleared.contains(runbook) && !cleared.contains(runbook + "/" + run.node()))
-                    .isPresent();
-            if (isOpen) {
+            String next = end.flatMap(End::next).orElse(null);
+            if (next != null && !doneLater.contains(next) && !doneLater.contains(next + "/" + run.node())) {
                 return Optional.of(run);
             }
-            Tone tone = Answer.tone(run, end);
-            if (tone == Tone.good || tone == Tone.remarks) {
-                cleared.add(run.runbook().key() + (run.node().isEmpty() ? "" : "/" + run.node()));
+            if (Answer.tone(run, end).isDone()) {
+                doneLater.add(run.runbook().key() + (run.node().isEmpty() ? "" : "/" + run.node()));
             }
         }
         return ended.stream().findFirst();

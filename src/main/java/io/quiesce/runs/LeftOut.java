@@ -2,6 +2,7 @@ package io.quiesce.runs;
 
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A decision to go on although a step had work left.
@@ -36,15 +37,14 @@ record LeftOut(String instance, String activity, Way way, String what, String pe
          * @param next the following question; if it asks a second person to confirm, only that answer counts
          * @return empty if the answer leaves nothing out
          */
-        static Optional<Way> of(String question, String choice, String before, String next) {
-            if (next.equals(CONFIRM_FORCE)) {
+        static Optional<Way> of(String question, String choice, @Nullable String before, @Nullable String next) {
+            if (CONFIRM_FORCE.equals(next)) {
                 return Optional.empty();
             }
+            if (question.equals(CONFIRM_FORCE) && choice.equals(CONFIRM)) {
+                return Optional.of(before != null && GOES_ON.contains(before) ? leftOut : forced);
+            }
             return switch (choice) {
-                case CONFIRM ->
-                    question.equals(CONFIRM_FORCE)
-                            ? Optional.of(GOES_ON.contains(before) ? leftOut : forced)
-                            : Optional.empty();
                 case "skip" -> Optional.of(leftOut);
                 case "accept" -> ABOUT_PROBLEMS.contains(question) ? Optional.of(accepted) : Optional.empty();
                 default -> Optional.empty();

@@ -79,7 +79,7 @@ record LiveRun(
 
     /** Whether the run is active or its clean-up is unfinished. */
     boolean mayChange() {
-        return run.state() == State.running || kept == Kept.cleaning || kept == Kept.stuck;
+        return run.goesOn() || kept == Kept.cleaning || kept == Kept.stuck;
     }
 
     /** Whether a run goes on, reached an end of its diagram, or was deleted from outside. */
@@ -98,14 +98,14 @@ record LiveRun(
         /** A command of the run may still be running on a node. */
         unknown("Effect unknown");
 
-        private final String words;
+        private final String label;
 
-        Kept(String words) {
-            this.words = words;
+        Kept(String label) {
+            this.label = label;
         }
 
-        public String words() {
-            return words;
+        public String label() {
+            return label;
         }
     }
 
@@ -130,6 +130,10 @@ record LiveRun(
             @Nullable String ending,
             List<Debt> owed,
             State state) {
+
+        boolean goesOn() {
+            return state == State.running;
+        }
 
         /** Returns the cluster and the node, if any, such as {@code vx-lab/vx-1}. */
         public String place() {
@@ -206,12 +210,12 @@ record LiveRun(
         }
 
         /** Describes the progress as of the latest sample, in one sentence. */
-        @JsonProperty
-        String known() {
-            return known(updated);
+        @JsonProperty("known")
+        String progressSentence() {
+            return progressSentence(updated);
         }
 
-        String known(Instant now) {
+        String progressSentence(Instant now) {
             return new Remainder(
                             unit,
                             total,
@@ -296,7 +300,14 @@ record LiveRun(
             @Nullable Integer exit,
             String detail,
             @Nullable Output out,
-            @Nullable Output err) {}
+            @Nullable Output err) {
+
+        Command withOutputs(@Nullable Output out, @Nullable Output err) {
+            return new Command(
+                    no, step, stepName, node, kind, line, input, person, sent, ended, millis, outcome, exit, detail,
+                    out, err);
+        }
+    }
 
     /** The size and the hexadecimal SHA-256 of a command's standard input. */
     record Input(long bytes, String sha256) {}

@@ -14,12 +14,12 @@ final class NoWayBack {
      * @param asks whether a task of the run waits for a person
      */
     static String because(Optional<PointOfNoReturn> passed, boolean asks) {
-        return passed.map(NoWayBack::asked)
+        return passed.map(NoWayBack::pastPointSentence)
                         .orElse("The diagram of this run waits for no abort at this point. The run goes on to its end.")
                 + (asks ? " What its tasks ask can still be decided in Tasklist." : "");
     }
 
-    private static String asked(PointOfNoReturn passed) {
+    private static String pastPointSentence(PointOfNoReturn passed) {
         return ("This run is past the point of no return: %s was asked to leave at %s; from then on there is no way back,"
                         + " and the run goes on to its end.")
                 .formatted(passed.node(), Moments.text(passed.since()));

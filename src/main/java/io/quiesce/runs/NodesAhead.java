@@ -8,8 +8,8 @@ import io.quiesce.runs.LiveRun.Drain;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Describes in a few words the work that an active run has left on each node. Pure. */
 final class NodesAhead {
@@ -24,20 +24,23 @@ final class NodesAhead {
      */
     static Map<String, String> of(List<PlannedAct> acts, List<NodeSeen> nodes, Optional<Drain> drain) {
         Map<String, Power> switched = new HashMap<>();
-        acts.stream()
-                .filter(act -> act.power() != null)
-                .forEach(act -> switched.put(act.where(), Objects.requireNonNull(act.power())));
+        for (PlannedAct act : acts) {
+            if (act.power() != null) {
+                switched.put(act.where(), act.power());
+            }
+        }
+        if (switched.isEmpty()) {
+            return Map.of();
+        }
         Map<String, String> ahead = new HashMap<>();
-        if (!switched.isEmpty()) {
-            nodes.forEach(node -> ahead.put(
-                    node.name(),
-                    drain.flatMap(of -> left(of, node))
-                            .orElseGet(() -> power(Optional.ofNullable(switched.get(node.name())), node))));
+        for (NodeSeen node : nodes) {
+            Optional<String> remainder = drain.flatMap(awaited -> remainder(awaited, node));
+            ahead.put(node.name(), remainder.orElse(plannedPower(switched.get(node.name()), node)));
         }
         return ahead;
     }
 
-    private static Optional<String> left(Drain drain, NodeSeen node) {
+    private static Optional<String> remainder(Drain drain, NodeSeen node) {
         long left = drain.rows().findValuesAsText("node").stream()
                 .filter(node.name()::equals)
                 .count();
@@ -47,15 +50,15 @@ final class NodesAhead {
                 : Optional.of(Drain.amount(left, drain.unit()) + " left");
     }
 
-    private static String power(Optional<Power> wanted, NodeSeen node) {
-        if (wanted.isEmpty()) {
+    private static String plannedPower(@Nullable Power wanted, NodeSeen node) {
+        if (wanted == null) {
             return switch (node.presence()) {
                 case UP -> "stays on";
                 case DOWN -> "stays off";
                 case UNKNOWN -> "";
             };
         }
-        return switch (wanted.get()) {
+        return switch (wanted) {
             case OFF -> node.presence() == NodePresence.DOWN ? "" : "planned: off";
             case ON -> node.presence() == NodePresence.UP ? "" : "planned: on";
         };

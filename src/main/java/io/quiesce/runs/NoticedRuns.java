@@ -3,7 +3,6 @@ package io.quiesce.runs;
 import io.quiesce.notices.KnownRuns;
 import io.quiesce.runbooks.PlainQuestion;
 import io.quiesce.runs.LiveRun.Facts;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -13,23 +12,23 @@ import org.springframework.stereotype.Component;
 final class NoticedRuns implements KnownRuns {
 
     private final RunList runs;
-    private final AskedPlainly asked;
+    private final AskedPlainly summaries;
     private final StepNames steps;
 
-    NoticedRuns(RunList runs, AskedPlainly asked, StepNames steps) {
+    NoticedRuns(RunList runs, AskedPlainly summaries, StepNames steps) {
         this.runs = runs;
-        this.asked = asked;
+        this.summaries = summaries;
         this.steps = steps;
     }
 
     @Override
     public Optional<KnownRun> of(String run) {
-        return runs.facts(List.of(run)).stream().findFirst().map(NoticedRuns::known);
+        return runs.find(run).map(NoticedRuns::knownRun);
     }
 
     @Override
     public KnownQuestion question(String task, String name, String cluster) {
-        PlainQuestion question = asked.of(task, name, cluster);
+        PlainQuestion question = summaries.of(task, name, cluster);
         return new KnownQuestion(question.sentence(), question.detail());
     }
 
@@ -38,7 +37,7 @@ final class NoticedRuns implements KnownRuns {
         return steps.of(definition, activity);
     }
 
-    private static KnownRun known(Facts run) {
+    private static KnownRun knownRun(Facts run) {
         return new KnownRun(
                 run.cluster(), run.node(), run.runbook().name(), Objects.requireNonNullElse(run.ending(), ""));
     }

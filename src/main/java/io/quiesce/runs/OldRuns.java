@@ -3,6 +3,7 @@ package io.quiesce.runs;
 import io.quiesce.transcript.NeededRuns;
 import io.quiesce.work.DatabaseTrouble;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -94,19 +95,21 @@ final class OldRuns {
 
     @Scheduled(initialDelay = 60_000, fixedDelay = 3_600_000)
     void look() {
-        settings.kept().ifPresent(keepFor -> {
-            try {
-                int removed = remove(Instant.now(clock).minus(keepFor));
-                if (removed > 0) {
-                    log.info("{} runs were removed that ended more than {} days ago", removed, keepFor.toDays());
-                }
-            } catch (RuntimeException e) {
-                // Work already logs a database outage, once
-                if (DatabaseTrouble.of(e).isEmpty()) {
-                    throw e;
-                }
+        Duration keepFor = settings.keepFor();
+        if (keepFor == null) {
+            return;
+        }
+        try {
+            int removed = remove(Instant.now(clock).minus(keepFor));
+            if (removed > 0) {
+                log.info("{} runs were removed that ended more than {} days ago", removed, keepFor.toDays());
             }
-        });
+        } catch (RuntimeException e) {
+            // Work already logs a database outage, once
+            if (DatabaseTrouble.of(e).isEmpty()) {
+                throw e;
+            }
+        }
     }
 
     /**
@@ -157,7 +160,7 @@ final class OldRuns {
 
     /** Removes a run completely. Returns false if the run still has a lease, an execution or unfinished work. */
     private boolean remove(String run) {
-        if (isOn(run)) {
+        if (isInUse(run)) {
             return false;
         }
         List<String> instances = history.createHistoricProcessInstanceQuery().rootProcessInstanceId(run).list().stream()
@@ -182,7 +185,7 @@ final class OldRuns {
         return true;
     }
 
-    private boolean isOn(String run) {
+    private boolean isInUse(String run) {
         return jdbc.sql(
                                 """
                                 select (select count(*) from lease where root_id = :run)

@@ -9,7 +9,9 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.servlet.ModelAndView;
 
 /** Tells people why a page is refused. */
-@ControllerAdvice(assignableTypes = {RunPages.class, RefusedPage.class, InAdvancePages.class, NextRunPage.class})
+@ControllerAdvice(
+        assignableTypes = {FrontPage.class, RunSearchPage.class, RunPages.class, InAdvancePages.class, NextRunPage.class
+        })
 final class PageRefusals {
 
     private final RefusedAttempts attempts;
@@ -25,16 +27,14 @@ final class PageRefusals {
     /** Records a refused POST as an attempt. Refused reads are not recorded. */
     @ExceptionHandler
     ModelAndView refused(RunRefused refused, HttpServletRequest request) {
-        if (request.getMethod().equals("POST")) {
+        boolean isAttempt = request.getMethod().equals("POST");
+        if (isAttempt) {
             attempts.keep("", Visitor.of(identity).person(), refused.sentence());
         }
         ModelAndView page = new ModelAndView("run-refused", refused.status());
         page.addObject("sentence", refused.sentence());
         page.addObject(
-                "title",
-                request.getMethod().equals("POST")
-                        ? "This was not done"
-                        : refused.status().getReasonPhrase());
+                "title", isAttempt ? "This was not done" : refused.status().getReasonPhrase());
         page.addObject("back", request.getRequestURI().startsWith("/in-advance") ? "/in-advance" : null);
         page.addObject("lab", lab);
         page.addObject("visitor", Visitor.of(identity));

@@ -5,10 +5,10 @@ import io.quiesce.advance.Approval.State;
 import io.quiesce.advance.Approvals;
 import io.quiesce.advance.PowerFailures;
 import io.quiesce.advance.PowerFailures.Begun;
-import io.quiesce.runs.LiveRun.Facts;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.camunda.bpm.engine.IdentityService;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -25,24 +25,14 @@ final class PowerFailureApi {
     private final PowerFailures failures;
     private final Approvals approvals;
     private final LastRuns lastRuns;
-    private final RunList runs;
-    private final SearchChoices choices;
     private final IdentityService identity;
     private final Clock clock;
 
     PowerFailureApi(
-            PowerFailures failures,
-            Approvals approvals,
-            LastRuns lastRuns,
-            RunList runs,
-            SearchChoices choices,
-            IdentityService identity,
-            Clock clock) {
+            PowerFailures failures, Approvals approvals, LastRuns lastRuns, IdentityService identity, Clock clock) {
         this.failures = failures;
         this.approvals = approvals;
         this.lastRuns = lastRuns;
-        this.runs = runs;
-        this.choices = choices;
         this.identity = identity;
         this.clock = clock;
     }
@@ -53,7 +43,7 @@ final class PowerFailureApi {
     /** Lets a person who sets up a daemon test its access. Changes nothing. */
     @GetMapping("/power-failure")
     List<Ready> ready(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters) {
-        reporter();
+        requireReporter();
         List<String> known = failures.clusters();
         return clusters.stream().map(cluster -> ready(cluster, known)).toList();
     }
@@ -65,49 +55,37 @@ final class PowerFailureApi {
                     false,
                     "Quiesce cannot shut it down, expected one of %s.".formatted(String.join(", ", known)));
         }
-        String why = "Nobody has approved its shutdown in advance.";
+        String obstacle = "Nobody has approved its shutdown in advance.";
         for (Approval approval : approvals.open()) {
             if (approval.clusters().contains(cluster) && approval.state(Instant.now(clock)) == State.APPROVED) {
-                why = failures.lacks(approval).orElse("");
-                if (why.isEmpty()) {
+                Optional<String> lack = failures.lacks(approval);
+                if (lack.isEmpty()) {
                     return new Ready(cluster, true, "Its shutdown is approved until %s.".formatted(approval.until()));
                 }
+                obstacle = lack.get();
             }
         }
-        return new Ready(cluster, false, why);
+        return new Ready(cluster, false, obstacle);
     }
 
     /** @param clusters the clusters that are losing power; an empty list never means all */
     @PostMapping("/power-failure")
     ResponseEntity<List<Begun>> begin(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters) {
-        String person = reporter();
+        String person = requireReporter();
         List<Begun> begun = clusters.isEmpty()
                 ? List.of(failures.withoutClusters(person))
-                : failures.begin(clusters, person, this::isOff);
-        boolean all = begun.stream().noneMatch(each -> each.run().isEmpty());
-        return ResponseEntity.status(all ? HttpStatus.ACCEPTED : HttpStatus.CONFLICT)
+                : failures.begin(clusters, person, lastRuns::leftClusterOff);
+        boolean allBegun = begun.stream().noneMatch(each -> each.run().isEmpty());
+        return ResponseEntity.status(allBegun ? HttpStatus.ACCEPTED : HttpStatus.CONFLICT)
                 .body(begun);
-    }
-
-    /** Whether this run determines its cluster's state, ended well, and names a follow-up such as a restart. */
-    private boolean isOff(String run) {
-        return runs.facts(List.of(run)).stream()
-                .filter(lastRuns::tells)
-                .anyMatch(
-                        facts -> endedWell(facts) && choices.ends().next(facts).isPresent());
-    }
-
-    private boolean endedWell(Facts facts) {
-        Tone tone = Answer.tone(facts, choices.ends().of(facts));
-        return tone == Tone.good || tone == Tone.remarks;
     }
 
     @DeleteMapping("/power-failure")
     List<Begun> back(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters) {
-        return failures.back(clusters, reporter());
+        return failures.back(clusters, requireReporter());
     }
 
-    private String reporter() {
+    private String requireReporter() {
         Visitor visitor = Visitor.of(identity);
         if (!visitor.mayReportPowerFailure()) {
             throw RunRefused.notAllowed(

@@ -1,13 +1,15 @@
 package io.quiesce.runs;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import io.quiesce.runbooks.ForWhoeverAsked;
 import io.quiesce.runbooks.TaskQuestions;
+import io.quiesce.runs.LiveRun.OpenTask;
 import io.quiesce.runs.RunRefusals.Refusal;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.camunda.bpm.engine.AuthorizationException;
 import org.camunda.bpm.engine.FormService;
@@ -35,21 +37,18 @@ final class QuestionApi {
     private final TaskQuestions questions;
     private final FormService forms;
     private final IdentityService identity;
-    private final ObjectMapper json;
 
     QuestionApi(
             Whereabouts whereabouts,
             RunList runs,
             TaskQuestions questions,
             FormService forms,
-            IdentityService identity,
-            ObjectMapper json) {
+            IdentityService identity) {
         this.whereabouts = whereabouts;
         this.runs = runs;
         this.questions = questions;
         this.forms = forms;
         this.identity = identity;
-        this.json = json;
     }
 
     /** Returns the open questions, the oldest first. */
@@ -59,13 +58,13 @@ final class QuestionApi {
             throw RunRefused.unknown("run", rootId);
         }
         Visitor visitor = Visitor.of(identity);
-        return whereabouts.tasks(List.of(rootId)).getOrDefault(rootId, List.of()).stream()
-                .flatMap(
-                        task -> questions
-                                .of(task.id(), visitor.person(), visitor.groups())
-                                .map(asked -> new OpenQuestion(task, asked))
-                                .stream())
-                .toList();
+        List<OpenQuestion> open = new ArrayList<>();
+        for (OpenTask task : whereabouts.tasks(rootId)) {
+            questions
+                    .of(task.id(), visitor.person(), visitor.groups())
+                    .ifPresent(question -> open.add(new OpenQuestion(task, question)));
+        }
+        return open;
     }
 
     /** Confirms that an answer was accepted. */
@@ -97,16 +96,15 @@ final class QuestionApi {
     @SuppressWarnings("NullAway") // the engine takes null for no value
     private Object variable(@Nullable Object value) {
         return value instanceof Collection<?> || value instanceof Map<?, ?>
-                ? SpinValues.jsonValue(json.valueToTree(value).toString()).create()
+                ? SpinValues.jsonValue(Json.treeOf(value).toString()).create()
                 : value;
     }
 
     /** Does not record the refused attempt, because that has already happened inside the engine. */
     @ExceptionHandler
     ResponseEntity<Refusal> refused(RestException refused) {
-        HttpStatus status = Optional.ofNullable(
-                        HttpStatus.resolve(refused.getStatus().getStatusCode()))
-                .orElse(HttpStatus.BAD_REQUEST);
+        HttpStatus status = Objects.requireNonNullElse(
+                HttpStatus.resolve(refused.getStatus().getStatusCode()), HttpStatus.BAD_REQUEST);
         String sentence =
                 ForWhoeverAsked.among(refused).map(ForWhoeverAsked::getMessage).orElse(refused.getMessage());
         return RunRefusals.refusal(status, String.valueOf(sentence));

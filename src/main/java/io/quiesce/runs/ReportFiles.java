@@ -34,32 +34,32 @@ final class ReportFiles {
     /** A file; empty if the run has no report of this number. */
     Optional<byte[]> file(String rootId, int number, boolean masked, Ending ending) {
         return reports.of(rootId).stream()
-                .filter(kept -> kept.number() == number)
+                .filter(report -> report.number() == number)
                 .findFirst()
-                .map(kept -> file(rootId, kept, masked, ending));
+                .map(report -> file(rootId, report, masked, ending));
     }
 
-    private byte[] file(String rootId, Kept kept, boolean masked, Ending ending) {
-        Form form = reports.find(rootId, kept.number(), masked)
+    private byte[] file(String rootId, Kept report, boolean masked, Ending ending) {
+        Form form = reports.find(rootId, report.number(), masked)
                 .orElseThrow(() -> new IllegalStateException(
-                        "the bug report %d of the run %s is not whole".formatted(kept.number(), rootId)));
+                        "the bug report %d of the run %s is not whole".formatted(report.number(), rootId)));
         return ending == Ending.zip
-                ? ReportArchive.of(form, kept.at())
+                ? ReportArchive.of(form, report.at())
                 : form.markdown().getBytes(StandardCharsets.UTF_8);
     }
 
     /** Lists the files of a run's reports without their content, the newest report first. */
     List<ReportFile> of(String rootId) {
         List<ReportFile> files = new ArrayList<>();
-        for (Kept kept : reports.of(rootId)) {
+        for (Kept report : reports.of(rootId)) {
             for (boolean masked : List.of(false, true)) {
                 for (Ending ending : Ending.values()) {
-                    byte[] bytes = file(rootId, kept, masked, ending);
+                    byte[] bytes = file(rootId, report, masked, ending);
                     files.add(new ReportFile(
-                            kept.number(),
+                            report.number(),
                             masked,
-                            name(kept.number(), masked, ending),
-                            "/runs/%s/reports/%d.%s?masked=%s".formatted(rootId, kept.number(), ending, masked),
+                            name(report.number(), masked, ending),
+                            "/runs/%s/reports/%d.%s?masked=%s".formatted(rootId, report.number(), ending, masked),
                             bytes.length,
                             Sha256.of(bytes)));
                 }

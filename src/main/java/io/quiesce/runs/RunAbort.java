@@ -5,7 +5,6 @@ import io.quiesce.transcript.AbortedRuns.Abort;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.transcript.Transcript.PointOfNoReturn;
 import io.quiesce.work.Passing;
-import java.util.List;
 import java.util.Optional;
 import org.camunda.bpm.engine.BadUserRequestException;
 import org.camunda.bpm.engine.HistoryService;
@@ -15,6 +14,7 @@ import org.camunda.bpm.engine.ProcessEngineException;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.exception.NullValueException;
 import org.camunda.bpm.engine.history.HistoricProcessInstance;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -78,31 +78,33 @@ final class RunAbort {
      * @throws RunRefused if the person may not, the reason is missing or too long, there is no such run, or the run
      *     cannot be aborted any more
      */
-    void abort(String rootId, Visitor visitor, String reason) {
+    void abort(String rootId, Visitor visitor, @Nullable String reason) {
         if (!visitor.mayAbort()) {
             throw RunRefused.notAllowed("Only operators and administrators may abort a run.");
         }
-        String why = reason.strip();
-        if (why.isEmpty()) {
-            throw RunRefused.wrong("An abort needs a reason: {\"reason\": \"…\"}.");
-        }
-        refuseIfTooLong(why);
+        String why = requireReason(reason, "An abort needs a reason: {\"reason\": \"…\"}.");
         Visitor.bypassingRights(identity, () -> {
-            mustBeOn(rootId);
-            correlate(rootId, visitor.person(), why);
+            requireActive(rootId);
+            abortDespiteRaces(rootId, visitor.person(), why);
             return rootId;
         });
         log.info("run {} was aborted by {}", rootId, visitor.person());
     }
 
-    static void refuseIfTooLong(String reason) {
+    /** Returns the stripped reason. Refuses one that is missing or too long. */
+    static String requireReason(@Nullable String given, String ifMissing) {
+        if (given == null || given.isBlank()) {
+            throw RunRefused.wrong(ifMissing);
+        }
+        String reason = given.strip();
         if (reason.length() > LONGEST_REASON) {
             throw RunRefused.wrong(
                     "The reason has %d characters, at most %d are kept.".formatted(reason.length(), LONGEST_REASON));
         }
+        return reason;
     }
 
-    private void mustBeOn(String rootId) {
+    private void requireActive(String rootId) {
         HistoricProcessInstance root = history.createHistoricProcessInstanceQuery()
                 .processInstanceId(rootId)
                 .rootProcessInstances()
@@ -115,7 +117,7 @@ final class RunAbort {
         }
     }
 
-    private void correlate(String rootId, String person, String reason) {
+    private void abortDespiteRaces(String rootId, String person, String reason) {
         for (int attempt = 1; ; attempt++) {
             // check first: the engine logs an error for a message that no execution waits for
             whyNot(rootId).ifPresent(why -> {
@@ -123,17 +125,7 @@ final class RunAbort {
             });
             try {
                 // one transaction: the note is stored only if the engine accepts the abort
-                transaction.executeWithoutResult(status -> {
-                    if (whereabouts.waitsFor(MESSAGE, rootId)) {
-                        runtime.createMessageCorrelation(MESSAGE)
-                                .processInstanceId(rootId)
-                                .correlate();
-                    } else {
-                        undrawn.abort(rootId, new Abort(person, reason));
-                    }
-                    transcript.decided(rootId, "", WHERE, person, "abort", reason, "{}");
-                    transcript.note(rootId, person, "The run was aborted by %s: %s".formatted(person, reason));
-                });
+                transaction.executeWithoutResult(status -> abortAndRecord(rootId, person, reason));
                 return;
             } catch (MismatchingMessageCorrelationException nobodyWaits) {
                 throw RunRefused.notNow(whyNot(rootId).orElse(MOVES_ON));
@@ -150,6 +142,16 @@ final class RunAbort {
         }
     }
 
+    private void abortAndRecord(String rootId, String person, String reason) {
+        if (whereabouts.waitsFor(MESSAGE, rootId)) {
+            runtime.createMessageCorrelation(MESSAGE).processInstanceId(rootId).correlate();
+        } else {
+            undrawn.abort(rootId, new Abort(person, reason));
+        }
+        transcript.decided(rootId, "", WHERE, person, "abort", reason, "{}");
+        transcript.note(rootId, person, "The run was aborted by %s: %s".formatted(person, reason));
+    }
+
     /** Returns why an active run cannot be aborted at present; empty if it can. */
     Optional<String> whyNot(String rootId) {
         if (whereabouts.waitsFor(MESSAGE, rootId)) {
@@ -161,8 +163,8 @@ final class RunAbort {
         Optional<PointOfNoReturn> passed = transcript.pointOfNoReturn(rootId);
         boolean drawn = Visitor.bypassingRights(identity, () -> undrawn.isDrawn(rootId, MESSAGE));
         return passed.isPresent() || drawn
-                ? Optional.of(NoWayBack.because(
-                        passed, !whereabouts.tasks(List.of(rootId)).isEmpty()))
+                ? Optional.of(
+                        NoWayBack.because(passed, !whereabouts.tasks(rootId).isEmpty()))
                 : Optional.empty();
     }
 }

@@ -3,21 +3,17 @@ package io.quiesce.runs;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.runs.CommandQuery.How;
 import io.quiesce.runs.LiveRun.FoundCommands;
-import org.camunda.bpm.engine.IdentityService;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
-/** The JSON API for runs. Our own pages use it too. */
+/** The JSON API for reading runs. Our own pages use it too. */
 @RestController
 final class RunApi {
 
@@ -25,37 +21,16 @@ final class RunApi {
     private final RunList runs;
     private final RunFeed feed;
     private final Evidence evidence;
-    private final RunAbort aborts;
-    private final StuckRun stuck;
-    private final KeptCluster kept;
-    private final IdentityService identity;
 
-    RunApi(
-            RunReader reader,
-            RunList runs,
-            RunFeed feed,
-            Evidence evidence,
-            RunAbort aborts,
-            StuckRun stuck,
-            KeptCluster kept,
-            IdentityService identity) {
+    RunApi(RunReader reader, RunList runs, RunFeed feed, Evidence evidence) {
         this.reader = reader;
         this.runs = runs;
         this.feed = feed;
         this.evidence = evidence;
-        this.aborts = aborts;
-        this.stuck = stuck;
-        this.kept = kept;
-        this.identity = identity;
     }
 
     /** A run, and a process instance in it. */
     record Place(String run, String instance) {}
-
-    /** Why a run shall be aborted, or what was seen on its cluster; null when the person did not say. */
-    record Why(@Nullable String reason) {}
-
-    record Accepted(String run, String text) {}
 
     @GetMapping("/runs/{rootId}/live")
     LiveRun live(
@@ -92,8 +67,8 @@ final class RunApi {
 
     /** Returns the data that a task showed when a person answered it, keyed by variable name. */
     @GetMapping("/runs/{rootId}/decisions/{number}")
-    JsonNode shown(@PathVariable("rootId") String rootId, @PathVariable("number") long number) {
-        return evidence.shown(rootId, number)
+    JsonNode formValues(@PathVariable("rootId") String rootId, @PathVariable("number") long number) {
+        return evidence.formValues(rootId, number)
                 .orElseThrow(() -> RunRefused.unknown("decision in this run", Long.toString(number)));
     }
 
@@ -110,30 +85,5 @@ final class RunApi {
         return runs.task(taskId)
                 .map(task -> new Place(task.getRootProcessInstanceId(), task.getProcessInstanceId()))
                 .orElseThrow(() -> RunRefused.unknown("task", taskId));
-    }
-
-    @PostMapping(path = "/runs/{rootId}/abort", consumes = MediaType.APPLICATION_JSON_VALUE)
-    ResponseEntity<Accepted> abort(@PathVariable("rootId") String rootId, @RequestBody Why request) {
-        String reason = request.reason();
-        aborts.abort(rootId, Visitor.of(identity), reason == null ? "" : reason);
-        return ResponseEntity.status(HttpStatus.ACCEPTED)
-                .body(new Accepted(
-                        rootId,
-                        "The run is being aborted: its remote work is stopped and what it created is removed."));
-    }
-
-    @PostMapping("/runs/{rootId}/retry")
-    ResponseEntity<Accepted> retry(@PathVariable("rootId") String rootId) {
-        stuck.retry(rootId, Visitor.of(identity));
-        return ResponseEntity.status(HttpStatus.ACCEPTED)
-                .body(new Accepted(rootId, "What was stuck is being tried again."));
-    }
-
-    /** Releases the cluster that an ended run still holds, after an administrator has inspected it. */
-    @PostMapping(path = "/runs/{rootId}/give-back", consumes = MediaType.APPLICATION_JSON_VALUE)
-    Accepted giveBack(@PathVariable("rootId") String rootId, @RequestBody Why request) {
-        String reason = request.reason();
-        kept.giveBack(rootId, Visitor.of(identity), reason == null ? "" : reason);
-        return new Accepted(rootId, "The cluster is free again.");
     }
 }

@@ -25,26 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunCsv {
 
-    private static final String[] COLUMNS = {
-        "run",
-        "runbook",
-        "version",
-        "name",
-        "cluster",
-        "node",
-        "person",
-        "reason",
-        "started",
-        "ended",
-        "state",
-        "outcome",
-        "ending",
-        "approver",
-        "seconds",
-        "started_local",
-        "ended_local",
-        "zone"
-    };
+    private static final String HEADER = "run,runbook,version,name,cluster,node,person,reason,started,ended,state,"
+            + "outcome,ending,approver,seconds,started_local,ended_local,zone";
 
     private static final DateTimeFormatter LOCAL = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
@@ -58,7 +40,8 @@ final class RunCsv {
      */
     RunCsv(Appendable out, ZoneId zone) throws IOException {
         this.zone = zone;
-        this.printer = CSVFormat.RFC4180.builder().setHeader(COLUMNS).get().print(out);
+        this.printer =
+                CSVFormat.RFC4180.builder().setHeader(HEADER.split(",")).get().print(out);
     }
 
     /** @param approvers maps each run's id to the person who approved its plan */

@@ -31,13 +31,15 @@ final class RunDownloads {
     private final RunList runs;
     private final Evidence evidence;
     private final ReportFiles reports;
-    private final RunFile file;
+    private final RunFile exports;
+    private final RunExportWriter writer;
 
-    RunDownloads(RunList runs, Evidence evidence, ReportFiles reports, RunFile file) {
+    RunDownloads(RunList runs, Evidence evidence, ReportFiles reports, RunFile exports, RunExportWriter writer) {
         this.runs = runs;
         this.evidence = evidence;
         this.reports = reports;
-        this.file = file;
+        this.exports = exports;
+        this.writer = writer;
     }
 
     /** The diagram of a process that this run used, in the version that it used. */
@@ -49,8 +51,8 @@ final class RunDownloads {
         if (!used) {
             throw RunRefused.unknown("diagram in this run", definitionId);
         }
-        String diagram =
-                file.diagram(definitionId).orElseThrow(() -> RunRefused.unknown("diagram in this run", definitionId));
+        String diagram = exports.diagram(definitionId)
+                .orElseThrow(() -> RunRefused.unknown("diagram in this run", definitionId));
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_XML)
                 .cacheControl(CacheControl.maxAge(A_VERSION_NEVER_CHANGES).cachePrivate())
@@ -61,20 +63,20 @@ final class RunDownloads {
     @GetMapping("/runs/{rootId}/record.html")
     void recordAsPage(@PathVariable("rootId") String rootId, HttpServletResponse response) throws IOException {
         RunRecord record = record(rootId);
-        begin(response, record, MediaType.TEXT_HTML);
-        file.writePage(record, response.getWriter());
+        setDownloadHeaders(response, record, MediaType.TEXT_HTML);
+        writer.writePage(record, response.getWriter());
     }
 
     /** The record of a run for programs. */
     @GetMapping("/runs/{rootId}/record.json")
     void recordAsJson(@PathVariable("rootId") String rootId, HttpServletResponse response) throws IOException {
         RunRecord record = record(rootId);
-        begin(response, record, MediaType.APPLICATION_JSON);
-        file.writeJson(record, response.getWriter());
+        setDownloadHeaders(response, record, MediaType.APPLICATION_JSON);
+        writer.writeJson(record, response.getWriter());
     }
 
     private RunRecord record(String rootId) {
-        return file.read(rootId).orElseThrow(() -> RunRefused.unknown("run", rootId));
+        return exports.read(rootId).orElseThrow(() -> RunRefused.unknown("run", rootId));
     }
 
     /** Returns a command's standard input as plain text. */
@@ -125,7 +127,7 @@ final class RunDownloads {
                 .body(bytes);
     }
 
-    private static void begin(HttpServletResponse response, RunRecord record, MediaType type) {
+    private static void setDownloadHeaders(HttpServletResponse response, RunRecord record, MediaType type) {
         AS_IT_IS.forEach(response::setHeader);
         response.setContentType(type.toString());
         response.setCharacterEncoding(StandardCharsets.UTF_8.name());

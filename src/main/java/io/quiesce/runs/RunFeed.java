@@ -1,7 +1,7 @@
 package io.quiesce.runs;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.basics.DaemonThreads;
+import io.quiesce.json.Json;
 import io.quiesce.work.DatabaseTrouble;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,7 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -49,31 +48,22 @@ final class RunFeed implements SmartLifecycle {
     private static final Logger log = LoggerFactory.getLogger(RunFeed.class);
 
     private final RunReader reader;
-    private final ObjectMapper json;
     private final Map<String, Watched> watched = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(daemons("run-feed-look"));
-    private final Executor senders = Executors.newCachedThreadPool(daemons("run-feed-send"));
+    private final ScheduledExecutorService poller =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("run-feed-look"));
+    private final Executor senders = Executors.newCachedThreadPool(DaemonThreads.named("run-feed-send"));
     private final AtomicLong looks = new AtomicLong();
     private volatile boolean open;
 
-    RunFeed(RunReader reader, ObjectMapper json) {
+    RunFeed(RunReader reader) {
         this.reader = reader;
-        this.json = json;
     }
 
-    private static ThreadFactory daemons(String name) {
-        return task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
-    }
-
-    /** A run's onlookers and the JSON last sent to them. Setting {@code told} to null forces a resend. */
+    /** A run's onlookers and the JSON last sent to them. Setting {@code lastSent} to null forces a resend. */
     private static final class Watched {
 
         final Set<Onlooker> onlookers = ConcurrentHashMap.newKeySet();
-        volatile @Nullable String told;
+        volatile @Nullable String lastSent;
     }
 
     /** Opens an event stream for a run; empty if there is no such run. */
@@ -81,7 +71,7 @@ final class RunFeed implements SmartLifecycle {
         return look(rootId).map(live -> {
             SseEmitter emitter = new SseEmitter(LONGEST.toMillis());
             Onlooker onlooker = new Onlooker(rootId, emitter);
-            onlooker.tell(event("run", text(live)));
+            onlooker.tell(event("run", Json.write(live)));
             if (open && live.mayChange()) {
                 join(onlooker);
             } else {
@@ -96,7 +86,7 @@ final class RunFeed implements SmartLifecycle {
             Watched run = known == null ? new Watched() : known;
             run.onlookers.add(onlooker);
             // force a resend: the run may have changed since this onlooker's first event
-            run.told = null;
+            run.lastSent = null;
             return run;
         });
         onlooker.emitter.onCompletion(() -> leave(onlooker));
@@ -127,7 +117,7 @@ final class RunFeed implements SmartLifecycle {
                 lookAt(rootId, run);
             } catch (Throwable failure) {
                 // catch errors too: anything thrown from here would end the polling of all runs
-                run.told = null;
+                run.lastSent = null;
                 if (DatabaseTrouble.of(failure).isEmpty()) {
                     log.warn("the run {} cannot be read for its onlookers", rootId, failure);
                 }
@@ -143,21 +133,13 @@ final class RunFeed implements SmartLifecycle {
 
     private void lookAt(String rootId, Watched run) {
         LiveRun live = look(rootId).orElse(null);
-        String text = live == null ? null : text(live);
-        if (text != null && !text.equals(run.told)) {
-            run.told = text;
+        String text = live == null ? null : Json.write(live);
+        if (text != null && !text.equals(run.lastSent)) {
+            run.lastSent = text;
             run.onlookers.forEach(onlooker -> onlooker.tell(event("run", text)));
         }
         if (live == null || !live.mayChange()) {
             run.onlookers.forEach(Onlooker::end);
-        }
-    }
-
-    private String text(LiveRun live) {
-        try {
-            return json.writeValueAsString(live);
-        } catch (JsonProcessingException impossible) {
-            throw new IllegalStateException(impossible);
         }
     }
 
@@ -168,7 +150,7 @@ final class RunFeed implements SmartLifecycle {
     @Override
     public void start() {
         open = true;
-        clock.scheduleWithFixedDelay(this::lookAtAll, EVERY.toMillis(), EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        poller.scheduleWithFixedDelay(this::lookAtAll, EVERY.toMillis(), EVERY.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Stops the feed before the web server, which waits for all open requests. */
@@ -180,7 +162,7 @@ final class RunFeed implements SmartLifecycle {
     @Override
     public void stop() {
         open = false;
-        clock.shutdown();
+        poller.shutdown();
         watched.values().forEach(run -> run.onlookers.forEach(Onlooker::end));
     }
 

@@ -20,9 +20,11 @@ final class RunIndex {
         String product = JdbcUtils.extractDatabaseMetaData(database, metadata -> metadata.getDatabaseProductName());
         if (product.equals("H2")) {
             JdbcClient.create(database)
-                    .sql("create index if not exists QUIESCE_RUNS on ACT_HI_PROCINST (SUPER_PROCESS_INSTANCE_ID_,"
-                            + " START_TIME_, END_TIME_, DURATION_, PROC_DEF_KEY_, PROC_DEF_ID_, BUSINESS_KEY_,"
-                            + " START_USER_ID_, END_ACT_ID_, STATE_, DELETE_REASON_, ID_)")
+                    .sql(
+                            """
+                            create index if not exists QUIESCE_RUNS on ACT_HI_PROCINST (SUPER_PROCESS_INSTANCE_ID_,
+                                START_TIME_, END_TIME_, DURATION_, PROC_DEF_KEY_, PROC_DEF_ID_, BUSINESS_KEY_,
+                                START_USER_ID_, END_ACT_ID_, STATE_, DELETE_REASON_, ID_)""")
                     .update();
         }
     }

@@ -8,6 +8,7 @@ import io.quiesce.runs.LiveRun.State;
 import io.quiesce.transcript.AbortedRuns;
 import io.quiesce.transcript.Debts;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,14 @@ final class RunList {
         return factsOf(ids.stream().map(roots::get).filter(Objects::nonNull).toList());
     }
 
+    Optional<Facts> find(String rootId) {
+        return facts(List.of(rootId)).stream().findFirst();
+    }
+
+    Map<String, Facts> factsById(Stream<String> ids) {
+        return facts(ids.distinct().toList()).stream().collect(Collectors.toMap(Facts::id, run -> run));
+    }
+
     /** Returns the first process instances of a run, the root first; empty if there is no such run. */
     List<HistoricProcessInstance> instances(String rootId, int atMost) {
         List<HistoricProcessInstance> instances =
@@ -71,13 +80,12 @@ final class RunList {
                         .asc()
                         .listPage(0, atMost));
         return instances.stream()
-                .sorted((one, other) -> Boolean.compare(
-                        other.getId().equals(rootId), one.getId().equals(rootId)))
+                .sorted(Comparator.comparing(instance -> !instance.getId().equals(rootId)))
                 .toList();
     }
 
     /** Why the server that a run was to stop stayed on; empty if it did not. */
-    String keptOnline(String rootId) {
+    Optional<String> keptOnline(String rootId) {
         return jdbc
                 .sql("select TEXT_ from ACT_HI_VARINST where PROC_INST_ID_ = ? and NAME_ = 'keptOnline'")
                 .param(rootId)
@@ -86,7 +94,7 @@ final class RunList {
                 .stream()
                 .filter(Objects::nonNull)
                 .findFirst()
-                .orElse("");
+                .filter(reason -> !reason.isEmpty());
     }
 
     /** The run that a process instance belongs to, itself or as a called process. */
@@ -116,7 +124,7 @@ final class RunList {
             return List.of();
         }
         List<String> ids = roots.stream().map(HistoricProcessInstance::getId).toList();
-        Map<String, Map<String, String>> asked = startedWith(ids);
+        Map<String, Map<String, String>> startValues = startValues(ids);
         Map<String, End> ends = ends(ids);
         aborted.of(ids)
                 .forEach((id, abort) -> ends.put(
@@ -126,25 +134,25 @@ final class RunList {
         return roots.stream()
                 .map(root -> facts(
                         root,
-                        asked.getOrDefault(root.getId(), Map.of()),
+                        startValues.getOrDefault(root.getId(), Map.of()),
                         ends.get(root.getId()),
                         owed.getOrDefault(root.getId(), List.of())))
                 .toList();
     }
 
     private static Facts facts(
-            HistoricProcessInstance root, Map<String, String> asked, @Nullable End end, List<Debt> owed) {
+            HistoricProcessInstance root, Map<String, String> startValues, @Nullable End end, List<Debt> owed) {
         State state = state(root);
         return new Facts(
                 root.getId(),
                 runbook(root),
-                asked.getOrDefault("cluster", orEmpty(root.getBusinessKey())),
+                startValues.getOrDefault("cluster", orEmpty(root.getBusinessKey())),
                 node(orEmpty(root.getBusinessKey())),
                 orEmpty(root.getStartUserId()),
-                asked.getOrDefault("reason", ""),
+                startValues.getOrDefault("reason", ""),
                 root.getStartTime().toInstant(),
                 root.getEndTime() == null ? null : root.getEndTime().toInstant(),
-                end != null && reached(state, end) ? end.id() : null,
+                end != null && hasOutcome(state, end) ? end.id() : null,
                 ending(root, state, end, owed),
                 state == State.running ? List.of() : owed,
                 state);
@@ -167,25 +175,25 @@ final class RunList {
     }
 
     /** A run aborted without an abort handler has an outcome too, although the engine records it as deleted. */
-    private static boolean reached(State state, End end) {
+    private static boolean hasOutcome(State state, End end) {
         return state == State.ended || end.id().equals(UndrawnAbort.OUTCOME);
     }
 
     private static @Nullable String ending(
             HistoricProcessInstance root, State state, @Nullable End end, List<Debt> owed) {
         if (end != null && end.id().equals(UndrawnAbort.OUTCOME)) {
-            return told(end.name(), owed);
+            return withDebts(end.name(), owed);
         }
         return switch (state) {
             case running -> null;
-            case ended -> told(end == null ? "Ended" : end.name(), owed);
+            case ended -> withDebts(end == null ? "Ended" : end.name(), owed);
             case deleted ->
-                told(root.getDeleteReason() == null ? "Deleted" : "Deleted: " + root.getDeleteReason(), owed);
+                withDebts(root.getDeleteReason() == null ? "Deleted" : "Deleted: " + root.getDeleteReason(), owed);
         };
     }
 
     /** Appends the debts. The end's name alone could say "off" and hide that volumes were not flushed. */
-    private static String told(String end, List<Debt> owed) {
+    private static String withDebts(String end, List<Debt> owed) {
         return Stream.concat(Stream.of(end), owed.stream().map(Debt::words)).collect(Collectors.joining(", "));
     }
 
@@ -205,18 +213,22 @@ final class RunList {
         return parts.length == 3 && parts[1].matches("[0-9]{1,9}") ? Integer.parseInt(parts[1]) : 0;
     }
 
-    private Map<String, Map<String, String>> startedWith(Collection<String> ids) {
-        Map<String, Map<String, String>> asked = new HashMap<>();
+    private Map<String, Map<String, String>> startValues(Collection<String> ids) {
+        Map<String, Map<String, String>> startValues = new HashMap<>();
         // start values carry the id of the process instance as their activity instance id
-        jdbc.sql("select PROC_INST_ID_, NAME_, TEXT_ from ACT_HI_DETAIL where ACT_INST_ID_ in (:ids)"
-                        + " and NAME_ in ('cluster', 'reason') and TEXT_ is not null"
-                        + " order by TIME_, SEQUENCE_COUNTER_")
+        jdbc.sql(
+                        """
+                        select PROC_INST_ID_, NAME_, TEXT_
+                        from ACT_HI_DETAIL
+                        where ACT_INST_ID_ in (:ids) and NAME_ in ('cluster', 'reason') and TEXT_ is not null
+                        order by TIME_, SEQUENCE_COUNTER_""")
                 .param("ids", ids)
                 .query(row -> {
-                    asked.computeIfAbsent(row.getString(1), id -> new HashMap<>())
+                    startValues
+                            .computeIfAbsent(row.getString(1), id -> new HashMap<>())
                             .putIfAbsent(row.getString(2), row.getString(3));
                 });
-        return asked;
+        return startValues;
     }
 
     private record End(String id, String name) {}
@@ -236,10 +248,14 @@ final class RunList {
 
     private Map<String, End> ends(Collection<String> ids, String condition) {
         Map<String, End> ends = new HashMap<>();
-        jdbc.sql("select p.ID_, a.ACT_ID_, coalesce(a.ACT_NAME_, a.ACT_ID_) from ACT_HI_PROCINST p"
-                        + " join ACT_HI_ACTINST a on a.PROC_INST_ID_ = p.ID_ and " + condition
-                        + " where p.ID_ in (:ids) and a.ACT_TYPE_ like '%EndEvent'"
-                        + " order by a.START_TIME_, a.SEQUENCE_COUNTER_")
+        jdbc.sql(
+                        """
+                        select p.ID_, a.ACT_ID_, coalesce(a.ACT_NAME_, a.ACT_ID_)
+                        from ACT_HI_PROCINST p
+                        join ACT_HI_ACTINST a on a.PROC_INST_ID_ = p.ID_ and %s
+                        where p.ID_ in (:ids) and a.ACT_TYPE_ like '%%EndEvent'
+                        order by a.START_TIME_, a.SEQUENCE_COUNTER_"""
+                                .formatted(condition))
                 .param("ids", ids)
                 .query(row -> {
                     ends.put(row.getString(1), new End(row.getString(2), row.getString(3)));

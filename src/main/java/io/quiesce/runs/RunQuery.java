@@ -81,6 +81,26 @@ record RunQuery(
      * @throws RunRefused if a parameter is unknown or invalid; the message names the parameter
      */
     static RunQuery of(Map<String, String> parameters, ZoneId zone) {
+        Map<String, String> given = filledParameters(parameters);
+        String sort = given.getOrDefault("sort", "-started");
+        return new RunQuery(
+                searchWords(given.getOrDefault("text", "")),
+                given.getOrDefault("cluster", ""),
+                given.getOrDefault("node", ""),
+                given.getOrDefault("runbook", ""),
+                number(given, "version", 0),
+                given.getOrDefault("person", ""),
+                given.getOrDefault("outcome", ""),
+                state(given),
+                moment(given, "from", zone, 0),
+                moment(given, "to", zone, 1),
+                order(sort),
+                sort.startsWith("-"),
+                number(given, "page", 1),
+                given);
+    }
+
+    private static Map<String, String> filledParameters(Map<String, String> parameters) {
         Map<String, String> given = new LinkedHashMap<>();
         for (String name : new TreeSet<>(parameters.keySet())) {
             String value = parameters.getOrDefault(name, "").strip();
@@ -96,22 +116,7 @@ record RunQuery(
                 given.put(name, value);
             }
         }
-        String sort = given.getOrDefault("sort", "-started");
-        return new RunQuery(
-                words(given.getOrDefault("text", "")),
-                given.getOrDefault("cluster", ""),
-                given.getOrDefault("node", ""),
-                given.getOrDefault("runbook", ""),
-                number(given, "version", 0),
-                given.getOrDefault("person", ""),
-                given.getOrDefault("outcome", ""),
-                state(given),
-                moment(given, "from", zone, 0),
-                moment(given, "to", zone, 1),
-                order(sort),
-                sort.startsWith("-"),
-                number(given, "page", 1),
-                given);
+        return given;
     }
 
     /** Wraps invalid parameters so that the form can show them again. Do not search with the result. */
@@ -128,15 +133,15 @@ record RunQuery(
                 "",
                 "",
                 Optional.empty(),
-                readable(given, "from", zone, 0),
-                readable(given, "to", zone, 1),
+                momentIfValid(given, "from", zone, 0),
+                momentIfValid(given, "to", zone, 1),
                 Order.STARTED,
                 true,
                 1,
                 given);
     }
 
-    private static Optional<Instant> readable(Map<String, String> given, String name, ZoneId zone, int daysAfter) {
+    private static Optional<Instant> momentIfValid(Map<String, String> given, String name, ZoneId zone, int daysAfter) {
         try {
             return moment(given, name, zone, daysAfter);
         } catch (RunRefused wrong) {
@@ -144,7 +149,7 @@ record RunQuery(
         }
     }
 
-    private static List<String> words(String text) {
+    private static List<String> searchWords(String text) {
         List<String> words = Words.asked(text);
         if (words.size() > MOST_WORDS) {
             throw RunRefused.wrong("'text' has %d words, at most %d are taken.".formatted(words.size(), MOST_WORDS));
@@ -236,8 +241,11 @@ record RunQuery(
 
     /** Returns the query string of this search sorted by {@code word}. Reverses the order if already sorted by it. */
     public String sorted(String word) {
-        boolean other = order.word().equals(word) ? !descending : word.equals("started") || word.equals("took");
-        return with("sort", (other ? "-" : "") + word);
+        boolean downwards = order.word().equals(word) ? !descending : word.equals("started") || word.equals("took");
+        Map<String, String> changed = new LinkedHashMap<>(given);
+        changed.remove("page");
+        changed.put("sort", (downwards ? "-" : "") + word);
+        return address(changed);
     }
 
     /** Returns the query string of another page of this search, including the {@code ?}. */
@@ -251,13 +259,6 @@ record RunQuery(
     public String onOnePage() {
         Map<String, String> changed = new LinkedHashMap<>(given);
         changed.remove("page");
-        return address(changed);
-    }
-
-    private String with(String name, String value) {
-        Map<String, String> changed = new LinkedHashMap<>(given);
-        changed.remove("page");
-        changed.put(name, value);
         return address(changed);
     }
 

@@ -1,22 +1,10 @@
 package io.quiesce.runs;
 
-import io.quiesce.lease.PlannedActs;
-import io.quiesce.lease.Plans;
 import io.quiesce.runs.ClusterNodes.NodeSeen;
 import io.quiesce.runs.LiveRun.Drain;
 import io.quiesce.runs.LiveRun.Facts;
 import io.quiesce.runs.LiveRun.FoundCommands;
-import io.quiesce.runs.LiveRun.Instance;
-import io.quiesce.runs.LiveRun.OpenTask;
-import io.quiesce.runs.LiveRun.Report;
-import io.quiesce.runs.LiveRun.Span;
-import io.quiesce.runs.LiveRun.State;
-import io.quiesce.runs.Whereabouts.Places;
 import io.quiesce.runs.Whereabouts.Visited;
-import io.quiesce.transcript.BugReports;
-import io.quiesce.work.Work;
-import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,51 +29,27 @@ final class RunReader {
     private static final int ALL = Integer.MAX_VALUE;
 
     private final RunList runs;
-    private final LastRuns lastRuns;
-    private final SameAgain again;
     private final Whereabouts whereabouts;
     private final Evidence evidence;
-    private final RunAbort aborts;
-    private final KeptCluster kept;
-    private final BugReports reports;
-    private final Work work;
-    private final SearchChoices choices;
+    private final RunAnswers answers;
     private final ClusterNodes nodes;
-    private final Plans plans;
-    private final PlannedActs acts;
-    private final Clock clock;
+    private final RunObstacles obstacles;
     private final TransactionTemplate oneConnection;
 
     RunReader(
             RunList runs,
-            LastRuns lastRuns,
-            SameAgain again,
             Whereabouts whereabouts,
             Evidence evidence,
-            RunAbort aborts,
-            KeptCluster kept,
-            BugReports reports,
-            Work work,
-            SearchChoices choices,
+            RunAnswers answers,
             ClusterNodes nodes,
-            Plans plans,
-            PlannedActs acts,
-            Clock clock,
+            RunObstacles obstacles,
             PlatformTransactionManager transactions) {
         this.runs = runs;
-        this.lastRuns = lastRuns;
-        this.again = again;
         this.whereabouts = whereabouts;
         this.evidence = evidence;
-        this.aborts = aborts;
-        this.kept = kept;
-        this.reports = reports;
-        this.work = work;
-        this.choices = choices;
+        this.answers = answers;
         this.nodes = nodes;
-        this.plans = plans;
-        this.acts = acts;
-        this.clock = clock;
+        this.obstacles = obstacles;
         this.oneConnection = new TransactionTemplate(transactions);
         this.oneConnection.setReadOnly(true);
     }
@@ -98,15 +62,15 @@ final class RunReader {
      * @return empty if there is no such run
      */
     Optional<LiveRun> look(String rootId, int commands, @Nullable String drain) {
-        return of(
+        return inOneTransaction(
                 rootId,
                 RunList.MOST_INSTANCES,
-                instances -> read(rootId, instances, bounded(commands), MOST_ENTRIES, drain));
+                instances -> live(progress(rootId, instances), bounded(commands), MOST_ENTRIES, drain));
     }
 
     /** Reads a run with all its entries but without its commands; empty if there is no such run. */
     Optional<LiveRun> lookAtAll(String rootId) {
-        return of(rootId, ALL, instances -> read(rootId, instances, 0, ALL, null));
+        return inOneTransaction(rootId, ALL, instances -> live(progress(rootId, instances), 0, ALL, null));
     }
 
     /**
@@ -117,7 +81,7 @@ final class RunReader {
      * @return empty if there is no such run
      */
     Optional<FoundCommands> commands(String rootId, CommandQuery query, int atMost, long before) {
-        return of(
+        return inOneTransaction(
                 rootId,
                 1,
                 instances -> new FoundCommands(
@@ -125,7 +89,8 @@ final class RunReader {
                         evidence.count(rootId, query)));
     }
 
-    private <T> Optional<T> of(String rootId, int atMost, Function<List<HistoricProcessInstance>, T> read) {
+    private <T> Optional<T> inOneTransaction(
+            String rootId, int atMost, Function<List<HistoricProcessInstance>, T> read) {
         return Optional.ofNullable(oneConnection.execute(status -> {
             List<HistoricProcessInstance> instances = runs.instances(rootId, atMost);
             return instances.isEmpty() ? null : read.apply(instances);
@@ -136,72 +101,47 @@ final class RunReader {
         return Math.max(0, Math.min(commands, MOST_COMMANDS));
     }
 
-    private LiveRun read(
-            String rootId,
-            List<HistoricProcessInstance> instances,
-            int commands,
-            int entries,
-            @Nullable String wantedDrain) {
-        Facts facts = runs.facts(instances.get(0));
-        boolean on = facts.state() == State.running;
+    private RunProgress progress(String rootId, List<HistoricProcessInstance> instances) {
+        Facts run = runs.facts(instances.get(0));
         Visited visited = whereabouts.visited(rootId);
         List<String> drains = evidence.drains(rootId);
-        List<Instance> processes = instances(rootId, instances, visited, on);
-        List<OpenTask> tasks = on ? whereabouts.tasks(List.of(rootId)).getOrDefault(rootId, List.of()) : List.of();
-        List<Span> spans = whereabouts.spans(rootId);
-        Drain latest = drain(rootId, drains, null);
-        Optional<Drain> waitsFor = Optional.ofNullable(latest).filter(drain -> drain.isAtWork(spans));
-        List<NodeSeen> seen = nodes.duringOrRightAfter(facts);
-        Answer said = Answer.of(
-                        facts,
-                        tasks,
-                        processes.stream().anyMatch(each -> !each.incidents().isEmpty()),
-                        latest,
-                        spans,
-                        choices.ends(),
-                        now())
-                .because(on ? "" : runs.keptOnline(rootId));
-        Answer answer = on && work.waitsForTurn(rootId) ? said.waitingForTurn() : said;
-        return new LiveRun(
-                facts,
-                again.of(facts)
-                        .filter(next -> again.isLast(facts))
-                        .map(answer::followedBy)
-                        .orElseGet(() -> answer.next() == null || lastRuns.tells(facts) ? answer : answer.longAgo()),
-                seen,
-                on ? ahead(rootId, seen, waitsFor) : Map.of(),
-                processes,
-                tasks,
-                on ? aborts.whyNot(rootId).orElse(null) : null,
-                on ? work.trouble().orElse(null) : null,
-                kept.why(rootId, on).orElse(null),
-                wantedDrain == null ? latest : drain(rootId, drains, wantedDrain),
+        return new RunProgress(
+                rootId,
+                run,
+                visited::name,
+                whereabouts.instances(rootId, instances, visited, run.goesOn()),
+                run.goesOn() ? whereabouts.tasks(rootId) : List.of(),
+                whereabouts.spans(rootId),
                 drains,
-                evidence.commands(rootId, CommandQuery.ALL, commands, NEWEST, visited::name),
+                drain(rootId, drains, null));
+    }
+
+    private LiveRun live(RunProgress progress, int commands, int entries, @Nullable String wantedDrain) {
+        String rootId = progress.rootId();
+        Facts run = progress.run();
+        List<NodeSeen> sightings = nodes.duringOrRightAfter(run);
+        return new LiveRun(
+                run,
+                answers.of(progress),
+                sightings,
+                run.goesOn() ? nodes.workAhead(rootId, sightings, progress.awaitedDrain()) : Map.of(),
+                progress.instances(),
+                progress.tasks(),
+                obstacles.toAbort(run),
+                obstacles.toProgress(run),
+                obstacles.toFreeCluster(run),
+                wantedDrain == null ? progress.latestDrain() : drain(rootId, progress.drains(), wantedDrain),
+                progress.drains(),
+                evidence.commands(rootId, CommandQuery.ALL, commands, NEWEST, progress.labels()),
                 evidence.count(rootId, CommandQuery.ALL),
-                evidence.grid(rootId, visited::name),
-                spans,
+                evidence.grid(rootId, progress.labels()),
+                progress.spans(),
                 evidence.leftOut(rootId),
-                evidence.decisions(rootId, entries, visited::name),
+                evidence.decisions(rootId, entries, progress.labels()),
                 evidence.decisionCount(rootId),
-                reports.of(rootId).stream()
-                        .map(kept -> new Report(kept.number(), kept.at(), kept.title()))
-                        .toList(),
+                evidence.reports(rootId),
                 evidence.notes(rootId, entries),
                 evidence.noteCount(rootId));
-    }
-
-    private Map<String, String> ahead(String rootId, List<NodeSeen> seen, Optional<Drain> waitsFor) {
-        return plans.of(rootId)
-                .filter(plan -> plan.approvedBy() != null)
-                .map(plan -> NodesAhead.of(acts.of(plan), seen, waitsFor))
-                .orElse(Map.of());
-    }
-
-    /** Rounds down to ten seconds, because every change in a sentence sends onlookers a new event. */
-    private Instant now() {
-        long seconds = clock.instant().getEpochSecond();
-        return Instant.ofEpochSecond(seconds - seconds % 10);
     }
 
     private @Nullable Drain drain(String rootId, List<String> drains, @Nullable String wanted) {
@@ -210,33 +150,5 @@ final class RunReader {
         }
         String name = wanted != null && drains.contains(wanted) ? wanted : drains.get(drains.size() - 1);
         return evidence.drain(rootId, name, MOST_SAMPLES);
-    }
-
-    private List<Instance> instances(
-            String rootId, List<HistoricProcessInstance> instances, Visited visited, boolean on) {
-        Map<String, List<LiveRun.Flow>> flows = whereabouts.flows(rootId);
-        Map<String, List<LiveRun.Incident>> incidents =
-                on ? whereabouts.incidents(List.of(rootId)).getOrDefault(rootId, Map.of()) : Map.of();
-        Map<String, List<String>> nodes = evidence.actedOn(rootId);
-        return instances.stream()
-                .map(instance -> {
-                    Places places = visited.places().getOrDefault(instance.getId(), Places.NONE);
-                    return new Instance(
-                            instance.getId(),
-                            instance.getSuperProcessInstanceId(),
-                            visited.callers().get(instance.getId()),
-                            RunList.runbook(instance),
-                            instance.getStartTime().toInstant(),
-                            instance.getEndTime() == null
-                                    ? null
-                                    : instance.getEndTime().toInstant(),
-                            places.active(),
-                            places.finished(),
-                            places.cancelled(),
-                            flows.getOrDefault(instance.getId(), List.of()),
-                            incidents.getOrDefault(instance.getId(), List.of()),
-                            nodes.getOrDefault(instance.getId(), List.of()));
-                })
-                .toList();
     }
 }

@@ -3,6 +3,7 @@ package io.quiesce.runs;
 import io.quiesce.transcript.RefusedAttempts;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
+import java.util.Optional;
 import org.camunda.bpm.engine.IdentityService;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -15,7 +16,14 @@ import org.springframework.web.servlet.HandlerMapping;
 
 /** Tells programs why a request about runs is refused: JSON, in the shape of the engine's REST. */
 @RestControllerAdvice(
-        assignableTypes = {RunApi.class, RunDownloads.class, QuestionApi.class, NoticeApi.class, PowerFailureApi.class})
+        assignableTypes = {
+            RunApi.class,
+            RunControlApi.class,
+            RunDownloads.class,
+            QuestionApi.class,
+            NoticeApi.class,
+            PowerFailureApi.class
+        })
 final class RunRefusals {
 
     private final RefusedAttempts attempts;
@@ -34,16 +42,16 @@ final class RunRefusals {
     @ExceptionHandler
     ResponseEntity<Refusal> refused(RunRefused refused, HttpServletRequest request) {
         if (request.getMethod().equals("POST")) {
-            String run = runs.rootOf(asked(request)).orElse("");
-            attempts.keep(run, Visitor.of(identity).person(), refused.sentence());
+            attempts.keep(runInPath(request).orElse(""), Visitor.of(identity).person(), refused.sentence());
         }
         return refusal(refused.status(), refused.sentence());
     }
 
-    /** The id in the path of a request; empty if there is none. */
-    private static String asked(HttpServletRequest request) {
+    private Optional<String> runInPath(HttpServletRequest request) {
         Object variables = request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE);
-        return variables instanceof Map<?, ?> map && map.get("rootId") instanceof String id ? id : "";
+        return variables instanceof Map<?, ?> map && map.get("rootId") instanceof String id
+                ? runs.rootOf(id)
+                : Optional.empty();
     }
 
     @ExceptionHandler

@@ -76,21 +76,21 @@ final class RunsByWord {
 
     /** Returns the runs that have all the words, in the given order. The stream may query the database lazily. */
     Stream<String> having(List<Wanted> words, List<String> runs) {
-        List<String> left = runs;
+        List<String> candidates = runs;
         List<Wanted> frequent = new ArrayList<>();
         for (Wanted word : words) {
-            List<String> read = with(word);
+            List<String> read = runsWith(word);
             if (!word.isWhole() && read.size() > mostRead) {
                 frequent.add(word);
             } else {
-                Set<String> these = new HashSet<>(read);
-                left = left.stream().filter(these::contains).toList();
+                Set<String> matching = new HashSet<>(read);
+                candidates = candidates.stream().filter(matching::contains).toList();
             }
         }
-        return frequent.isEmpty() ? left.stream() : asked(frequent, left);
+        return frequent.isEmpty() ? candidates.stream() : filterInBatches(frequent, candidates);
     }
 
-    private List<String> with(Wanted word) {
+    private List<String> runsWith(Wanted word) {
         String bound = word.isWhole() ? "" : " fetch first " + (mostRead + 1) + " rows only";
         return jdbc.sql("select root_id from run_word where word >= ? and word < ?" + bound)
                 .params(word.from(), word.to())
@@ -98,28 +98,30 @@ final class RunsByWord {
                 .list();
     }
 
-    private Stream<String> asked(List<Wanted> words, List<String> runs) {
+    private Stream<String> filterInBatches(List<Wanted> words, List<String> runs) {
         return IntStream.iterate(0, from -> from < runs.size(), from -> from + ASKED_AT_ONCE)
                 .mapToObj(from -> runs.subList(from, Math.min(from + ASKED_AT_ONCE, runs.size())))
-                .flatMap(some -> those(some, words).stream());
+                .flatMap(batch -> filterBatch(batch, words).stream());
     }
 
-    private List<String> those(List<String> runs, List<Wanted> words) {
+    private List<String> filterBatch(List<String> runs, List<Wanted> words) {
         StringBuilder sql = new StringBuilder("select p.ID_ from ACT_HI_PROCINST p where p.ID_ in (:runs)");
         Map<String, Object> values = new HashMap<>(Map.of("runs", runs));
         for (Wanted word : words) {
             int number = values.size();
             // avoid "exists": PostgreSQL would read all runs that have the word, again for each batch
-            sql.append(" and (select 1 from run_word w where w.root_id = p.ID_ and w.word >= :from")
-                    .append(number)
-                    .append(" and w.word < :to")
-                    .append(number)
-                    .append(" fetch first 1 rows only) = 1");
+            sql.append(" and ")
+                    .append(
+                            """
+                            (select 1 from run_word w
+                            where w.root_id = p.ID_ and w.word >= :from%1$s and w.word < :to%1$s
+                            fetch first 1 rows only) = 1"""
+                                    .formatted(number));
             values.put("from" + number, word.from());
             values.put("to" + number, word.to());
         }
-        Set<String> these = new HashSet<>(
+        Set<String> matching = new HashSet<>(
                 jdbc.sql(sql.toString()).params(values).query(String.class).list());
-        return runs.stream().filter(these::contains).toList();
+        return runs.stream().filter(matching::contains).toList();
     }
 }

@@ -1,7 +1,6 @@
 package io.quiesce.runs;
 
 import java.time.Duration;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
@@ -21,9 +20,5 @@ record RunsSettings(@Nullable Duration keepFor) {
             throw new IllegalArgumentException(
                     "quiesce.runs.keep-for is %s, expected %s days or more".formatted(keepFor, LEAST.toDays()));
         }
-    }
-
-    Optional<Duration> kept() {
-        return Optional.ofNullable(keepFor);
     }
 }

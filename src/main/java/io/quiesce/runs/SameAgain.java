@@ -25,38 +25,40 @@ final class SameAgain {
     private final HistoryService history;
     private final IdentityService identity;
     private final RunSearch search;
-    private final SearchChoices choices;
+    private final SearchChoices startable;
 
     SameAgain(
             JdbcClient jdbc,
             HistoryService history,
             IdentityService identity,
             RunSearch search,
-            SearchChoices choices) {
+            SearchChoices startable) {
         this.jdbc = jdbc;
         this.history = history;
         this.identity = identity;
         this.search = search;
-        this.choices = choices;
+        this.startable = startable;
     }
 
     /** Returns the runbook if the run's plan was rejected and the runbook can still be started. */
     Optional<Next> of(Facts run) {
         String runbook = run.runbook().key();
-        return run.state() == State.ended
-                        && choices.ends().next(run).isEmpty()
-                        && isRejected(run.id())
-                        && choices.runbooks().stream()
-                                .anyMatch(each -> each.key().equals(runbook))
-                ? Optional.of(new Next(runbook, NAME, PURPOSE))
-                : Optional.empty();
+        boolean repeatable = run.state() == State.ended
+                && startable.ends().next(run).isEmpty()
+                && isRejected(run.id())
+                && startable.runbooks().stream().anyMatch(each -> each.key().equals(runbook));
+        return repeatable ? Optional.of(new Next(runbook, NAME, PURPOSE)) : Optional.empty();
     }
 
     /** Whether every answer to the plan was a rejection. False for a run that a power failure started. */
     private boolean isRejected(String rootId) {
         List<String> answers = jdbc.sql(
-                        "select choice from decision where root_id = :run and task = 'Task_ApprovePlan'"
-                                + " and not exists (select 1 from power_failure_run f where f.root_id = :run and f.begun_by_it)")
+                        """
+                        select choice
+                        from decision
+                        where root_id = :run and task = 'Task_ApprovePlan'
+                            and not exists (select 1 from power_failure_run f where f.root_id = :run and
+                            f.begun_by_it)""")
                 .param("run", rootId)
                 .query(String.class)
                 .list();

@@ -1,7 +1,5 @@
 package io.quiesce.runs;
 
-import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.Node;
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.files.FileText;
@@ -27,19 +25,17 @@ import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.springframework.stereotype.Component;
 
-/** Supplies the choices of the search form: runbooks, their ends, clusters and nodes. Thread-safe. */
+/** Reads the runbooks that people can start, and their ends, from the deployed diagrams. Thread-safe. */
 @Component
 final class SearchChoices {
 
-    private final Inventory inventory;
     private final RepositoryService repository;
     private final IdentityService identity;
 
     /** Caches runbooks by definition id. A definition never changes. */
-    private final Map<String, Runbook> read = new ConcurrentHashMap<>();
+    private final Map<String, Runbook> byDefinition = new ConcurrentHashMap<>();
 
-    SearchChoices(Inventory inventory, RepositoryService repository, IdentityService identity) {
-        this.inventory = inventory;
+    SearchChoices(RepositoryService repository, IdentityService identity) {
         this.repository = repository;
         this.identity = identity;
     }
@@ -55,11 +51,6 @@ final class SearchChoices {
 
         Runbook {
             ends = List.copyOf(ends);
-        }
-
-        /** Creates a runbook that also makes sense while all nodes are off. */
-        Runbook(String key, String name, String purpose, List<End> ends) {
-            this(key, name, purpose, ends, false);
         }
     }
 
@@ -81,19 +72,19 @@ final class SearchChoices {
 
     /** Returns the runbooks that can be started in Tasklist, sorted by name. */
     List<Runbook> runbooks() {
-        return Visitor.bypassingRights(
-                identity,
-                () ->
-                        repository
-                                .createProcessDefinitionQuery()
-                                .withoutTenantId()
-                                .latestVersion()
-                                .startableInTasklist()
-                                .list()
-                                .stream()
-                                .map(definition -> read.computeIfAbsent(definition.getId(), any -> runbook(definition)))
-                                .sorted(Comparator.comparing(Runbook::name))
-                                .toList());
+        return Visitor.bypassingRights(identity, () -> definitions().stream()
+                .map(definition -> byDefinition.computeIfAbsent(definition.getId(), any -> runbook(definition)))
+                .sorted(Comparator.comparing(Runbook::name))
+                .toList());
+    }
+
+    private List<ProcessDefinition> definitions() {
+        return repository
+                .createProcessDefinitionQuery()
+                .withoutTenantId()
+                .latestVersion()
+                .startableInTasklist()
+                .list();
     }
 
     /** The ends of all runbooks, as the latest versions of their diagrams describe them. */
@@ -199,18 +190,5 @@ final class SearchChoices {
         } catch (IOException e) {
             throw new UncheckedIOException("the diagram " + definition.getId() + " cannot be read", e);
         }
-    }
-
-    List<String> clusters() {
-        return inventory.clusters().stream().map(cluster -> cluster.name()).toList();
-    }
-
-    /** The nodes of all clusters, each name once. */
-    List<String> nodes() {
-        return inventory.clusters().stream()
-                .flatMap(cluster -> cluster.nodes().stream())
-                .map(Node::name)
-                .distinct()
-                .toList();
     }
 }

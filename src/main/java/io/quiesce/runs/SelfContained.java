@@ -1,10 +1,9 @@
 package io.quiesce.runs;
 
+import io.quiesce.basics.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -56,9 +55,9 @@ record SelfContained(List<String> libraries, String script, String style, String
                 .map(SelfContained::asset)
                 .collect(Collectors.joining("\n"));
         String policy = "default-src 'none'; img-src data:; base-uri 'none'; form-action 'none'; style-src "
-                + allowed(style) + "; script-src "
+                + policyHash(style) + "; script-src "
                 + Stream.concat(libraries.stream(), Stream.of(script))
-                        .map(SelfContained::allowed)
+                        .map(SelfContained::policyHash)
                         .collect(Collectors.joining(" "));
         return new SelfContained(libraries, script, style, policy);
     }
@@ -93,12 +92,8 @@ record SelfContained(List<String> libraries, String script, String style, String
         }
     }
 
-    private static String allowed(String text) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return "'sha256-" + Base64.getEncoder().encodeToString(digest) + "'";
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+    private static String policyHash(String text) {
+        byte[] digest = Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
+        return "'sha256-" + Base64.getEncoder().encodeToString(digest) + "'";
     }
 }

@@ -23,12 +23,12 @@ final class ShownTables {
 
     private ShownTables() {}
 
-    /** @param kept the data stored with a decision; returned unchanged if an earlier release stored no columns */
-    static JsonNode asInForm(JsonNode kept) {
-        if (!(kept instanceof ObjectNode) || !kept.path(TABLES).isArray()) {
-            return kept;
+    /** @param stored the data stored with a decision; returned unchanged if an earlier release stored no columns */
+    static JsonNode asInForm(JsonNode stored) {
+        if (!(stored instanceof ObjectNode) || !stored.path(TABLES).isArray()) {
+            return stored;
         }
-        ObjectNode shown = kept.deepCopy();
+        ObjectNode shown = stored.deepCopy();
         Map<String, List<JsonNode>> columns = new LinkedHashMap<>();
         shown.remove(TABLES)
                 .forEach(table -> columns.computeIfAbsent(table.path("rows").asText(), rows -> new ArrayList<>())
@@ -48,7 +48,7 @@ final class ShownTables {
     /** If a form has several tables for the same rows, picks the first whose columns all have values. */
     private static JsonNode columns(ArrayNode rows, List<JsonNode> choices) {
         return choices.stream()
-                .filter(columns -> each(columns).allMatch(column -> each(rows)
+                .filter(columns -> elements(columns).allMatch(column -> elements(rows)
                         .anyMatch(row -> row.hasNonNull(column.path("key").asText()))))
                 .findFirst()
                 .orElse(choices.get(0));
@@ -58,7 +58,7 @@ final class ShownTables {
         ArrayNode shown = JsonNodeFactory.instance.arrayNode();
         for (JsonNode row : rows) {
             ObjectNode cells = shown.addObject();
-            each(columns)
+            elements(columns)
                     .forEach(column -> cells.set(
                             column.path("label").asText(),
                             Objects.requireNonNullElse(
@@ -67,7 +67,7 @@ final class ShownTables {
         return shown;
     }
 
-    private static Stream<JsonNode> each(JsonNode list) {
+    private static Stream<JsonNode> elements(JsonNode list) {
         return StreamSupport.stream(list.spliterator(), false);
     }
 }

@@ -19,4 +19,9 @@ enum Tone {
     public String word() {
         return word;
     }
+
+    /** Whether the run reached its goal, with or without remarks. */
+    boolean isDone() {
+        return this == good || this == remarks;
+    }
 }

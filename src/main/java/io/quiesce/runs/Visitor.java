@@ -2,13 +2,12 @@ package io.quiesce.runs;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.authorization.Groups;
 import org.camunda.bpm.engine.impl.identity.Authentication;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The person behind a request.
@@ -21,7 +20,7 @@ record Visitor(String person, Set<String> groups) {
     private static final Set<String> LOOK =
             Set.of("operator", "approver", "auditor", "administrator", Groups.CAMUNDA_ADMIN);
     private static final Set<String> DEPLOY = Set.of("editor", "administrator", Groups.CAMUNDA_ADMIN);
-    private static final Set<String> ABORT = Set.of("operator", "administrator", Groups.CAMUNDA_ADMIN);
+    private static final Set<String> OPERATE = Set.of("operator", "administrator", Groups.CAMUNDA_ADMIN);
 
     private static final Set<String> ADMINISTER = Set.of("administrator", Groups.CAMUNDA_ADMIN);
 
@@ -34,7 +33,7 @@ record Visitor(String person, Set<String> groups) {
         Authentication now = identity.getCurrentAuthentication();
         return now == null || now.getUserId() == null
                 ? new Visitor("", Set.of())
-                : new Visitor(now.getUserId(), Set.copyOf(orEmpty(now.getGroupIds())));
+                : new Visitor(now.getUserId(), Set.copyOf(Objects.requireNonNullElse(now.getGroupIds(), List.of())));
     }
 
     /** Whether the person may look at runs. */
@@ -55,7 +54,7 @@ record Visitor(String person, Set<String> groups) {
     }
 
     boolean mayAbort() {
-        return isOneOf(ABORT);
+        return isOneOf(OPERATE);
     }
 
     /** Whether the person may answer the questions of runs. */
@@ -65,7 +64,7 @@ record Visitor(String person, Set<String> groups) {
 
     /** Whether the person may start runbooks. */
     public boolean mayStart() {
-        return isOneOf(ABORT);
+        return isOneOf(OPERATE);
     }
 
     /** Whether the person, or the daemon of a power supply, may say that the power fails. */
@@ -92,9 +91,5 @@ record Visitor(String person, Set<String> groups) {
         } finally {
             identity.setAuthentication(before.getUserId(), before.getGroupIds(), before.getTenantIds());
         }
-    }
-
-    private static List<String> orEmpty(@Nullable List<String> groups) {
-        return Optional.ofNullable(groups).orElse(List.of());
     }
 }

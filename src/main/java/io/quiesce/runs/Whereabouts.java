@@ -2,6 +2,7 @@ package io.quiesce.runs;
 
 import io.quiesce.runs.LiveRun.Flow;
 import io.quiesce.runs.LiveRun.Incident;
+import io.quiesce.runs.LiveRun.Instance;
 import io.quiesce.runs.LiveRun.Kind;
 import io.quiesce.runs.LiveRun.OpenTask;
 import io.quiesce.runs.LiveRun.Span;
@@ -13,7 +14,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import org.camunda.bpm.engine.history.HistoricProcessInstance;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -35,6 +39,38 @@ final class Whereabouts {
     /** An activity that ran more often is merged into one span. A drain samples hundreds of times. */
     private static final int MOST_SPANS_EACH = 20;
 
+    /** End events never count as cancelled. Catching an escalation cancels one, but the run did reach it. */
+    private static final String VISITS =
+            """
+            select PROC_INST_ID_, ACT_ID_, coalesce(ACT_NAME_, ''), ACT_TYPE_, CALL_PROC_INST_ID_,
+                sum(case when END_TIME_ is null then 1 else 0 end),
+                sum(case when ACT_INST_STATE_ = 2 and ACT_TYPE_ not like '%EndEvent' then 1 else 0 end), count(*)
+            from ACT_HI_ACTINST
+            where ROOT_PROC_INST_ID_ = :root
+            group by PROC_INST_ID_, ACT_ID_, ACT_NAME_, ACT_TYPE_, CALL_PROC_INST_ID_
+            order by min(START_TIME_)""";
+
+    private static final String SPANS =
+            """
+            select PROC_INST_ID_, ACT_ID_, max(coalesce(ACT_NAME_, ACT_ID_)), ACT_TYPE_, min(START_TIME_),
+                max(END_TIME_), count(*), count(END_TIME_), sum(case when ACT_INST_STATE_ = 2 then 1 else 0 end),
+                coalesce(sum(DURATION_), 0)
+            from (select A.*, count(*) over (partition by PROC_INST_ID_, ACT_ID_) as TIMES_
+                from ACT_HI_ACTINST A
+                where ROOT_PROC_INST_ID_ = :root and ACT_TYPE_ in ('serviceTask', 'userTask', 'callActivity')) V
+            group by PROC_INST_ID_, ACT_ID_, ACT_TYPE_, case when TIMES_ <= %s then ID_ else '' end
+            order by min(START_TIME_)"""
+                    .formatted(MOST_SPANS_EACH);
+
+    private static final String OPEN_TASKS =
+            """
+            select T.ID_, T.PROC_INST_ID_, T.TASK_DEF_KEY_,
+                coalesce(T.NAME_, T.TASK_DEF_KEY_) as LABEL, T.CREATE_TIME_, T.ASSIGNEE_, L.GROUP_ID_
+            from ACT_RU_TASK T join ACT_RU_EXECUTION E on E.ID_ = T.PROC_INST_ID_
+            left join ACT_RU_IDENTITYLINK L on L.TASK_ID_ = T.ID_ and L.TYPE_ = 'candidate' and L.GROUP_ID_ is not null
+            where E.ROOT_PROC_INST_ID_ in (:roots)
+            order by T.CREATE_TIME_, T.ID_, L.GROUP_ID_""";
+
     private final JdbcClient jdbc;
 
     Whereabouts(JdbcClient jdbc) {
@@ -47,18 +83,18 @@ final class Whereabouts {
      * @param called the instance that it called; null for everything but a call activity
      */
     private record Visit(
-            String instance,
-            String id,
-            String name,
-            String type,
-            @Nullable String called,
-            long open,
-            long cancelled,
-            long times) {
+            String instance, String id, String name, String type, @Nullable String called, long open, long completed) {
 
         /** False for containers such as sub-processes. Their tokens are shown at the activities inside. */
         boolean isPlace() {
             return !type.equals("subProcess") && !type.equals("transaction") && !id.endsWith("#multiInstanceBody");
+        }
+    }
+
+    private record ExecutionCount(long open, long completed) {
+
+        ExecutionCount plus(ExecutionCount other) {
+            return new ExecutionCount(open + other.open, completed + other.completed);
         }
     }
 
@@ -83,20 +119,10 @@ final class Whereabouts {
     }
 
     Visited visited(String rootId) {
-        List<Visit> visits = jdbc.sql("select PROC_INST_ID_, ACT_ID_, coalesce(ACT_NAME_, ''), ACT_TYPE_,"
-                        + " CALL_PROC_INST_ID_, sum(case when END_TIME_ is null then 1 else 0 end),"
-                        // catching an escalation cancels the end event, but the run did reach it
-                        + " sum(case when ACT_INST_STATE_ = 2 and ACT_TYPE_ not like '%EndEvent' then 1 else 0 end), count(*)"
-                        + " from ACT_HI_ACTINST"
-                        + " where ROOT_PROC_INST_ID_ = :root"
-                        + " group by PROC_INST_ID_, ACT_ID_, ACT_NAME_, ACT_TYPE_, CALL_PROC_INST_ID_"
-                        + " order by min(START_TIME_)")
-                .param("root", rootId)
-                .query(Whereabouts::visit)
-                .list();
+        List<Visit> visits =
+                jdbc.sql(VISITS).param("root", rootId).query(Whereabouts::visit).list();
         Map<String, String> callers = new HashMap<>();
         Map<String, String> names = new HashMap<>();
-        Map<String, Map<String, long[]>> tallies = new LinkedHashMap<>();
         for (Visit visit : visits) {
             if (visit.called() != null) {
                 callers.put(visit.called(), visit.id());
@@ -104,38 +130,75 @@ final class Whereabouts {
             if (!visit.name().isBlank()) {
                 names.put(visit.id(), visit.name());
             }
-            if (visit.isPlace()) {
-                long[] tally = tallies.computeIfAbsent(visit.instance(), id -> new LinkedHashMap<>())
-                        .computeIfAbsent(visit.id(), id -> new long[2]);
-                tally[0] += visit.open();
-                tally[1] += visit.times() - visit.open() - visit.cancelled();
-            }
         }
-        queued(rootId)
-                .forEach((instance, ids) ->
-                        ids.forEach(id -> tallies.computeIfAbsent(instance, key -> new LinkedHashMap<>())
-                                .computeIfAbsent(id, key -> new long[2])[0]++));
-        Map<String, Places> places = new HashMap<>();
-        tallies.forEach((instance, tally) -> places.put(instance, places(tally)));
-        return new Visited(places, callers, names);
+        return new Visited(placesByInstance(visits, queued(rootId)), callers, names);
     }
 
-    private static Places places(Map<String, long[]> tallies) {
-        List<String> active = new ArrayList<>();
-        List<String> finished = new ArrayList<>();
-        List<String> cancelled = new ArrayList<>();
-        tallies.forEach((id, tally) -> {
-            if (tally[0] > 0) {
-                active.add(id);
+    private static Map<String, Places> placesByInstance(List<Visit> visits, Map<String, List<String>> queued) {
+        Map<String, Map<String, ExecutionCount>> counts = new HashMap<>();
+        for (Visit visit : visits) {
+            if (visit.isPlace()) {
+                counts.computeIfAbsent(visit.instance(), any -> new LinkedHashMap<>())
+                        .merge(visit.id(), new ExecutionCount(visit.open(), visit.completed()), ExecutionCount::plus);
             }
-            if (tally[1] > 0) {
-                finished.add(id);
-            }
-            if (tally[0] == 0 && tally[1] == 0) {
-                cancelled.add(id);
-            }
+        }
+        queued.forEach((instance, steps) -> {
+            Map<String, ExecutionCount> ofInstance = counts.computeIfAbsent(instance, any -> new LinkedHashMap<>());
+            steps.forEach(step -> ofInstance.merge(step, new ExecutionCount(1, 0), ExecutionCount::plus));
         });
-        return new Places(active, finished, cancelled);
+        Map<String, Places> places = new HashMap<>();
+        counts.forEach((instance, ofInstance) -> places.put(
+                instance,
+                new Places(
+                        activities(ofInstance, count -> count.open() > 0),
+                        activities(ofInstance, count -> count.completed() > 0),
+                        activities(ofInstance, count -> count.open() == 0 && count.completed() == 0))));
+        return places;
+    }
+
+    private static List<String> activities(Map<String, ExecutionCount> counts, Predicate<ExecutionCount> wanted) {
+        return counts.entrySet().stream()
+                .filter(entry -> wanted.test(entry.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Adds to each process instance its position in the diagram, its incidents and the nodes it acted on. */
+    List<Instance> instances(String rootId, List<HistoricProcessInstance> history, Visited visited, boolean goesOn) {
+        Map<String, List<Flow>> flows = flows(rootId);
+        Map<String, List<Incident>> incidents = goesOn ? incidents(rootId) : Map.of();
+        Map<String, List<String>> nodes = nodesActedOn(rootId);
+        List<Instance> instances = new ArrayList<>();
+        for (HistoricProcessInstance instance : history) {
+            String id = instance.getId();
+            Places places = visited.places().getOrDefault(id, Places.NONE);
+            instances.add(new Instance(
+                    id,
+                    instance.getSuperProcessInstanceId(),
+                    visited.callers().get(id),
+                    RunList.runbook(instance),
+                    instance.getStartTime().toInstant(),
+                    instance.getEndTime() == null ? null : instance.getEndTime().toInstant(),
+                    places.active(),
+                    places.finished(),
+                    places.cancelled(),
+                    flows.getOrDefault(id, List.of()),
+                    incidents.getOrDefault(id, List.of()),
+                    nodes.getOrDefault(id, List.of())));
+        }
+        return instances;
+    }
+
+    /** Maps each process instance's id to the nodes it acted on. Instances that only read have no entry. */
+    private Map<String, List<String>> nodesActedOn(String rootId) {
+        return byInstance(
+                rootId,
+                """
+                select w.instance_id, c.node from command c join work w on w.id = c.work_id
+                where c.root_id = :root and %s
+                group by w.instance_id, c.node order by min(c.no)"""
+                        .formatted(Evidence.ACTS),
+                (row, index) -> row.getString(2));
     }
 
     private static Visit visit(ResultSet row, int index) throws SQLException {
@@ -146,22 +209,27 @@ final class Whereabouts {
                 row.getString(4),
                 row.getString(5),
                 row.getLong(6),
-                row.getLong(7),
-                row.getLong(8));
+                row.getLong(8) - row.getLong(6) - row.getLong(7));
     }
 
     /** Steps that a job is about to begin: history does not know them yet. */
     private Map<String, List<String>> queued(String rootId) {
-        Map<String, List<String>> queued = new HashMap<>();
-        jdbc.sql("select J.PROCESS_INSTANCE_ID_, D.ACT_ID_ from ACT_RU_JOB J"
-                        + " join ACT_RU_JOBDEF D on D.ID_ = J.JOB_DEF_ID_ where J.HANDLER_TYPE_ = 'async-continuation'"
-                        + " and J.PROCESS_INSTANCE_ID_ in " + INSTANCES)
-                .param("root", rootId)
-                .query(row -> {
-                    queued.computeIfAbsent(row.getString(1), id -> new ArrayList<>())
-                            .add(row.getString(2).replace("#multiInstanceBody", ""));
-                });
-        return queued;
+        return byInstance(
+                rootId,
+                """
+                select J.PROCESS_INSTANCE_ID_, D.ACT_ID_ from ACT_RU_JOB J join ACT_RU_JOBDEF D on D.ID_ = J.JOB_DEF_ID_
+                where J.HANDLER_TYPE_ = 'async-continuation' and J.PROCESS_INSTANCE_ID_ in %s"""
+                        .formatted(INSTANCES),
+                (row, index) -> row.getString(2).replace("#multiInstanceBody", ""));
+    }
+
+    /** Groups the rows of a query by their first column, the id of a process instance. */
+    private <T> Map<String, List<T>> byInstance(String rootId, String sql, RowMapper<T> mapper) {
+        Map<String, List<T>> groups = new HashMap<>();
+        jdbc.sql(sql).param("root", rootId).query(row -> {
+            groups.computeIfAbsent(row.getString(1), any -> new ArrayList<>()).add(mapper.mapRow(row, row.getRow()));
+        });
+        return groups;
     }
 
     /** Returns a run's jobs that have no retries left. The query API misses some, which lack the root id. */
@@ -173,31 +241,18 @@ final class Whereabouts {
     }
 
     /** The sequence flows taken, by process instance. */
-    Map<String, List<Flow>> flows(String rootId) {
-        Map<String, List<Flow>> flows = new HashMap<>();
-        jdbc.sql("select instance_id, flow, count(*) from path where root_id = :root group by instance_id, flow"
-                        + " order by min(no)")
-                .param("root", rootId)
-                .query(row -> {
-                    flows.computeIfAbsent(row.getString(1), id -> new ArrayList<>())
-                            .add(new Flow(row.getString(2), row.getLong(3)));
-                });
-        return flows;
+    private Map<String, List<Flow>> flows(String rootId) {
+        return byInstance(
+                rootId,
+                """
+                select instance_id, flow, count(*) from path where root_id = :root
+                group by instance_id, flow order by min(no)""",
+                (row, index) -> new Flow(row.getString(2), row.getLong(3)));
     }
 
     /** Returns the periods in which steps, tasks and called processes were active, ordered by start. */
     List<Span> spans(String rootId) {
-        return jdbc.sql("select PROC_INST_ID_, ACT_ID_, max(coalesce(ACT_NAME_, ACT_ID_)), ACT_TYPE_, min(START_TIME_),"
-                        + " max(END_TIME_), count(*), count(END_TIME_), sum(case when ACT_INST_STATE_ = 2 then 1 else 0 end),"
-                        + " coalesce(sum(DURATION_), 0) from (select A.*, count(*) over (partition by PROC_INST_ID_, ACT_ID_) as TIMES_"
-                        + " from ACT_HI_ACTINST A where ROOT_PROC_INST_ID_ = :root"
-                        + " and ACT_TYPE_ in ('serviceTask', 'userTask', 'callActivity')) V"
-                        + " group by PROC_INST_ID_, ACT_ID_, ACT_TYPE_,"
-                        + " case when TIMES_ <= " + MOST_SPANS_EACH + " then ID_ else '' end"
-                        + " order by min(START_TIME_)")
-                .param("root", rootId)
-                .query(Whereabouts::span)
-                .list();
+        return jdbc.sql(SPANS).param("root", rootId).query(Whereabouts::span).list();
     }
 
     private static Span span(ResultSet row, int index) throws SQLException {
@@ -221,8 +276,11 @@ final class Whereabouts {
 
     /** Whether the run's own process waits for a message just now. */
     boolean waitsFor(String message, String rootId) {
-        return jdbc.sql("select count(*) from ACT_RU_EVENT_SUBSCR where PROC_INST_ID_ = :root"
-                                + " and EVENT_TYPE_ = 'message' and EVENT_NAME_ = :name")
+        return jdbc.sql(
+                                """
+                                select count(*)
+                                from ACT_RU_EVENT_SUBSCR
+                                where PROC_INST_ID_ = :root and EVENT_TYPE_ = 'message' and EVENT_NAME_ = :name""")
                         .param("root", rootId)
                         .param("name", message)
                         .query(Long.class)
@@ -232,66 +290,56 @@ final class Whereabouts {
 
     /** Whether the run's abort handler has started. */
     boolean isAborting(String rootId) {
-        return jdbc.sql("select count(*) from ACT_HI_ACTINST where PROC_INST_ID_ = :root"
-                                + " and ACT_TYPE_ = 'messageStartEvent' and PARENT_ACT_INST_ID_ <> :root")
+        return jdbc.sql(
+                                """
+                                select count(*)
+                                from ACT_HI_ACTINST
+                                where PROC_INST_ID_ = :root and ACT_TYPE_ = 'messageStartEvent'
+                                    and PARENT_ACT_INST_ID_ <> :root""")
                         .param("root", rootId)
                         .query(Long.class)
                         .single()
                 > 0;
     }
 
-    /** Returns the latest incidents by run and process instance, without their copies in calling processes. */
-    Map<String, Map<String, List<Incident>>> incidents(Collection<String> rootIds) {
-        Map<String, Map<String, List<Incident>>> incidents = new HashMap<>();
-        if (rootIds.isEmpty()) {
-            return incidents;
-        }
-        jdbc.sql("select E.ROOT_PROC_INST_ID_, I.PROC_INST_ID_, coalesce(I.FAILED_ACTIVITY_ID_, I.ACTIVITY_ID_, ''),"
-                        + " I.INCIDENT_TYPE_, coalesce(I.INCIDENT_MSG_, ''), I.INCIDENT_TIMESTAMP_ from ACT_RU_INCIDENT I"
-                        + " join ACT_RU_EXECUTION E on E.ID_ = I.PROC_INST_ID_"
-                        + " where (I.CAUSE_INCIDENT_ID_ is null or I.CAUSE_INCIDENT_ID_ = I.ID_)"
-                        + " and E.ROOT_PROC_INST_ID_ in (:roots)"
-                        + " order by I.INCIDENT_TIMESTAMP_ desc fetch first " + MOST_INCIDENTS + " rows only")
-                .param("roots", rootIds)
-                .query(row -> {
-                    incidents
-                            .computeIfAbsent(row.getString(1), root -> new HashMap<>())
-                            .computeIfAbsent(row.getString(2), instance -> new ArrayList<>())
-                            .add(new Incident(
-                                    row.getString(3).replace("#multiInstanceBody", ""),
-                                    row.getString(4),
-                                    row.getString(5),
-                                    row.getTimestamp(6).toInstant()));
-                });
-        return incidents;
+    /** Returns the latest incidents by process instance, without their copies in calling processes. */
+    private Map<String, List<Incident>> incidents(String rootId) {
+        return byInstance(
+                rootId,
+                """
+                select I.PROC_INST_ID_, coalesce(I.FAILED_ACTIVITY_ID_, I.ACTIVITY_ID_, ''), I.INCIDENT_TYPE_,
+                    coalesce(I.INCIDENT_MSG_, ''), I.INCIDENT_TIMESTAMP_
+                from ACT_RU_INCIDENT I join ACT_RU_EXECUTION E on E.ID_ = I.PROC_INST_ID_
+                where (I.CAUSE_INCIDENT_ID_ is null or I.CAUSE_INCIDENT_ID_ = I.ID_) and E.ROOT_PROC_INST_ID_ = :root
+                order by I.INCIDENT_TIMESTAMP_ desc fetch first %s rows only"""
+                        .formatted(MOST_INCIDENTS),
+                (row, index) -> new Incident(
+                        row.getString(2).replace("#multiInstanceBody", ""),
+                        row.getString(3),
+                        row.getString(4),
+                        row.getTimestamp(5).toInstant()));
     }
 
-    /** The user tasks that wait for a person, by run, the oldest first. */
-    Map<String, List<OpenTask>> tasks(Collection<String> rootIds) {
-        Map<String, Map<String, OpenTask>> tasks = new HashMap<>();
+    /** The user tasks that wait for a person, the oldest first. */
+    List<OpenTask> tasks(String rootId) {
+        return List.copyOf(tasksById(List.of(rootId)).values());
+    }
+
+    Map<String, OpenTask> tasksById(Collection<String> rootIds) {
         if (rootIds.isEmpty()) {
             return Map.of();
         }
-        jdbc.sql("select E.ROOT_PROC_INST_ID_ as RUN, T.ID_, T.PROC_INST_ID_, T.TASK_DEF_KEY_,"
-                        + " coalesce(T.NAME_, T.TASK_DEF_KEY_) as LABEL, T.CREATE_TIME_, T.ASSIGNEE_, L.GROUP_ID_"
-                        + " from ACT_RU_TASK T join ACT_RU_EXECUTION E on E.ID_ = T.PROC_INST_ID_"
-                        + " left join ACT_RU_IDENTITYLINK L on L.TASK_ID_ = T.ID_ and L.TYPE_ = 'candidate'"
-                        + " and L.GROUP_ID_ is not null where E.ROOT_PROC_INST_ID_ in (:roots)"
-                        + " order by T.CREATE_TIME_, T.ID_, L.GROUP_ID_")
-                .param("roots", rootIds)
-                .query(row -> {
-                    Map<String, OpenTask> ofRun =
-                            tasks.computeIfAbsent(row.getString("RUN"), run -> new LinkedHashMap<>());
-                    OpenTask task = ofRun.get(row.getString("ID_"));
-                    List<String> groups = new ArrayList<>(task == null ? List.of() : task.groups());
-                    if (row.getString("GROUP_ID_") != null) {
-                        groups.add(row.getString("GROUP_ID_"));
-                    }
-                    ofRun.put(row.getString("ID_"), task(row, groups));
-                });
-        Map<String, List<OpenTask>> byRun = new HashMap<>();
-        tasks.forEach((run, ofRun) -> byRun.put(run, List.copyOf(ofRun.values())));
-        return byRun;
+        Map<String, OpenTask> tasks = new LinkedHashMap<>();
+        // a task has one row for each of its groups
+        jdbc.sql(OPEN_TASKS).param("roots", rootIds).query(row -> {
+            OpenTask task = tasks.get(row.getString("ID_"));
+            List<String> groups = new ArrayList<>(task == null ? List.of() : task.groups());
+            if (row.getString("GROUP_ID_") != null) {
+                groups.add(row.getString("GROUP_ID_"));
+            }
+            tasks.put(row.getString("ID_"), task(row, groups));
+        });
+        return tasks;
     }
 
     private static OpenTask task(ResultSet row, List<String> groups) throws SQLException {

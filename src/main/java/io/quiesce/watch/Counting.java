@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Objects;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -77,11 +78,7 @@ final class Counting {
     }
 
     Counts now() {
-        Counts counts = oneConnection.execute(status -> count(clock.instant()));
-        if (counts == null) {
-            throw new IllegalStateException("nothing was counted");
-        }
-        return counts;
+        return Objects.requireNonNull(oneConnection.execute(status -> count(clock.instant())));
     }
 
     private Counts count(Instant now) {

@@ -88,7 +88,7 @@ final class Figures implements MultiCollector {
     private GaugeSnapshot runs(List<Runs> runs) {
         Map<Labels, Long> numbers = runs.stream()
                 .collect(Collectors.groupingBy(
-                        run -> Labels.of("runbook", run.runbook(), "cluster", known(run.cluster())),
+                        run -> Labels.of("runbook", run.runbook(), "cluster", clusterLabel(run.cluster())),
                         Collectors.summingLong(Runs::number)));
         return gauges("quiesce_runs", "Runs in progress.", numbers);
     }
@@ -115,7 +115,7 @@ final class Figures implements MultiCollector {
     private GaugeSnapshot drains(List<Left> drains) {
         Map<Labels, Long> numbers = drains.stream()
                 .collect(Collectors.groupingBy(
-                        left -> Labels.of("cluster", known(left.cluster()), "unit", left.unit()),
+                        left -> Labels.of("cluster", clusterLabel(left.cluster()), "unit", left.unit()),
                         Collectors.summingLong(Left::number)));
         return gauges("quiesce_drain_left", "What is left of the drains in progress.", numbers);
     }
@@ -124,7 +124,7 @@ final class Figures implements MultiCollector {
         return Labels.of("group", questions.group().isEmpty() ? NONE : questions.group());
     }
 
-    private String known(String cluster) {
+    private String clusterLabel(String cluster) {
         return inventory.cluster(cluster).isPresent() ? cluster : OTHER;
     }
 

@@ -44,8 +44,9 @@ class AnswerTest {
                                     Optional.empty(),
                                     Optional.empty(),
                                     Optional.empty(),
-                                    Optional.empty()))),
-            new Runbook("x-up", "Restart", "Brings it back.", List.of())));
+                                    Optional.empty())),
+                    false),
+            new Runbook("x-up", "Restart", "Brings it back.", List.of(), false)));
 
     private static Facts run(State state, @Nullable String outcome, String ending, List<Debt> owed) {
         return new Facts(

@@ -26,10 +26,10 @@ class ClusterNowTest {
     private static final Instant THEN = Instant.parse("2026-03-14T03:00:00Z");
 
     private static final List<Runbook> RUNBOOKS = List.of(
-            new Runbook("x-check", "Check", "", List.of()),
+            new Runbook("x-check", "Check", "", List.of(), false),
             new Runbook("x-down", "Shut down", "", List.of(), true),
-            new Runbook("x-up", "Restart", "", List.of()),
-            new Runbook("y-up", "Of another storage", "", List.of()));
+            new Runbook("x-up", "Restart", "", List.of(), false),
+            new Runbook("y-up", "Of another storage", "", List.of(), false));
 
     private static Map<String, String> notNow(@Nullable Facts last, Tone tone, NodePresence... nodes) {
         return notNow(THEN, last, tone, nodes);
@@ -74,7 +74,7 @@ class ClusterNowTest {
     }
 
     @Test
-    void aRestartIsOfferedWhereNoNodeIsOffSinceItStartsVirtualMachinesToo() {
+    void aRestartIsOfferedWithAllNodesOnToStartVirtualMachines() {
         assertThat(notNow(NodePresence.UP, NodePresence.UP)).containsEntry("Restart", "");
     }
 
@@ -101,7 +101,7 @@ class ClusterNowTest {
     }
 
     @Test
-    void whatARunHasShutDownIsNotShutDownAgainAlthoughItsBackendStaysOn() {
+    void aClusterIsNotShutDownAgainAlthoughItsBackendStaysOn() {
         assertThat(notNow(shutdown(""), Tone.good, NodePresence.UP, NodePresence.DOWN))
                 .isEqualTo(Map.of("Check", "", "Shut down", "Environment is off", "Restart", ""));
     }

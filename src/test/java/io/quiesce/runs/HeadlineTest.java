@@ -73,7 +73,7 @@ class HeadlineTest {
         thirty[7] = NodePresence.DOWN;
         ClusterNow cluster = cluster(null, thirty);
 
-        assertThat(cluster.named()).extracting(NodeSeen::name).containsExactly("n8");
+        assertThat(cluster.namedNodes()).extracting(NodeSeen::name).containsExactly("n8");
         assertThat(cluster.othersOn()).isEqualTo(29);
         assertThat(cluster.othersNotOn()).isZero();
     }
@@ -85,7 +85,7 @@ class HeadlineTest {
         thirty[7] = NodePresence.UP;
         ClusterNow cluster = cluster(null, thirty);
 
-        assertThat(cluster.named()).hasSize(12);
+        assertThat(cluster.namedNodes()).hasSize(12);
         assertThat(cluster.othersOn()).isEqualTo(1);
         assertThat(cluster.othersNotOn()).isEqualTo(17);
     }

@@ -22,11 +22,11 @@ class LastRunsTest {
     private static final Facts LEFT = run("leave", "n1", "End_Left");
 
     private static final Ends ENDS = new Ends(List.of(
-            new Runbook("stop", "Stop", "", List.of(end("End_Off", Tone.good, "start"))),
-            new Runbook("start", "Start", "", List.of(end("End_Back", Tone.good, ""))),
-            new Runbook("check", "Check", "", List.of(end("End_Aborted", Tone.bad, ""))),
-            new Runbook("leave", "Leave", "", List.of(end("End_Left", Tone.good, "join"))),
-            new Runbook("join", "Join", "", List.of(end("End_Joined", Tone.good, "")))));
+            new Runbook("stop", "Stop", "", List.of(end("End_Off", Tone.good, "start")), false),
+            new Runbook("start", "Start", "", List.of(end("End_Back", Tone.good, "")), false),
+            new Runbook("check", "Check", "", List.of(end("End_Aborted", Tone.bad, "")), false),
+            new Runbook("leave", "Leave", "", List.of(end("End_Left", Tone.good, "join")), false),
+            new Runbook("join", "Join", "", List.of(end("End_Joined", Tone.good, "")), false)));
 
     private static End end(String id, Tone tone, String next) {
         return new End(

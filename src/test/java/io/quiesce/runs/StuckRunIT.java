@@ -142,7 +142,7 @@ class StuckRunIT {
     }
 
     @Test
-    void aDeletedRunIsWatchedUntilItsClusterIsFreeAlsoWhenCleaningUpBreaks() {
+    void aDeletedRunIsWatchedUntilItsBrokenCleanUpIsDone() {
         String run = held("broken clean-up");
         List<String> told = new CopyOnWriteArrayList<>();
         CompletableFuture<Void> line = client.sendAsync(

@@ -1,0 +1,64 @@
+package io.quiesce.runs;
+
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.runs.ClusterNodes.NodeSeen;
+import io.quiesce.runs.LiveRun.Facts;
+import io.quiesce.runs.SearchChoices.Ends;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Finds out for each cluster who holds it, and how the last run left it. Thread-safe. */
+@Component
+final class ClusterStates {
+
+    private final Inventory inventory;
+    private final Leases leases;
+    private final KeptCluster kept;
+    private final RunList runs;
+    private final LastRuns lastRuns;
+    private final ClusterNodes nodes;
+
+    ClusterStates(
+            Inventory inventory, Leases leases, KeptCluster kept, RunList runs, LastRuns lastRuns, ClusterNodes nodes) {
+        this.inventory = inventory;
+        this.leases = leases;
+        this.kept = kept;
+        this.runs = runs;
+        this.lastRuns = lastRuns;
+        this.nodes = nodes;
+    }
+
+    /** @param asking the ids of the runs that wait for a person */
+    List<ClusterNow> all(Set<String> asking, Ends ends) {
+        Map<String, List<NodeSeen>> sightings = nodes.all();
+        Map<String, Lease> held = leases.all().stream().collect(Collectors.toMap(Lease::cluster, lease -> lease));
+        Map<String, Facts> lastByCluster = lastRuns.all(ends);
+        Map<String, Facts> holders = runs.factsById(held.values().stream().map(Lease::rootId));
+        List<ClusterNow> clusters = new ArrayList<>();
+        for (Cluster cluster : inventory.clusters()) {
+            Lease lease = held.get(cluster.name());
+            Facts holder = lease == null ? null : holders.get(lease.rootId());
+            boolean goesOn = holder != null && holder.goesOn();
+            Facts last = lastByCluster.get(cluster.name());
+            clusters.add(new ClusterNow(
+                    cluster.name(),
+                    cluster.stack(),
+                    sightings.getOrDefault(cluster.name(), List.of()),
+                    lease,
+                    holder,
+                    lease != null && asking.contains(lease.rootId()),
+                    lease == null ? null : kept.reason(lease.rootId(), goesOn).orElse(null),
+                    last,
+                    last == null ? Optional.empty() : ends.of(last)));
+        }
+        return clusters;
+    }
+}

@@ -1,0 +1,60 @@
+package io.quiesce.runs;
+
+import io.quiesce.advance.Approvals;
+import io.quiesce.advance.PowerFailures;
+import io.quiesce.notices.MissingAddresses;
+import io.quiesce.runbooks.NotDeployed;
+import org.camunda.bpm.engine.IdentityService;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The page that people see first: clusters, open questions and stuck steps. */
+@Controller
+final class FrontPage {
+
+    private final Overview overview;
+    private final NotDeployed notDeployed;
+    private final SearchChoices startable;
+    private final MissingAddresses addresses;
+    private final Approvals approvals;
+    private final PowerFailures failures;
+    private final IdentityService identity;
+
+    FrontPage(
+            Overview overview,
+            NotDeployed notDeployed,
+            SearchChoices startable,
+            MissingAddresses addresses,
+            Approvals approvals,
+            PowerFailures failures,
+            IdentityService identity) {
+        this.overview = overview;
+        this.notDeployed = notDeployed;
+        this.startable = startable;
+        this.addresses = addresses;
+        this.approvals = approvals;
+        this.failures = failures;
+        this.identity = identity;
+    }
+
+    /**
+     * Shows the front page. A user who may not look at runs sees only the files that are not deployed.
+     *
+     * @param all whether long lists are shown in full
+     */
+    @GetMapping("/")
+    String home(@RequestParam(name = "all", defaultValue = "false") boolean all, Model model) {
+        model.addAttribute("notDeployed", notDeployed.now());
+        if (Visitor.of(identity).mayLook()) {
+            model.addAttribute("now", overview.now(all));
+            model.addAttribute("runbooks", startable.runbooks());
+            model.addAttribute("toSetUp", addresses.now().sentences());
+            model.addAttribute("canFail", !failures.clusters().isEmpty());
+            model.addAttribute("failures", failures);
+            model.addAttribute("inAdvance", approvals.open());
+        }
+        return "home";
+    }
+}

@@ -1,0 +1,37 @@
+package io.quiesce.runs;
+
+import io.quiesce.runs.LiveRun.Facts;
+import io.quiesce.runs.LiveRun.Kept;
+import io.quiesce.work.Work;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Finds what stands in the way of a run. Each method returns null if nothing does. Thread-safe. */
+@Component
+final class RunObstacles {
+
+    private final RunAbort aborts;
+    private final Work work;
+    private final KeptCluster kept;
+
+    RunObstacles(RunAbort aborts, Work work, KeptCluster kept) {
+        this.aborts = aborts;
+        this.work = work;
+        this.kept = kept;
+    }
+
+    @Nullable
+    String toAbort(Facts run) {
+        return run.goesOn() ? aborts.whyNot(run.id()).orElse(null) : null;
+    }
+
+    @Nullable
+    String toProgress(Facts run) {
+        return run.goesOn() ? work.trouble().orElse(null) : null;
+    }
+
+    @Nullable
+    Kept toFreeCluster(Facts run) {
+        return kept.reason(run.id(), run.goesOn()).orElse(null);
+    }
+}

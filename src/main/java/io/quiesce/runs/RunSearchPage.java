@@ -1,0 +1,117 @@
+package io.quiesce.runs;
+
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Node;
+import io.quiesce.lease.Plans;
+import io.quiesce.runs.RunSearch.Found;
+import io.quiesce.runs.SearchChoices.End;
+import io.quiesce.runs.SearchChoices.Runbook;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** Lists the runs that match a search, as a page or as a table to download. */
+@Controller
+final class RunSearchPage {
+
+    private static final int MOST_IN_A_FILE = 100_000;
+    private static final int AT_ONCE = 500;
+
+    /** Without this mark, a spreadsheet decodes the file with a legacy code page. */
+    private static final char BYTE_ORDER_MARK = '\uFEFF';
+
+    private final RunSearch search;
+    private final RunList runs;
+    private final Fares fares;
+    private final SearchChoices startable;
+    private final Inventory inventory;
+    private final Plans plans;
+    private final ZoneId zone;
+
+    RunSearchPage(
+            RunSearch search,
+            RunList runs,
+            Fares fares,
+            SearchChoices startable,
+            Inventory inventory,
+            Plans plans,
+            ZoneId zone) {
+        this.search = search;
+        this.runs = runs;
+        this.fares = fares;
+        this.startable = startable;
+        this.inventory = inventory;
+        this.plans = plans;
+        this.zone = zone;
+    }
+
+    /** Shows the search results. For an invalid query, shows the error and keeps the input in the form. */
+    @GetMapping("/runs")
+    String list(@RequestParam Map<String, String> parameters, Model model, HttpServletResponse response) {
+        try {
+            RunQuery query = RunQuery.of(parameters, zone);
+            Found found = search.find(query);
+            model.addAttribute("query", query);
+            model.addAttribute("found", found);
+            model.addAttribute("fares", fares.of(found.runs()));
+        } catch (RunRefused refused) {
+            response.setStatus(refused.status().value());
+            model.addAttribute("refused", refused.sentence());
+            model.addAttribute("query", RunQuery.refused(parameters, zone));
+        }
+        addChoices(model);
+        return "runs";
+    }
+
+    private void addChoices(Model model) {
+        List<Runbook> runbooks = startable.runbooks();
+        model.addAttribute("runbooks", runbooks);
+        Stream<End> ends = runbooks.stream().flatMap(runbook -> runbook.ends().stream());
+        model.addAttribute("ends", ends.map(End::id).toList());
+        model.addAttribute(
+                "clusters", inventory.clusters().stream().map(Cluster::name).toList());
+        model.addAttribute("nodes", nodeNames());
+    }
+
+    private List<String> nodeNames() {
+        return inventory.clusters().stream()
+                .flatMap(cluster -> cluster.nodes().stream())
+                .map(Node::name)
+                .distinct()
+                .toList();
+    }
+
+    /** Exports the search results. Only browsers get a byte order mark, since their users open a spreadsheet. */
+    @GetMapping("/runs.csv")
+    void csv(
+            @RequestParam Map<String, String> parameters,
+            @RequestHeader(name = HttpHeaders.ACCEPT, defaultValue = "") String accepted,
+            HttpServletResponse response)
+            throws IOException {
+        List<String> ids = search.all(RunQuery.of(parameters, zone), MOST_IN_A_FILE);
+        response.setContentType("text/csv;charset=UTF-8");
+        response.setHeader(
+                HttpHeaders.CONTENT_DISPOSITION,
+                ContentDisposition.attachment().filename("runs.csv").build().toString());
+        if (accepted.contains(MediaType.TEXT_HTML_VALUE)) {
+            response.getWriter().write(BYTE_ORDER_MARK);
+        }
+        RunCsv file = new RunCsv(response.getWriter(), zone);
+        for (int from = 0; from < ids.size(); from += AT_ONCE) {
+            List<String> batch = ids.subList(from, Math.min(from + AT_ONCE, ids.size()));
+            file.add(runs.facts(batch), plans.approvers(batch));
+        }
+    }
+}

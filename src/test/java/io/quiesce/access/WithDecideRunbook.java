@@ -1,0 +1,116 @@
+package io.quiesce.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.camunda.bpm.engine.AuthorizationService;
+import org.camunda.bpm.engine.HistoryService;
+import org.camunda.bpm.engine.IdentityService;
+import org.camunda.bpm.engine.RepositoryService;
+import org.camunda.bpm.engine.RuntimeService;
+import org.camunda.bpm.engine.TaskService;
+import org.camunda.bpm.engine.identity.User;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** Deploys a runbook with two tasks for each test, and logs people in. */
+@InAccess
+abstract class WithDecideRunbook {
+
+    static final String REST = "/engine-rest";
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    RepositoryService repository;
+
+    @Autowired
+    RuntimeService runtime;
+
+    @Autowired
+    TaskService tasks;
+
+    @Autowired
+    HistoryService history;
+
+    @Autowired
+    IdentityService identities;
+
+    @Autowired
+    AuthorizationService authorizations;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    String deployment;
+
+    @BeforeEach
+    void aRunbookWithTwoTasks() {
+        deployment = repository
+                .createDeployment()
+                .name("decide")
+                .addClasspathResource("access/decide.bpmn20.xml")
+                .deploy()
+                .getId();
+    }
+
+    @AfterEach
+    void nothingIsLeft() {
+        repository.createDeploymentQuery().list().forEach(it -> repository.deleteDeployment(it.getId(), true));
+    }
+
+    Browser as(String login) {
+        return Browser.basic(port, login, "lab");
+    }
+
+    Browser loggedIn(String person, String password) {
+        Browser browser = Browser.anonymous(port);
+        browser.form("/login", Map.of("user", person, "password", password));
+        assertThat(browser.get("/runs").statusCode()).isEqualTo(200);
+        return browser;
+    }
+
+    static int start(Browser person) {
+        return person.post(REST + "/process-definition/key/decide/start", "{}").statusCode();
+    }
+
+    List<String> handovers(String run) {
+        return notes(run).stream()
+                .filter(note -> note.contains("took the task"))
+                .toList();
+    }
+
+    List<String> notes(String run) {
+        return jdbc.sql("select text from note where root_id = ?")
+                .param(run)
+                .query(String.class)
+                .list();
+    }
+
+    String startedRun() {
+        return runtime.startProcessInstanceByKey("decide").getId();
+    }
+
+    String openTask() {
+        return tasks.createTaskQuery().singleResult().getId();
+    }
+
+    void newcomer(String id, String password) {
+        User user = identities.newUser(id);
+        user.setPassword(password);
+        identities.saveUser(user);
+    }
+
+    static String diagram() throws IOException {
+        try (var file = WithDecideRunbook.class.getResourceAsStream("/access/decide.bpmn20.xml")) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

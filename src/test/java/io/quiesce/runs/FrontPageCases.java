@@ -1,0 +1,177 @@
+package io.quiesce.runs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.lease.Leases;
+import io.quiesce.lease.Plans;
+import java.net.http.HttpResponse;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+
+/** The front page. Run by {@link RunsIT}. */
+interface FrontPageCases extends TidyUpRuns {
+
+    @Test
+    default void tellsEditorsAtTheFrontDoorWhatIsNotDeployedAndNothingOfRuns() {
+        String run = start("the true reason", "ovs-lab/ovs-m1");
+        breakStep(run, "no broom");
+
+        HttpResponse<String> front = get("edda", "/");
+
+        assertThat(front.statusCode()).isEqualTo(200);
+        assertThat(front.body()).contains("All runbooks in folders are deployed.", ">edda</span>");
+        assertThat(front.body())
+                .doesNotContain(run, "the true reason", "no broom", "Ask somebody", "olga", "ovs-lab")
+                .doesNotContain("href=\"/runs", "/camunda/app/tasklist/");
+    }
+
+    @Test
+    default void callsStepsAndStacksByTheirNamesAtTheFrontDoor() {
+        String run = start("because", "ovs-lab/ovs-m1");
+        breakStep(run, "no broom");
+
+        assertThat(get("aude", "/").body())
+                .contains("/runs/" + run, "<span>Ask somebody</span> since", ">Open vStorage<")
+                .doesNotContain("All runbooks in folders are deployed.", "Task_Ask", ">open-vstorage<");
+    }
+
+    @Test
+    default void showsTheFrontDoorToNobodyOutsideOfTheGroups() {
+        person("gus", "guest");
+
+        HttpResponse<String> front = get("gus", "/");
+
+        assertThat(front.statusCode()).isEqualTo(403);
+        assertThat(front.body())
+                .contains("Only operators, approvers, auditors, editors and administrators may look at this page.");
+    }
+
+    @Test
+    default void saysAtTheFrontDoorWhatIsOnAndWhatWaits() {
+        String run = start("because", "ovs-lab/ovs-m1");
+        breakStep(run, "no broom <b>anywhere</b>");
+
+        // other tests leave older questions open
+        String front = get("olga", "/?all=true").body();
+
+        assertThat(front)
+                .contains("href=\"/runs/" + run + "#questions\"", "href=\"/runs/" + run + "\"")
+                .contains("no broom &lt;b&gt;anywhere&lt;/b&gt;");
+    }
+
+    @Test
+    default void offersRunbooksOnlyToThoseWhoMayStartThem() {
+        String front = get("olga", "/?all=true").body();
+
+        assertThat(front)
+                .contains("#/?processStart=open-vstorage-restart&amp;cluster=ovs-lab\"")
+                .contains("Switches the nodes on and brings all back as it was before the last shutdown.");
+        assertThat(front).doesNotContain("?processStart=sweep");
+        assertThat(get("aude", "/").body()).doesNotContain("?processStart=");
+    }
+
+    @Test
+    default void showsAtTheFrontDoorWhatWaitsLongestAndHowManyMore() {
+        String first = start("because");
+        jdbc().sql("update ACT_RU_TASK set CREATE_TIME_ = '2020-01-01 00:00:00' where PROC_INST_ID_ = ?")
+                .param(first)
+                .update();
+        breakStep(first, "the oldest broom");
+        jdbc().sql("update ACT_RU_INCIDENT set INCIDENT_TIMESTAMP_ = '2020-01-01 00:00:00' where PROC_INST_ID_ = ?")
+                .param(first)
+                .update();
+        for (int i = 0; i < 51; i++) {
+            String run = start("because");
+            breakStep(run, "no broom");
+        }
+
+        String front = get("arno", "/").body();
+
+        assertThat(front.indexOf("#questions"))
+                .as("the first of the questions")
+                .isEqualTo(front.indexOf(first + "#questions") + first.length())
+                .isPositive();
+        assertThat(front.indexOf("q-warn"))
+                .as("the first of what is stuck")
+                .isEqualTo(front.indexOf("q-warn\">the oldest broom"))
+                .isPositive();
+        assertThat(front)
+                .containsPattern("href=\"/\\?all=true\">\\d+ more, which wait less long</a>")
+                .containsPattern("href=\"/\\?all=true\">\\d+ more, which began earlier</a>");
+        assertThat(get("arno", "/?all=true").body())
+                .contains("href=\"/runs/" + first + "\"")
+                .doesNotContain(" more, which");
+    }
+
+    @Test
+    default void saysAtTheFrontDoorWhoHasAClusterAndHowItWasSeenLast() {
+        String before = finish(start("because"));
+        String ended = finish(start("because", "ovs-lab/ovs-m1"));
+        assertThat(get("aude", "/").body()).contains(">Free</a>");
+        String run = start("because");
+        lease(run);
+        try {
+            String front = get("aude", "/").body();
+            assertThat(front)
+                    .contains(">Tidy up waits for an answer</span>", "used by olga for ")
+                    .contains("href=\"/runs/" + ended + "\">ovs-lab/ovs-m1: Everything is tidy</a>")
+                    .doesNotContain("Effect unknown");
+
+            bean(Leases.class).keepAsEffectUnknown(run);
+            assertThat(get("aude", "/").body()).contains("Effect unknown");
+        } finally {
+            bean(Leases.class).release(run);
+        }
+    }
+
+    @Test
+    default void saysAtTheFrontDoorThatTheStateIsNotKnownAfterARunWasDeleted() {
+        String ended = finish(start("because"));
+        String deleted = start("because");
+        runtime().deleteProcessInstance(deleted, "not wanted");
+
+        assertThat(get("aude", "/").body())
+                .contains("href=\"/runs/" + deleted + "\">A run was deleted; the state is not known</a>")
+                .doesNotContain("href=\"/runs/" + ended + "\">Free");
+    }
+
+    @Test
+    default void repeatedRunsDoNotPushOutAnEarlierOne(@Autowired RunSearch search) {
+        String earlier = start("because");
+        runtime().deleteProcessInstance(earlier, "not wanted");
+        for (int i = 0; i < 5; i++) {
+            finish(start("because"));
+        }
+
+        assertThat(search.lastEnded("ovs-lab", 5).get("ovs-lab")).contains(earlier);
+    }
+
+    @Test
+    default void passesOverARunWithoutApprovalUnlessItActed() {
+        String ended = finish(start("because"));
+        String rejected = start("because");
+        bean(Plans.class).keep(rejected, "ovs-lab", "hash", "{}", "surveyEnvironment");
+        recordOutput(rejected, "df", "");
+        runtime().deleteProcessInstance(rejected, "not wanted");
+
+        assertThat(get("aude", "/").body()).contains("href=\"/runs/" + ended + "\">Free</a>");
+
+        jdbc().sql("update command set kind = 'act' where root_id = ?")
+                .param(rejected)
+                .update();
+        assertThat(get("aude", "/").body()).contains("href=\"/runs/" + rejected + "\">A run was deleted");
+    }
+
+    @Test
+    default void showsAClusterAsHeldWhenTheHistoryOfItsRunIsGone() {
+        lease("gone-with-history");
+        bean(Leases.class).keepAsEffectUnknown("gone-with-history");
+        try {
+            assertThat(get("aude", "/").body())
+                    .contains("Effect unknown", "used by olga for ")
+                    .doesNotContain(">Free<");
+        } finally {
+            bean(Leases.class).release("gone-with-history");
+        }
+    }
+}
