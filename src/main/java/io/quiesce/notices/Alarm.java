@@ -2,10 +2,9 @@ package io.quiesce.notices;
 
 import io.quiesce.notices.MatterRows.Matter;
 import io.quiesce.notices.Notice.Kind;
-import io.quiesce.notices.Notice.Stage;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.List;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
@@ -15,22 +14,14 @@ import org.springframework.stereotype.Component;
 public final class Alarm {
 
     private final MatterRows matters;
-    private final NoticeRows notices;
-    private final Receivers receivers;
+    private final Outbox outbox;
     private final HomeAddress home;
     private final NoticeSettings settings;
     private final Clock clock;
 
-    Alarm(
-            MatterRows matters,
-            NoticeRows notices,
-            Receivers receivers,
-            HomeAddress home,
-            NoticeSettings settings,
-            Clock clock) {
+    Alarm(MatterRows matters, Outbox outbox, HomeAddress home, NoticeSettings settings, Clock clock) {
         this.matters = matters;
-        this.notices = notices;
-        this.receivers = receivers;
+        this.outbox = outbox;
         this.home = home;
         this.settings = settings;
         this.clock = clock;
@@ -45,29 +36,13 @@ public final class Alarm {
      */
     public boolean raise(String subject, String run, String cluster, String what, String detail) {
         Instant now = Instant.now(clock);
-        return matters.once(Kind.ALARM, "alarm-" + subject, run, now)
-                .map(matter -> tell(matter, cluster, what, detail, now))
-                .isPresent();
-    }
-
-    private Matter tell(Matter matter, String cluster, String what, String detail, Instant now) {
-        Notice notice = new Notice(
-                Kind.ALARM,
-                Stage.FIRST,
-                matter.run(),
-                matter.subject(),
-                cluster,
-                "",
-                "",
-                what,
-                "",
-                detail,
-                List.of(),
-                "",
-                now,
-                now,
-                matter.run().isEmpty() ? home.ofFrontPage() : home.ofRun(matter.run()));
-        receivers.ways(settings.groups().keySet()).forEach(way -> notices.insert(matter, way, notice));
-        return matter;
+        Optional<Matter> matter = matters.once(Kind.ALARM, "alarm-" + subject, run, now);
+        if (matter.isEmpty()) {
+            return false;
+        }
+        String link = run.isEmpty() ? home.ofFrontPage() : home.ofRun(run);
+        Notice notice = Notice.alarm(matter.get(), cluster, what, detail, now, link);
+        outbox.queue(matter.get(), settings.groups().keySet(), notice);
+        return true;
     }
 }

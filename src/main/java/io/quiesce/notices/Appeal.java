@@ -14,15 +14,15 @@ public final class Appeal {
 
     private final MatterRows rows;
     private final Matters matters;
-    private final NoticeRows notices;
+    private final Outbox outbox;
     private final Receivers receivers;
     private final HomeAddress home;
     private final Clock clock;
 
-    Appeal(MatterRows rows, Matters matters, NoticeRows notices, Receivers receivers, HomeAddress home, Clock clock) {
+    Appeal(MatterRows rows, Matters matters, Outbox outbox, Receivers receivers, HomeAddress home, Clock clock) {
         this.rows = rows;
         this.matters = matters;
-        this.notices = notices;
+        this.outbox = outbox;
         this.receivers = receivers;
         this.home = home;
         this.clock = clock;
@@ -59,7 +59,7 @@ public final class Appeal {
                 now,
                 now,
                 home.ofPage(page));
-        receivers.ways(List.of(group)).forEach(way -> notices.insert(matter, way, notice));
+        outbox.queue(matter, List.of(group), notice);
     }
 
     /** Closes a question that no longer needs an answer. */

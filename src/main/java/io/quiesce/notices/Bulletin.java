@@ -4,11 +4,11 @@ import io.quiesce.notices.KnownRuns.KnownRun;
 import io.quiesce.notices.MatterRows.Matter;
 import io.quiesce.notices.Notice.Kind;
 import io.quiesce.notices.Notice.Stage;
-import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Messenger;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -18,29 +18,23 @@ import org.springframework.transaction.support.TransactionTemplate;
 final class Bulletin implements Messenger {
 
     private final MatterRows matters;
-    private final NoticeRows notices;
-    private final Receivers receivers;
+    private final Outbox outbox;
     private final KnownRuns runs;
     private final HomeAddress home;
-    private final Transcript transcript;
     private final TransactionTemplate transaction;
     private final Clock clock;
 
     Bulletin(
             MatterRows matters,
-            NoticeRows notices,
-            Receivers receivers,
+            Outbox outbox,
             KnownRuns runs,
             HomeAddress home,
-            Transcript transcript,
             PlatformTransactionManager transactions,
             Clock clock) {
         this.matters = matters;
-        this.notices = notices;
-        this.receivers = receivers;
+        this.outbox = outbox;
         this.runs = runs;
         this.home = home;
-        this.transcript = transcript;
         this.transaction = new TransactionTemplate(transactions);
         this.clock = clock;
     }
@@ -53,12 +47,12 @@ final class Bulletin implements Messenger {
     }
 
     private void tell(Matter matter, List<String> groups, Notice notice) {
-        receivers.ways(groups).forEach(way -> notices.insert(matter, way, notice));
-        Wording.untold(receivers.untold(groups), notice).ifPresent(note -> transcript.note(matter.run(), note));
+        outbox.queue(matter, groups, notice);
+        outbox.noteUntold(matter, groups, notice);
     }
 
     private Notice notice(Message message, Instant now) {
-        KnownRun run = runs.of(message.run()).orElse(new KnownRun(message.cluster(), "", "", ""));
+        Optional<KnownRun> run = runs.of(message.run());
         String[] text = message.text().strip().split("\\R", 2);
         return new Notice(
                 Kind.MESSAGE,
@@ -66,8 +60,8 @@ final class Bulletin implements Messenger {
                 message.run(),
                 message.id(),
                 message.cluster(),
-                run.node(),
-                run.runbook(),
+                run.map(KnownRun::node).orElse(""),
+                run.map(KnownRun::runbook).orElse(""),
                 text[0],
                 "",
                 text.length > 1 ? text[1].strip() : "",

@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class Mails {
 
-    private static final int LONGEST_WHY = 300;
+    private static final int LONGEST_MESSAGE = 300;
 
     private final ObjectProvider<JavaMailSender> server;
     private final NoticeSettings settings;
@@ -31,13 +31,13 @@ final class Mails {
         this.settings = settings;
         server.ifAvailable(sender -> {
             if (sender instanceof JavaMailSenderImpl smtp) {
-                limit(smtp, Long.toString(settings.answerWithin().toMillis()));
+                configure(smtp, Long.toString(settings.answerWithin().toMillis()));
             }
         });
     }
 
     /** Sets timeouts, which JavaMail lacks by default. Lets a mail go out even if one address is refused. */
-    private static void limit(JavaMailSenderImpl smtp, String millis) {
+    private static void configure(JavaMailSenderImpl smtp, String millis) {
         Properties properties = smtp.getJavaMailProperties();
         String prefix = "mail." + (smtp.getProtocol() == null ? "smtp" : smtp.getProtocol()) + ".";
         Stream.of("connectiontimeout", "timeout", "writetimeout")
@@ -61,9 +61,9 @@ final class Mails {
             sender.send(mail(notice, to, id, sender.createMimeMessage()));
             return List.of();
         } catch (MailSendException e) {
-            return refused(e);
+            return refusedAddresses(e);
         } catch (MailException | MessagingException e) {
-            throw new NotDelivered(why(e));
+            throw new NotDelivered(rootMessage(e));
         }
     }
 
@@ -84,7 +84,7 @@ final class Mails {
         return "%s\n\n%s%s\n".formatted(Wording.ended(Wording.sentence(notice)), Wording.lines(notice), link);
     }
 
-    private static List<String> refused(MailSendException problem) throws NotDelivered {
+    private static List<String> refusedAddresses(MailSendException problem) throws NotDelivered {
         for (Exception each : problem.getMessageExceptions()) {
             if (each instanceof SendFailedException partly
                     && partly.getValidSentAddresses() != null
@@ -96,21 +96,21 @@ final class Mails {
                         .toList();
             }
         }
-        throw new NotDelivered(why(problem));
+        throw new NotDelivered(rootMessage(problem));
     }
 
     /** Returns the message of the root cause, which holds the server's own reply. */
-    private static String why(Exception problem) {
+    private static String rootMessage(Exception problem) {
         Throwable last = problem instanceof MailSendException sending && sending.getMessageExceptions().length > 0
                 ? sending.getMessageExceptions()[0]
                 : problem;
         for (int depth = 0; last.getCause() != null && depth < 20; depth++) {
             last = last.getCause();
         }
-        String said =
+        String message =
                 Wording.oneLine(last.getMessage() == null ? last.getClass().getSimpleName() : last.getMessage());
-        return said.codePoints()
-                .limit(LONGEST_WHY)
+        return message.codePoints()
+                .limit(LONGEST_MESSAGE)
                 .mapToObj(Character::toString)
                 .collect(Collectors.joining());
     }

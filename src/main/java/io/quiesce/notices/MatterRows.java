@@ -105,9 +105,9 @@ final class MatterRows {
     }
 
     private void find(Kind kind, String query, Instant now) {
-        record Found(String run, String subject, Instant since) {}
-        for (Found found : jdbc.sql(query)
-                .query((row, index) -> new Found(
+        record NewMatter(String run, String subject, Instant since) {}
+        for (NewMatter found : jdbc.sql(query)
+                .query((row, index) -> new NewMatter(
                         row.getString("run"),
                         row.getString("subject"),
                         row.getTimestamp("since").toInstant()))
@@ -122,15 +122,12 @@ final class MatterRows {
 
     private void insert(
             Kind kind, String run, String subject, Instant since, @Nullable Instant due, @Nullable Instant over) {
-        jdbc.sql("insert into matter (root_id, kind, subject, since, times_told, due_at, over_at)"
-                        + " values (?, ?, ?, ?, 0, ?, ?)")
-                .params(Arrays.asList(
-                        run,
-                        kind.name(),
-                        subject,
-                        time(since),
-                        due == null ? null : time(due),
-                        over == null ? null : time(over)))
+        String sql =
+                """
+                insert into matter (root_id, kind, subject, since, times_told, due_at, over_at)
+                values (?, ?, ?, ?, 0, ?, ?)""";
+        jdbc.sql(sql)
+                .params(Arrays.asList(run, kind.name(), subject, time(since), timeOrNull(due), timeOrNull(over)))
                 .update();
     }
 
@@ -149,9 +146,12 @@ final class MatterRows {
 
     /** Counts one notification and sets the time of the next. Returns false if another engine was faster. */
     boolean tell(Matter matter, @Nullable Instant next) {
-        return jdbc.sql("update matter set times_told = times_told + 1, due_at = ?"
-                                + " where no = ? and times_told = ? and due_at is not null")
-                        .params(Arrays.asList(next == null ? null : time(next), matter.no(), matter.timesTold()))
+        String sql =
+                """
+                update matter set times_told = times_told + 1, due_at = ?
+                where no = ? and times_told = ? and due_at is not null""";
+        return jdbc.sql(sql)
+                        .params(Arrays.asList(timeOrNull(next), matter.no(), matter.timesTold()))
                         .update()
                 == 1;
     }
@@ -172,22 +172,31 @@ final class MatterRows {
     record Question(String name, String takenBy) {}
 
     Optional<Question> question(String task) {
-        return jdbc.sql("select coalesce(NAME_, TASK_DEF_KEY_, ''), coalesce(ASSIGNEE_, '') from ACT_RU_TASK where ID_"
-                        + " = ?")
+        String sql =
+                """
+                select coalesce(NAME_, TASK_DEF_KEY_, ''), coalesce(ASSIGNEE_, '') from ACT_RU_TASK
+                where ID_ = ?""";
+        return jdbc.sql(sql)
                 .param(task)
                 .query((row, index) -> new Question(row.getString(1), row.getString(2)))
                 .optional();
     }
 
-    /** Returns the task's candidate groups, or its candidate users if {@code people} is true. */
-    List<String> candidates(String task, boolean people) {
-        String who = people ? "USER_ID_" : "GROUP_ID_";
-        return jdbc.sql("select distinct " + who
-                        + " from ACT_RU_IDENTITYLINK where TASK_ID_ = ? and TYPE_ = 'candidate' and " + who
-                        + " is not null order by " + who)
-                .param(task)
-                .query(String.class)
-                .list();
+    List<String> candidateGroups(String task) {
+        return candidates(task, "GROUP_ID_");
+    }
+
+    List<String> candidatePeople(String task) {
+        return candidates(task, "USER_ID_");
+    }
+
+    private List<String> candidates(String task, String column) {
+        String sql =
+                """
+                select distinct %1$s from ACT_RU_IDENTITYLINK
+                where TASK_ID_ = ? and TYPE_ = 'candidate' and %1$s is not null order by %1$s"""
+                        .formatted(column);
+        return jdbc.sql(sql).param(task).query(String.class).list();
     }
 
     /**
@@ -196,18 +205,20 @@ final class MatterRows {
      * @param diagram the id of the process definition; empty for a clean-up, which is not a step of a diagram
      * @param activity the id of the step, or "Cleaning up"
      */
-    record Trouble(String diagram, String activity, String problem) {}
+    record Trouble(Optional<String> diagram, String activity, String problem) {}
 
     Optional<Trouble> trouble(String subject) {
+        String sql =
+                """
+                select I.PROC_DEF_ID_, coalesce(I.FAILED_ACTIVITY_ID_, I.ACTIVITY_ID_, ''), coalesce(I.INCIDENT_MSG_, '')
+                from ACT_RU_INCIDENT I where I.ID_ = :subject
+                union all
+                select '', 'Cleaning up', coalesce(w.problem, '') from work w where w.id = :subject""";
         return jdbc
-                .sql(
-                        """
-                        select I.PROC_DEF_ID_, coalesce(I.FAILED_ACTIVITY_ID_, I.ACTIVITY_ID_, ''), coalesce(I.INCIDENT_MSG_, '')
-                        from ACT_RU_INCIDENT I where I.ID_ = :subject
-                        union all
-                        select '', 'Cleaning up', coalesce(w.problem, '') from work w where w.id = :subject""")
+                .sql(sql)
                 .param("subject", subject)
-                .query((row, index) -> new Trouble(row.getString(1), row.getString(2), row.getString(3)))
+                .query((row, index) -> new Trouble(
+                        Optional.of(row.getString(1)).filter(id -> !id.isEmpty()), row.getString(2), row.getString(3)))
                 .list()
                 .stream()
                 .findFirst();
@@ -236,5 +247,9 @@ final class MatterRows {
 
     private static OffsetDateTime time(Instant moment) {
         return moment.atOffset(ZoneOffset.UTC);
+    }
+
+    private static @Nullable OffsetDateTime timeOrNull(@Nullable Instant moment) {
+        return moment == null ? null : time(moment);
     }
 }

@@ -88,7 +88,7 @@ public final class MissingAddresses {
     /** Checks the settings for operators, approvers and the candidate groups of each diagram's newest version. */
     public Missing now() {
         Set<String> groups = new TreeSet<>(ALWAYS);
-        newest().forEach(groups::addAll);
+        candidatesOfNewestDiagrams().forEach(groups::addAll);
         Predicate<String> mail = receivers::hasMail;
         Predicate<String> webhook = receivers::hasWebhook;
         return new Missing(
@@ -104,7 +104,7 @@ public final class MissingAddresses {
     }
 
     /** Queries without authentication, because a visitor of the front page may lack the right to read diagrams. */
-    private List<Set<String>> newest() {
+    private List<Set<String>> candidatesOfNewestDiagrams() {
         Authentication visitor = identity.getCurrentAuthentication();
         identity.clearAuthentication();
         try {

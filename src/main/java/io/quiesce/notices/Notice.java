@@ -2,8 +2,10 @@ package io.quiesce.notices;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.quiesce.notices.MatterRows.Matter;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * The content of a message, the same for all groups and for mail and webhook. Users, diagrams and hosts supply its
@@ -68,10 +70,10 @@ record Notice(
 
     Notice {
         mayAnswer = List.copyOf(mayAnswer);
-        what = cut(what);
-        question = cut(question);
-        detail = cut(detail);
-        reason = cut(reason);
+        what = Wording.cut(what, LONGEST);
+        question = Wording.cut(question, LONGEST);
+        detail = Wording.cut(detail, LONGEST);
+        reason = Wording.cut(reason, LONGEST);
     }
 
     /** Creates a notice that does not say who started the run or why. */
@@ -96,6 +98,22 @@ record Notice(
                 at, link, "", "");
     }
 
+    static Notice alarm(Matter matter, String cluster, String what, String detail, Instant now, String link) {
+        return news(Kind.ALARM, matter.run(), matter.subject(), cluster, what, detail, now, link);
+    }
+
+    static Notice test(String person, Instant now, String link) {
+        String what = "This is a test of the notices of Quiesce";
+        String detail = "%s asked for it. Nobody has to do anything.".formatted(person);
+        return news(Kind.TEST, "", UUID.randomUUID().toString(), "", what, detail, now, link);
+    }
+
+    private static Notice news(
+            Kind kind, String run, String key, String cluster, String what, String detail, Instant now, String link) {
+        return new Notice(
+                kind, Stage.FIRST, run, key, cluster, "", "", what, "", detail, List.of(), "", now, now, link);
+    }
+
     /** Returns a copy that says that the matter is over. */
     Notice over(String how, Instant now) {
         return new Notice(
@@ -116,9 +134,5 @@ record Notice(
                 link,
                 startedBy,
                 reason);
-    }
-
-    private static String cut(String text) {
-        return text.length() <= LONGEST ? text : text.substring(0, LONGEST - 1) + "…";
     }
 }

@@ -1,13 +1,11 @@
 package io.quiesce.notices;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import io.quiesce.notices.MatterRows.Matter;
 import io.quiesce.notices.Way.Means;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
@@ -29,35 +27,34 @@ final class NoticeRows {
             then 'DROPPED' else 'WAITING' end""";
 
     private final JdbcClient jdbc;
-    private final ObjectMapper json;
 
-    NoticeRows(JdbcClient jdbc, ObjectMapper json) {
+    NoticeRows(JdbcClient jdbc) {
         this.jdbc = jdbc;
-        this.json = json;
     }
 
     /** A message that waits to be sent. */
     record Waiting(long no, long matter, Way way, Notice notice, int tries) {}
 
     void insert(Matter matter, Way way, Notice notice) {
-        jdbc.sql("insert into notice (root_id, matter_no, way, to_groups, stage, body, state, tries, due_at)"
-                        + " values (?, ?, ?, ?, ?, ?, 'WAITING', 0, ?)")
-                .params(
-                        matter.run(),
-                        matter.no(),
-                        way.means().name(),
-                        String.join(",", way.groups()),
-                        notice.stage().name(),
-                        written(notice),
-                        time(notice.at()))
+        String sql =
+                """
+                insert into notice (root_id, matter_no, way, to_groups, stage, body, state, tries, due_at)
+                values (?, ?, ?, ?, ?, ?, 'WAITING', 0, ?)""";
+        jdbc.sql(sql)
+                .params(matter.run(), matter.no(), way.means().name(), String.join(",", way.groups()))
+                // PostgreSQL cannot store a zero byte in a text column, but JSON escapes that byte
+                .params(notice.stage().name(), Json.write(notice), notice.at().atOffset(ZoneOffset.UTC))
                 .update();
     }
 
     /** Returns the due messages, oldest first. Retries come last, so that they do not delay new messages. */
     List<Waiting> due(Instant now) {
-        return jdbc.sql(
-                        "select * from notice where state = 'WAITING' and due_at <= ? order by tries, no fetch first 1000 rows only")
-                .param(time(now))
+        String sql =
+                """
+                select * from notice
+                where state = 'WAITING' and due_at <= ? order by tries, no fetch first 1000 rows only""";
+        return jdbc.sql(sql)
+                .param(now.atOffset(ZoneOffset.UTC))
                 .query(this::waiting)
                 .list();
     }
@@ -67,16 +64,14 @@ final class NoticeRows {
      * earlier message about the matter. The all-clear must not overtake the first notice.
      */
     boolean claim(Waiting notice, String engine) {
-        return jdbc.sql(
-                                """
-                                update notice set state = 'SENDING', engine = ?, claimed_at = current_timestamp, tries = tries + 1
-                                where no = ? and state = 'WAITING' and not exists (
-                                    select 1 from notice earlier
-                                    where earlier.matter_no = notice.matter_no and earlier.way = notice.way
-                                      and earlier.to_groups = notice.to_groups and earlier.no < notice.no and earlier.state = 'SENDING')""")
-                        .params(engine, notice.no())
-                        .update()
-                == 1;
+        String sql =
+                """
+                update notice set state = 'SENDING', engine = ?, claimed_at = current_timestamp, tries = tries + 1
+                where no = ? and state = 'WAITING' and not exists (
+                    select 1 from notice earlier
+                    where earlier.matter_no = notice.matter_no and earlier.way = notice.way
+                      and earlier.to_groups = notice.to_groups and earlier.no < notice.no and earlier.state = 'SENDING')""";
+        return jdbc.sql(sql).params(engine, notice.no()).update() == 1;
     }
 
     /** Marks the message as sent. Returns false if another engine has taken it over. */
@@ -89,9 +84,13 @@ final class NoticeRows {
 
     /** Schedules a retry of a failed message. Drops the message if its question or incident is already over. */
     boolean putOff(Waiting notice, String engine, Instant until) {
-        return jdbc.sql("update notice set due_at = ?, state = " + REQUEUED
-                                + " where no = ? and state = 'SENDING' and engine = ?")
-                        .params(time(until), notice.no(), engine)
+        String sql =
+                """
+                update notice set due_at = ?, state = %s
+                where no = ? and state = 'SENDING' and engine = ?"""
+                        .formatted(REQUEUED);
+        return jdbc.sql(sql)
+                        .params(until.atOffset(ZoneOffset.UTC), notice.no(), engine)
                         .update()
                 == 1;
     }
@@ -111,23 +110,28 @@ final class NoticeRows {
 
     /** Requeues the messages that this engine was sending when it stopped. They may or may not have arrived. */
     int takeBack(String engine) {
-        return jdbc.sql("update notice set state = " + REQUEUED + " where state = 'SENDING' and engine = ?")
+        return jdbc.sql("update notice set state = %s where state = 'SENDING' and engine = ?".formatted(REQUEUED))
                 .param(engine)
                 .update();
     }
 
     /** Requeues messages that any engine claimed over five minutes ago (database clock). No send takes that long. */
     int takeOver() {
-        return jdbc.sql("update notice set state = " + REQUEUED + " where state = 'SENDING'"
-                        + " and claimed_at < current_timestamp - interval '5' minute")
-                .update();
+        String sql =
+                """
+                update notice set state = %s
+                where state = 'SENDING' and claimed_at < current_timestamp - interval '5' minute"""
+                        .formatted(REQUEUED);
+        return jdbc.sql(sql).update();
     }
 
     /** Returns the groups whose webhook was called about this matter, successfully or not. */
     Set<String> calledGroups(Matter matter) {
-        return groups(
-                "select distinct to_groups from notice where matter_no = ? and way = 'WEBHOOK' and tries > 0",
-                matter.no());
+        String sql =
+                """
+                select distinct to_groups from notice
+                where matter_no = ? and way = 'WEBHOOK' and tries > 0""";
+        return groups(sql, matter.no());
     }
 
     /** Returns the groups that were sent any notice about this run, successfully or not. */
@@ -135,9 +139,9 @@ final class NoticeRows {
         return groups("select distinct to_groups from notice where root_id = ? and tries > 0", run);
     }
 
-    private Set<String> groups(String query, Object of) {
+    private Set<String> groups(String query, Object key) {
         Set<String> groups = new TreeSet<>();
-        jdbc.sql(query).param(of).query(String.class).list().forEach(each -> groups.addAll(List.of(each.split(","))));
+        jdbc.sql(query).param(key).query(String.class).list().forEach(each -> groups.addAll(List.of(each.split(","))));
         return groups;
     }
 
@@ -160,24 +164,7 @@ final class NoticeRows {
                 row.getInt("tries"));
     }
 
-    private String written(Notice notice) {
-        try {
-            // PostgreSQL cannot store a zero byte in a text column, but JSON escapes that byte
-            return json.writeValueAsString(notice);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a notice cannot be written", e);
-        }
-    }
-
     private Notice read(String body) {
-        try {
-            return json.readValue(body, Notice.class);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a notice cannot be read", e);
-        }
-    }
-
-    private static OffsetDateTime time(Instant moment) {
-        return moment.atOffset(ZoneOffset.UTC);
+        return Json.read("a notice", body, Notice.class);
     }
 }

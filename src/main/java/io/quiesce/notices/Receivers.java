@@ -32,9 +32,9 @@ final class Receivers {
     /** @throws NoticeFaults if the settings are invalid; the message lists every fault */
     Receivers(NoticeSettings settings, @Value("${spring.mail.host:}") String mailServer) {
         List<String> faults = new ArrayList<>();
-        mustLast(faults, "remind-after", settings.remindAfter());
-        mustLast(faults, "answer-within", settings.answerWithin());
-        settings.backOff().forEach(pause -> mustLast(faults, "back-off", pause));
+        checkPositive(faults, "remind-after", settings.remindAfter());
+        checkPositive(faults, "answer-within", settings.answerWithin());
+        settings.backOff().forEach(pause -> checkPositive(faults, "back-off", pause));
         if (settings.backOff().isEmpty()) {
             faults.add(PREFIX + "back-off is empty, expected one duration or more, such as 10s,1m,1h");
         }
@@ -56,7 +56,7 @@ final class Receivers {
         this.groups = settings.groups();
     }
 
-    private static void mustLast(List<String> faults, String setting, Duration value) {
+    private static void checkPositive(List<String> faults, String setting, Duration value) {
         if (value.isZero() || value.isNegative()) {
             faults.add(PREFIX + "%s is %s, expected more than 0".formatted(setting, value));
         }
@@ -101,42 +101,47 @@ final class Receivers {
     }
 
     boolean hasWebhook(String group) {
-        return hook(group).isPresent();
+        return settingsOf(List.of(group)).anyMatch(Group::hasWebhook);
     }
 
     /** Returns the ways to reach these groups: one mail to all of them, and one call to each distinct webhook. */
-    List<Way> ways(Collection<String> to) {
+    List<Way> ways(Collection<String> names) {
         List<Way> ways = new ArrayList<>();
-        List<String> byMail = to.stream().filter(this::hasMail).toList();
+        List<String> byMail = names.stream().filter(this::hasMail).toList();
         if (!byMail.isEmpty()) {
             ways.add(Way.of(Means.MAIL, byMail));
         }
         Map<String, Set<String>> byAddress = new LinkedHashMap<>();
-        new TreeSet<>(to).forEach(group -> hook(group).ifPresent(hook -> byAddress
-                .computeIfAbsent(String.valueOf(hook.webhook()), address -> new TreeSet<>())
-                .add(group)));
+        for (String name : new TreeSet<>(names)) {
+            Group group = groups.get(name);
+            if (group != null && group.hasWebhook()) {
+                byAddress
+                        .computeIfAbsent(String.valueOf(group.webhook()), address -> new TreeSet<>())
+                        .add(name);
+            }
+        }
         byAddress.values().forEach(sharing -> ways.add(Way.of(Means.WEBHOOK, sharing)));
         return ways;
     }
 
     /** Returns the given groups that have neither a mail address nor a webhook. */
-    List<String> untold(Collection<String> of) {
-        return of.stream()
+    List<String> untold(Collection<String> names) {
+        return names.stream()
                 .filter(group -> !hasMail(group) && !hasWebhook(group))
                 .toList();
     }
 
     /** Returns the groups that are also notified when the given groups do not answer. */
-    Set<String> deputies(Collection<String> of) {
+    Set<String> deputies(Collection<String> names) {
         Set<String> deputies = new TreeSet<>();
-        known(of).map(Group::deputy).filter(Objects::nonNull).forEach(deputies::add);
+        settingsOf(names).map(Group::deputy).filter(Objects::nonNull).forEach(deputies::add);
         return deputies;
     }
 
     /** The mail addresses of these groups, each once. */
-    List<String> mail(Collection<String> of) {
+    List<String> mail(Collection<String> names) {
         Set<String> addresses = new LinkedHashSet<>();
-        known(of).forEach(group -> addresses.addAll(group.mail()));
+        settingsOf(names).forEach(group -> addresses.addAll(group.mail()));
         return List.copyOf(addresses);
     }
 
@@ -145,18 +150,14 @@ final class Receivers {
         if (way.means() == Means.MAIL) {
             return Optional.empty();
         }
-        return way.groups().stream()
-                .flatMap(group -> hook(group).stream())
+        return settingsOf(way.groups())
+                .filter(Group::hasWebhook)
                 .findFirst()
                 .map(group ->
                         new Webhook(URI.create(String.valueOf(group.webhook()).strip()), group.webhookForm()));
     }
 
-    private Optional<Group> hook(String group) {
-        return Optional.ofNullable(groups.get(group)).filter(Group::hasWebhook);
-    }
-
-    private Stream<Group> known(Collection<String> of) {
-        return of.stream().map(groups::get).filter(Objects::nonNull);
+    private Stream<Group> settingsOf(Collection<String> names) {
+        return names.stream().map(groups::get).filter(Objects::nonNull);
     }
 }

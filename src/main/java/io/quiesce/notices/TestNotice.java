@@ -1,11 +1,8 @@
 package io.quiesce.notices;
 
-import io.quiesce.notices.Notice.Kind;
-import io.quiesce.notices.Notice.Stage;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.stereotype.Component;
 
@@ -15,13 +12,21 @@ public final class TestNotice {
 
     private final Receivers receivers;
     private final Delivery delivery;
+    private final Courier courier;
     private final HomeAddress home;
     private final NoticeSettings settings;
     private final Clock clock;
 
-    TestNotice(Receivers receivers, Delivery delivery, HomeAddress home, NoticeSettings settings, Clock clock) {
+    TestNotice(
+            Receivers receivers,
+            Delivery delivery,
+            Courier courier,
+            HomeAddress home,
+            NoticeSettings settings,
+            Clock clock) {
         this.receivers = receivers;
         this.delivery = delivery;
+        this.courier = courier;
         this.home = home;
         this.settings = settings;
         this.clock = clock;
@@ -47,23 +52,7 @@ public final class TestNotice {
      * @return one result for each message; empty if no group has an address
      */
     public List<Result> send(String person) {
-        Instant now = Instant.now(clock);
-        Notice notice = new Notice(
-                Kind.TEST,
-                Stage.FIRST,
-                "",
-                UUID.randomUUID().toString(),
-                "",
-                "",
-                "",
-                "This is a test of the notices of Quiesce",
-                "",
-                "%s asked for it. Nobody has to do anything.".formatted(person),
-                List.of(),
-                "",
-                now,
-                now,
-                home.ofFrontPage());
+        Notice notice = Notice.test(person, Instant.now(clock), home.ofFrontPage());
         List<CompletableFuture<Result>> results = receivers
                 .ways(settings.groups().keySet())
                 .stream()
@@ -75,7 +64,7 @@ public final class TestNotice {
     private Result result(Way way, Notice notice) {
         String problem = "";
         try {
-            delivery.send(way, notice, "test-" + notice.subject());
+            courier.send(way, notice, "test-" + notice.subject());
         } catch (NotDelivered e) {
             problem = e.why();
         }

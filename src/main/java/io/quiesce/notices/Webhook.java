@@ -57,7 +57,7 @@ record Webhook(URI address, WebhookForm form) {
         } catch (TimeoutException e) {
             throw new NotDelivered("no answer within %d ms".formatted(answerWithin.toMillis()));
         } catch (ExecutionException e) {
-            throw new NotDelivered(why(e.getCause()));
+            throw new NotDelivered(reasonOf(e.getCause()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new NotDelivered("this engine ended before the answer");
@@ -67,7 +67,7 @@ record Webhook(URI address, WebhookForm form) {
     }
 
     /** Describes the failure with a fixed text. The HTTP client's message may contain the secret address. */
-    private static String why(@Nullable Throwable problem) {
+    private static String reasonOf(@Nullable Throwable problem) {
         if (problem instanceof HttpTimeoutException) {
             return "no answer in time";
         }

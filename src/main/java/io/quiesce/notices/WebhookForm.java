@@ -2,8 +2,8 @@ package io.quiesce.notices;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.json.Json;
 import io.quiesce.notices.Notice.Kind;
 import io.quiesce.notices.Notice.Stage;
 import java.time.Duration;
@@ -17,7 +17,7 @@ enum WebhookForm {
     PLAIN {
         @Override
         JsonNode body(Notice notice) {
-            ObjectNode body = object();
+            ObjectNode body = Json.object();
             body.put("kind", lower(notice.kind()));
             body.put("stage", lower(notice.stage()));
             body.put("title", Wording.title(notice));
@@ -48,7 +48,7 @@ enum WebhookForm {
     SLACK {
         @Override
         JsonNode body(Notice notice) {
-            ObjectNode body = object();
+            ObjectNode body = Json.object();
             body.put("text", escaped(Wording.title(notice)));
             ArrayNode blocks = body.putArray("blocks");
             section(blocks, "plain_text", escaped(Wording.title(notice) + "\n" + Wording.lines(notice)))
@@ -62,7 +62,7 @@ enum WebhookForm {
         private static ObjectNode section(ArrayNode blocks, String type, String text) {
             ObjectNode section = blocks.addObject().put("type", "section");
             // Slack refuses a longer text
-            return section.putObject("text").put("type", type).put("text", cut(text, 3000));
+            return section.putObject("text").put("type", type).put("text", Wording.cut(text, 3000));
         }
 
         private static String escaped(String text) {
@@ -78,7 +78,7 @@ enum WebhookForm {
     TEAMS {
         @Override
         JsonNode body(Notice notice) {
-            ObjectNode card = object();
+            ObjectNode card = Json.object();
             card.put("$schema", "http://adaptivecards.io/schemas/adaptive-card.json");
             card.put("type", "AdaptiveCard");
             card.put("version", "1.2");
@@ -92,7 +92,7 @@ enum WebhookForm {
                         .put("title", Wording.invitation(notice))
                         .put("url", notice.link());
             }
-            ObjectNode body = object().put("type", "message");
+            ObjectNode body = Json.object().put("type", "message");
             body.putArray("attachments")
                     .addObject()
                     .put("contentType", "application/vnd.microsoft.card.adaptive")
@@ -114,7 +114,7 @@ enum WebhookForm {
     ALERTMANAGER {
         @Override
         JsonNode body(Notice notice) {
-            ArrayNode alerts = JsonNodeFactory.instance.arrayNode();
+            ArrayNode alerts = Json.array();
             ObjectNode alert = alerts.addObject();
             ObjectNode labels = alert.putObject("labels");
             labels.put("alertname", name(notice.kind()));
@@ -156,13 +156,13 @@ enum WebhookForm {
             if (notice.stage() == Stage.OVER) {
                 return notice.at();
             }
-            return notice.at()
-                    .plus(
-                            switch (notice.kind()) {
-                                case QUESTION, STUCK -> OPEN;
-                                case ALARM -> ALARMED;
-                                case END, MESSAGE, TEST -> NEWS;
-                            });
+            Duration lifetime =
+                    switch (notice.kind()) {
+                        case QUESTION, STUCK -> OPEN;
+                        case ALARM -> ALARMED;
+                        case END, MESSAGE, TEST -> NEWS;
+                    };
+            return notice.at().plus(lifetime);
         }
     };
 
@@ -184,13 +184,5 @@ enum WebhookForm {
 
     private static String lower(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
-    }
-
-    private static ObjectNode object() {
-        return JsonNodeFactory.instance.objectNode();
-    }
-
-    private static String cut(String text, int longest) {
-        return text.length() <= longest ? text : text.substring(0, longest - 1) + "…";
     }
 }

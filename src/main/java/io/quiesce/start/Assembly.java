@@ -1,6 +1,7 @@
 package io.quiesce.start;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.quiesce.basics.DaemonThreads;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.inventory.Inventory;
@@ -29,7 +30,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -138,12 +138,7 @@ class Assembly {
 
     @Bean(destroyMethod = "shutdownNow")
     ExecutorService fanOutThreads() {
-        AtomicInteger number = new AtomicInteger();
-        return Executors.newCachedThreadPool(task -> {
-            Thread thread = new Thread(task, "node-" + number.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        });
+        return Executors.newCachedThreadPool(DaemonThreads.named("node"));
     }
 
     /** A fan-out that is wide enough for unresponsive nodes not to delay the work on the other nodes. */

@@ -40,10 +40,10 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
     /** Indexing 17 million words takes minutes. A migration that times out would begin again at each start. */
     private static final Duration LONGEST_MIGRATION = Duration.ofHours(2);
 
-    private static final String AT_FIRST = "spring.datasource.hikari.connection-init-sql";
+    private static final String INIT_SQL = "spring.datasource.hikari.connection-init-sql";
 
     /** Lets the server drop dead sessions. The idle timeout is long, because a migration may be idle for minutes. */
-    private static final String MISSED_SOON = "set tcp_keepalives_idle = 5; set tcp_keepalives_interval = 2;"
+    private static final String DROP_DEAD_SESSIONS = "set tcp_keepalives_idle = 5; set tcp_keepalives_interval = 2;"
             + " set tcp_keepalives_count = 3; set tcp_user_timeout = 11000;"
             + " set idle_in_transaction_session_timeout = '10min'";
 
@@ -62,9 +62,9 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
             added.put(URL, reliable(url));
         }
         if (url.toLowerCase(Locale.ROOT).startsWith("jdbc:postgresql:")) {
-            added.put(AT_FIRST, MISSED_SOON);
+            added.put(INIT_SQL, DROP_DEAD_SESSIONS);
             // with its own URL, Flyway opens its own connection, and then needs the user and the password too
-            added.put("spring.flyway.url", patient(url, LONGEST_MIGRATION));
+            added.put("spring.flyway.url", postgresUrl(url, LONGEST_MIGRATION));
             added.put("spring.flyway.user", "${spring.datasource.username:}");
             added.put("spring.flyway.password", "${spring.datasource.password:}");
         }
@@ -72,20 +72,20 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
     }
 
     static String reliable(String url) {
-        String given = url.toLowerCase(Locale.ROOT);
-        if (given.startsWith("jdbc:postgresql:")) {
-            return patient(url, LONGEST_STATEMENT);
+        String lowerCase = url.toLowerCase(Locale.ROOT);
+        if (lowerCase.startsWith("jdbc:postgresql:")) {
+            return postgresUrl(url, LONGEST_STATEMENT);
         }
-        if (!given.startsWith("jdbc:h2:") || given.startsWith("jdbc:h2:mem:")) {
+        if (!lowerCase.startsWith("jdbc:h2:") || lowerCase.startsWith("jdbc:h2:mem:")) {
             return url;
         }
         String uninterrupted = ORDINARY_FILE.matcher(url).replaceFirst("jdbc:h2:async:");
-        return given.contains(";write_delay=") ? uninterrupted : uninterrupted + ";WRITE_DELAY=0";
+        return lowerCase.contains(";write_delay=") ? uninterrupted : uninterrupted + ";WRITE_DELAY=0";
     }
 
-    private static String patient(String url, Duration forAnAnswer) {
+    private static String postgresUrl(String url, Duration socketTimeout) {
         Map<String, String> settings = new TreeMap<>(POSTGRESQL);
-        settings.put("socketTimeout", String.valueOf(forAnAnswer.toSeconds()));
+        settings.put("socketTimeout", String.valueOf(socketTimeout.toSeconds()));
         StringBuilder all = new StringBuilder(url);
         settings.forEach((name, value) -> {
             if (!url.matches(".*[?&]" + name + "=.*")) {

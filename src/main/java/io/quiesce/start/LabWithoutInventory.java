@@ -17,6 +17,13 @@ import org.springframework.core.env.MapPropertySource;
  */
 final class LabWithoutInventory implements ApplicationContextInitializer<GenericApplicationContext> {
 
+    /** A pretended node goes down or comes up within seconds. */
+    private static final Map<String, Object> SHORT_TIMEOUTS = Map.of(
+            "quiesce.drain.stuck-after", "30s",
+            "quiesce.drain.down-within", "45s",
+            "quiesce.start.answer-within", "2m",
+            "quiesce.vxvm.done-within", "1m");
+
     @Override
     public void initialize(GenericApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
@@ -27,24 +34,12 @@ final class LabWithoutInventory implements ApplicationContextInitializer<Generic
                 Path.of(environment.getProperty("quiesce.lab-directory", "data/lab")),
                 new LabOptions(environment.getProperty("quiesce.lab-pace", Double.class, 1.0)));
         // listen on loopback only, because the lab's passwords are public
-        environment
-                .getPropertySources()
-                .addFirst(new MapPropertySource(
-                        "lab",
-                        Map.of(
-                                "quiesce.inventory", lab.inventory().toString(),
-                                "quiesce.lab", "true",
-                                "server.address", "127.0.0.1")));
-        // shorten the timeouts, because a pretended node goes down or comes up within seconds
-        environment
-                .getPropertySources()
-                .addLast(new MapPropertySource(
-                        "lab patience",
-                        Map.of(
-                                "quiesce.drain.stuck-after", "30s",
-                                "quiesce.drain.down-within", "45s",
-                                "quiesce.start.answer-within", "2m",
-                                "quiesce.vxvm.done-within", "1m")));
+        Map<String, Object> enforced = Map.of(
+                "quiesce.inventory", lab.inventory().toString(),
+                "quiesce.lab", "true",
+                "server.address", "127.0.0.1");
+        environment.getPropertySources().addFirst(new MapPropertySource("lab", enforced));
+        environment.getPropertySources().addLast(new MapPropertySource("lab patience", SHORT_TIMEOUTS));
         context.registerBean(Lab.class, () -> lab);
         context.registerBean(LabWeb.class);
     }

@@ -80,23 +80,23 @@ final class PrivateFiles implements ApplicationContextInitializer<ConfigurableAp
             Files.createFile(
                     database, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         } catch (FileAlreadyExistsException e) {
-            close(database);
+            restrictToOwner(database);
         }
     }
 
     static void closeFolder(Path folder) throws IOException {
-        close(folder);
+        restrictToOwner(folder);
         List<Path> files;
         try (Stream<Path> inside = Files.list(folder)) {
             files = inside.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
                     .toList();
         }
         for (Path file : files) {
-            close(file);
+            restrictToOwner(file);
         }
     }
 
-    private static void close(Path path) throws IOException {
+    private static void restrictToOwner(Path path) throws IOException {
         Set<PosixFilePermission> rights = EnumSet.copyOf(OF_OWNER);
         rights.retainAll(Files.getPosixFilePermissions(path));
         if (!rights.equals(Files.getPosixFilePermissions(path))) {

@@ -59,12 +59,11 @@ public final class BugReports {
      */
     public void keep(String rootId, Instant begun, Form asItIs, Form masked, IntFunction<String> note) {
         transaction.executeWithoutResult(status -> {
-            boolean there = jdbc.sql("select count(*) from bug_report where root_id = ? and begun_at = ?")
-                            .params(rootId, begun.atOffset(ZoneOffset.UTC))
-                            .query(Integer.class)
-                            .single()
-                    > 0;
-            if (!there) {
+            int stored = jdbc.sql("select count(*) from bug_report where root_id = ? and begun_at = ?")
+                    .params(rootId, begun.atOffset(ZoneOffset.UTC))
+                    .query(Integer.class)
+                    .single();
+            if (stored == 0) {
                 int number = of(rootId).stream().mapToInt(Kept::number).max().orElse(0) + 1;
                 insert(rootId, number, false, begun, asItIs);
                 insert(rootId, number, true, begun, masked);
@@ -74,16 +73,13 @@ public final class BugReports {
     }
 
     private void insert(String rootId, int number, boolean masked, Instant begun, Form form) {
-        jdbc.sql("insert into bug_report (root_id, no, masked, begun_at, made_at, title, markdown)"
-                        + " values (?, ?, ?, ?, ?, ?, ?)")
-                .params(
-                        rootId,
-                        number,
-                        masked,
-                        begun.atOffset(ZoneOffset.UTC),
-                        Instant.now(clock).atOffset(ZoneOffset.UTC),
-                        form.title().substring(0, Math.min(form.title().length(), LONGEST_TITLE)),
-                        Transcript.storable(form.markdown()))
+        String title = form.title().substring(0, Math.min(form.title().length(), LONGEST_TITLE));
+        jdbc.sql(
+                        """
+                        insert into bug_report (root_id, no, masked, begun_at, made_at, title, markdown)
+                        values (?, ?, ?, ?, ?, ?, ?)""")
+                .params(rootId, number, masked, begun.atOffset(ZoneOffset.UTC))
+                .params(Instant.now(clock).atOffset(ZoneOffset.UTC), title, Transcript.storable(form.markdown()))
                 .update();
         new TreeMap<>(form.logs()).forEach((path, text) -> jdbc.sql(
                         "insert into bug_report_log (root_id, no, masked, path, text) values (?, ?, ?, ?, ?)")
@@ -93,7 +89,10 @@ public final class BugReports {
 
     /** The reports of a run, the newest first. */
     public List<Kept> of(String rootId) {
-        return jdbc.sql("select no, made_at, title from bug_report where root_id = ? and not masked order by no desc")
+        return jdbc.sql(
+                        """
+                        select no, made_at, title from bug_report
+                        where root_id = ? and not masked order by no desc""")
                 .param(rootId)
                 .query((row, index) -> new Kept(
                         row.getInt("no"),

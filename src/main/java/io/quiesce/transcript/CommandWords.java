@@ -1,5 +1,6 @@
 package io.quiesce.transcript;
 
+import io.quiesce.basics.DaemonThreads;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,8 +37,7 @@ final class CommandWords implements SmartLifecycle {
     private final TransactionTemplate transaction;
     private final RunWords words;
     private final ScheduledExecutorService reader = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "quiesce-words");
-        thread.setDaemon(true);
+        Thread thread = DaemonThreads.named("quiesce-words").newThread(task);
         thread.setPriority(Thread.MIN_PRIORITY);
         return thread;
     });
@@ -50,9 +50,9 @@ final class CommandWords implements SmartLifecycle {
         this.words = new RunWords(jdbc);
     }
 
-    private record Unread(long no, long command) {}
+    private record QueuedCommand(long no, long command) {}
 
-    private record Said(String rootId, String node, String line) {}
+    private record IndexedLine(String rootId, String node, String line) {}
 
     /** Queues a command for indexing, in the caller's transaction. */
     static void unread(JdbcClient jdbc, long command) {
@@ -61,7 +61,7 @@ final class CommandWords implements SmartLifecycle {
                 .update();
     }
 
-    private void readAll() {
+    private void indexAll() {
         try {
             while (running && readSome()) {
                 // the next portion
@@ -81,36 +81,36 @@ final class CommandWords implements SmartLifecycle {
     /** Indexes one batch of queued commands. Returns whether there may be more. */
     boolean readSome() {
         return Boolean.TRUE.equals(transaction.execute(status -> {
-            List<Unread> some = jdbc.sql(
+            List<QueuedCommand> batch = jdbc.sql(
                             """
                             select no, command_no from unread_command
                             order by no fetch first %d rows only
                             for update skip locked"""
                                     .formatted(AT_ONCE))
-                    .query((row, index) -> new Unread(row.getLong(1), row.getLong(2)))
+                    .query((row, index) -> new QueuedCommand(row.getLong(1), row.getLong(2)))
                     .list();
-            if (some.isEmpty()) {
+            if (batch.isEmpty()) {
                 return false;
             }
             Map<String, Set<String>> byRun = new HashMap<>();
-            some.stream().map(Unread::command).distinct().forEach(command -> read(command, byRun));
+            batch.stream().map(QueuedCommand::command).distinct().forEach(command -> collectWords(command, byRun));
             byRun.forEach(words::keep);
             jdbc.sql("delete from unread_command where no in (:read)")
-                    .param("read", some.stream().map(Unread::no).toList())
+                    .param("read", batch.stream().map(QueuedCommand::no).toList())
                     .update();
-            return some.size() == AT_ONCE;
+            return batch.size() == AT_ONCE;
         }));
     }
 
-    private void read(long command, Map<String, Set<String>> byRun) {
+    private void collectWords(long command, Map<String, Set<String>> byRun) {
         jdbc.sql("select root_id, node, line from command where no = ?")
                 .param(command)
-                .query((row, index) -> new Said(row.getString(1), row.getString(2), row.getString(3)))
+                .query((row, index) -> new IndexedLine(row.getString(1), row.getString(2), row.getString(3)))
                 .optional()
-                .ifPresent(said -> {
-                    Set<String> ofRun = byRun.computeIfAbsent(said.rootId(), run -> new LinkedHashSet<>());
-                    ofRun.add(Words.node(said.node()));
-                    ofRun.addAll(Words.of(said.line()));
+                .ifPresent(sent -> {
+                    Set<String> ofRun = byRun.computeIfAbsent(sent.rootId(), run -> new LinkedHashSet<>());
+                    ofRun.add(Words.node(sent.node()));
+                    ofRun.addAll(Words.of(sent.line()));
                     jdbc.sql("select text, repeats from command_output where command_no = ?")
                             .param(command)
                             .query(row -> {
@@ -124,7 +124,7 @@ final class CommandWords implements SmartLifecycle {
     @Override
     public void start() {
         running = true;
-        reader.scheduleWithFixedDelay(this::readAll, PAUSE_MILLIS, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        reader.scheduleWithFixedDelay(this::indexAll, PAUSE_MILLIS, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Waits for the current batch, because the database is closed next. */

@@ -25,12 +25,12 @@ public final class Debts {
 
     /** Replaces the run's debt of this kind. An empty collection clears the debt. */
     public void keep(String rootId, Debt.Kind kind, Collection<String> things) {
-        Debt.of(kind, things).ifPresentOrElse(debt -> keep(rootId, debt), () -> paid(rootId, kind));
+        Debt.of(kind, things).ifPresentOrElse(debt -> keep(rootId, debt), () -> clear(rootId, kind));
     }
 
     public void keep(String rootId, Debt debt) {
         transcript.write(() -> {
-            paid(rootId, debt.kind());
+            clear(rootId, debt.kind());
             jdbc.sql("insert into debt (root_id, kind, number, things) values (?, ?, ?, ?)")
                     .params(
                             rootId,
@@ -43,7 +43,7 @@ public final class Debts {
         });
     }
 
-    private void paid(String rootId, Debt.Kind kind) {
+    private void clear(String rootId, Debt.Kind kind) {
         transcript.write(() -> jdbc.sql("delete from debt where root_id = ? and kind = ?")
                 .params(rootId, kind.name())
                 .update());

@@ -18,27 +18,27 @@ final class LastAnswers {
     /** Shorter outputs are not cached. The saving would not justify referring a reader to another command. */
     private static final int SHORTEST = 2_000;
 
-    private final Map<Asked, Answer> answers = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<ReadKey, FullOutput> answers = new LinkedHashMap<>(16, 0.75f, true);
     private long characters;
 
     /** The cache key: one command of one run on one node. */
-    record Asked(String rootId, String cluster, String node, String line, String input) {}
+    record ReadKey(String rootId, String cluster, String node, String line, String input) {}
 
     /** An output that the database holds in full. */
-    record Answer(long command, String text) {}
+    record FullOutput(long command, String text) {}
 
-    synchronized Optional<Answer> of(Asked asked) {
-        return Optional.ofNullable(answers.get(asked));
+    synchronized Optional<FullOutput> of(ReadKey key) {
+        return Optional.ofNullable(answers.get(key));
     }
 
-    synchronized void keep(Asked asked, Answer answer) {
+    synchronized void keep(ReadKey key, FullOutput answer) {
         if (answer.text().length() < SHORTEST || answer.text().length() > MOST_CHARACTERS) {
             return;
         }
-        Answer before = answers.put(asked, answer);
+        FullOutput before = answers.put(key, answer);
         characters +=
                 answer.text().length() - (before == null ? 0 : before.text().length());
-        Iterator<Answer> oldest = answers.values().iterator();
+        Iterator<FullOutput> oldest = answers.values().iterator();
         while (characters > MOST_CHARACTERS) {
             characters -= oldest.next().text().length();
             oldest.remove();

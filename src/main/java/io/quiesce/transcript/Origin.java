@@ -1,9 +1,6 @@
 package io.quiesce.transcript;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import io.quiesce.basics.Sha256;
 
 /**
  * Where a command comes from: which run, which piece of work in it, which step of the diagram, and who started it.
@@ -17,20 +14,11 @@ public record Origin(String rootId, String workId, String step, String person) {
 
     /** Returns the prefix of all command ids of a run. No other run has the same prefix. */
     public static String runPrefix(String rootId) {
-        return digest(rootId, 10) + ".";
+        return Sha256.of(rootId).substring(0, 10) + ".";
     }
 
     /** Returns the prefix of all command ids of this piece of work on a node. */
     String prefix(String node) {
-        return runPrefix(rootId) + digest(workId, 8) + "." + node + ".";
-    }
-
-    private static String digest(String id, int length) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(id.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest).substring(0, length);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return runPrefix(rootId) + Sha256.of(workId).substring(0, 8) + "." + node + ".";
     }
 }

@@ -32,36 +32,36 @@ public final class Recorded implements CommandRunner {
     private final CommandRunner wire;
     private final Transcript transcript;
     private final Origin origin;
-    private final Map<String, AtomicInteger> turns = new ConcurrentHashMap<>();
-    private final BooleanSupplier may;
+    private final Map<String, AtomicInteger> timesSent = new ConcurrentHashMap<>();
+    private final BooleanSupplier maySend;
     private volatile boolean cancelled;
 
-    Recorded(CommandRunner wire, Transcript transcript, Origin origin, BooleanSupplier may) {
+    Recorded(CommandRunner wire, Transcript transcript, Origin origin, BooleanSupplier maySend) {
         this.wire = wire;
         this.transcript = transcript;
         this.origin = origin;
-        this.may = may;
+        this.maySend = maySend;
     }
 
     /** Retries a read once, immediately, if the connection breaks. Repeating a read is harmless. */
     @Override
     public CommandResult run(Target target, Command command) {
         CommandResult result = send(target, command);
-        return command.kind() == Command.Kind.READ && cut(result) ? send(target, command) : result;
+        return command.kind() == Command.Kind.READ && connectionBroke(result) ? send(target, command) : result;
     }
 
-    private static boolean cut(CommandResult result) {
+    private static boolean connectionBroke(CommandResult result) {
         return result instanceof CommandResult.ConnectionLost
                 || result instanceof NotStarted notStarted && notStarted.reason() == Reason.BROKEN;
     }
 
     private CommandResult send(Target target, Command command) {
         if (cancelled || Thread.currentThread().isInterrupted()) {
-            return notAnyMore();
+            return cancellation();
         }
         Command named =
                 new Command(id(target, command), command.line(), command.input(), command.kind(), command.deadline());
-        return lined(target, named, named.kind().name().toLowerCase(Locale.ROOT), () -> wire.run(target, named));
+        return sendWithLine(target, named, named.kind().name().toLowerCase(Locale.ROOT), () -> wire.run(target, named));
     }
 
     private String id(Target target, Command command) {
@@ -69,7 +69,7 @@ public final class Recorded implements CommandRunner {
         if (command.kind().isAct()) {
             return id;
         }
-        int turn = turns.computeIfAbsent(id, key -> new AtomicInteger()).incrementAndGet();
+        int turn = timesSent.computeIfAbsent(id, key -> new AtomicInteger()).incrementAndGet();
         return turn == 1 ? id : id + "." + turn;
     }
 
@@ -89,42 +89,48 @@ public final class Recorded implements CommandRunner {
     /**
      * Stops the acts that cancelled steps of this run may still be running. The next step would collide with them.
      *
-     * @param butNot the ids of acts to skip, because a stop was already tried; this method adds the ids it tries
+     * @param alreadyTried the ids of acts to skip, because a stop was already tried; this method adds the ids it tries
      * @return the nodes where an act may still be running, because the stop failed or left processes
      */
-    public Set<Target> endOvertaken(Set<String> butNot, FanOut everywhere) {
+    public Set<Target> endOvertaken(Set<String> alreadyTried, FanOut everywhere) {
         Map<Target, List<String>> acts = new LinkedHashMap<>();
         for (Transcript.Act act : transcript.overtaken(origin.rootId())) {
-            if (butNot.add(act.id())) {
+            if (alreadyTried.add(act.id())) {
                 acts.computeIfAbsent(act.target(), node -> new ArrayList<>()).add(act.id());
             }
         }
         if (acts.isEmpty()) {
             return Set.of();
         }
-        Set<Target> left = new LinkedHashSet<>();
         boolean tried = false;
         try {
-            everywhere
-                    .over(acts.keySet(), node -> acts.getOrDefault(node, List.of()).stream()
-                            .filter(id -> !nothingIsLeft(stop(node, id)))
-                            .toList())
-                    .forEach((node, ids) -> {
-                        if (!ids.isEmpty()) {
-                            left.add(node);
-                        }
-                        transcript.removed(acts.getOrDefault(node, List.of()).stream()
-                                .filter(id -> !ids.contains(id))
-                                .toList());
-                    });
+            Set<Target> stillBusy = stopAll(acts, everywhere);
             tried = true;
+            return stillBusy;
         } finally {
             if (!tried) {
                 // for example a database outage: the repeated step must try these acts again
-                acts.values().forEach(butNot::removeAll);
+                acts.values().forEach(alreadyTried::removeAll);
             }
         }
-        return left;
+    }
+
+    private Set<Target> stopAll(Map<Target, List<String>> acts, FanOut everywhere) {
+        Set<Target> stillBusy = new LinkedHashSet<>();
+        everywhere
+                .over(acts.keySet(), node -> stopEach(node, acts.getOrDefault(node, List.of())))
+                .forEach((node, stopped) -> {
+                    if (!stopped.equals(acts.get(node))) {
+                        stillBusy.add(node);
+                    }
+                    transcript.removed(stopped);
+                });
+        return stillBusy;
+    }
+
+    /** Returns the ids of the acts of which no process is left. */
+    private List<String> stopEach(Target node, List<String> ids) {
+        return ids.stream().filter(id -> nothingIsLeft(stop(node, id))).toList();
     }
 
     /** An act is forgotten with the piece of work it belongs to; see {@link #settled}. */
@@ -136,7 +142,7 @@ public final class Recorded implements CommandRunner {
     @Override
     public CommandResult stop(Target target, String idPrefix) {
         Command asLine = Command.read("stop", Transcript.END_ALL + idPrefix, Duration.ofSeconds(1));
-        CommandResult result = lined(target, asLine, "stop", () -> wire.stop(target, idPrefix));
+        CommandResult result = sendWithLine(target, asLine, "stop", () -> wire.stop(target, idPrefix));
         if (idPrefix.equals(Origin.runPrefix(origin.rootId())) && nothingIsLeft(result)) {
             transcript.removed(origin.rootId(), target);
         }
@@ -151,18 +157,18 @@ public final class Recorded implements CommandRunner {
         return !lines.isEmpty() && lines.get(lines.size() - 1).strip().equals(Transcript.NOTHING_LEFT);
     }
 
-    private CommandResult lined(Target target, Command command, String kind, Supplier<CommandResult> sending) {
-        OptionalLong number = transcript.sent(origin, target, command, kind, may);
+    private CommandResult sendWithLine(Target target, Command command, String kind, Supplier<CommandResult> sending) {
+        OptionalLong number = transcript.sent(origin, target, command, kind, maySend);
         if (number.isEmpty()) {
             cancel();
-            return notAnyMore();
+            return cancellation();
         }
         CommandResult result = sending.get();
         transcript.ended(origin, target, command, number.getAsLong(), result);
         return result;
     }
 
-    private static CommandResult notAnyMore() {
+    private static CommandResult cancellation() {
         return new NotStarted(Reason.CANCELLED, "the step was ended, or is another engine's, before this was sent");
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 public final class Repetition {
 
-    private static final Pattern LEFT_OUT = Pattern.compile("… lines (\\d+) to (\\d+) as in command no\\. \\d+");
+    private static final Pattern REFERENCE = Pattern.compile("… lines (\\d+) to (\\d+) as in command no\\. \\d+");
 
     private Repetition() {}
 
@@ -29,22 +29,22 @@ public final class Repetition {
      */
     static Optional<String> shortened(String answer, String earlier, long command) {
         List<String> lines = lines(answer);
-        if (lines.stream().anyMatch(line -> LEFT_OUT.matcher(line).matches())) {
+        if (lines.stream().anyMatch(line -> REFERENCE.matcher(line).matches())) {
             return Optional.empty();
         }
-        List<String> known = lines(earlier);
-        Map<String, Integer> places = new HashMap<>();
-        for (int place = 0; place < known.size(); place++) {
-            places.putIfAbsent(known.get(place), place);
+        List<String> earlierLines = lines(earlier);
+        Map<String, Integer> firstIndexOf = new HashMap<>();
+        for (int index = 0; index < earlierLines.size(); index++) {
+            firstIndexOf.putIfAbsent(earlierLines.get(index), index);
         }
         List<String> kept = new ArrayList<>();
         for (int at = 0; at < lines.size(); ) {
-            int from = places.getOrDefault(lines.get(at), -1);
-            int same = from < 0 ? 0 : sameLines(lines, at, known, from);
-            String leftOut = "… lines %d to %d as in command no. %d".formatted(from + 1, from + same, command);
+            int from = firstIndexOf.getOrDefault(lines.get(at), -1);
+            int same = from < 0 ? 0 : sameLines(lines, at, earlierLines, from);
+            String reference = "… lines %d to %d as in command no. %d".formatted(from + 1, from + same, command);
             List<String> repeated = lines.subList(at, at + same);
-            if (repeated.stream().mapToInt(line -> line.length() + 1).sum() > leftOut.length()) {
-                kept.add(leftOut);
+            if (repeated.stream().mapToInt(line -> line.length() + 1).sum() > reference.length()) {
+                kept.add(reference);
                 at += same;
             } else {
                 kept.add(lines.get(at));
@@ -55,11 +55,11 @@ public final class Repetition {
         return text.length() <= answer.length() / 2 ? Optional.of(text) : Optional.empty();
     }
 
-    private static int sameLines(List<String> lines, int at, List<String> known, int from) {
+    private static int sameLines(List<String> lines, int at, List<String> earlierLines, int from) {
         int same = 0;
         while (at + same < lines.size()
-                && from + same < known.size()
-                && lines.get(at + same).equals(known.get(from + same))) {
+                && from + same < earlierLines.size()
+                && lines.get(at + same).equals(earlierLines.get(from + same))) {
             same++;
         }
         return same;
@@ -67,12 +67,13 @@ public final class Repetition {
 
     /** Restores the full output. */
     public static String whole(String shortened, String earlier) {
-        List<String> known = lines(earlier);
+        List<String> earlierLines = lines(earlier);
         List<String> lines = new ArrayList<>();
         for (String line : lines(shortened)) {
-            Matcher leftOut = LEFT_OUT.matcher(line);
-            if (leftOut.matches()) {
-                lines.addAll(known.subList(Integer.parseInt(leftOut.group(1)) - 1, Integer.parseInt(leftOut.group(2))));
+            Matcher reference = REFERENCE.matcher(line);
+            if (reference.matches()) {
+                lines.addAll(earlierLines.subList(
+                        Integer.parseInt(reference.group(1)) - 1, Integer.parseInt(reference.group(2))));
             } else {
                 lines.add(line);
             }
@@ -83,7 +84,7 @@ public final class Repetition {
     /** Returns a shortened output without its reference lines. */
     static String differing(String shortened) {
         return lines(shortened).stream()
-                .filter(line -> !LEFT_OUT.matcher(line).matches())
+                .filter(line -> !REFERENCE.matcher(line).matches())
                 .collect(Collectors.joining("\n"));
     }
 

@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Stores findings and actions as one JSON text per run and kind. The caller defines the format. Thread-safe. */
+/** Stores a run's memos for later steps and runs: one JSON text per kind, in the caller's format. Thread-safe. */
 @Component
 public final class RunRecords {
 
@@ -29,7 +29,7 @@ public final class RunRecords {
         this.clock = clock;
     }
 
-    /** The subject of a record. Each kind has its own table. */
+    /** The subject of a memo. Each kind has its own table. */
     public enum Kind {
         /** The findings and actions of a shutdown, for the restart. */
         SHUTDOWN("shutdown_record"),
@@ -42,7 +42,7 @@ public final class RunRecords {
         /** The values that the commands of a diagram use, and the applications that a run has halted, on any stack. */
         DRAWN("drawn_record");
 
-        private final String table;
+        final String table;
 
         Kind(String table) {
             this.table = table;
@@ -51,20 +51,20 @@ public final class RunRecords {
 
     /** The text of a run; empty before the first change. */
     public Optional<String> of(Kind kind, String rootId) {
-        return jdbc.sql("select body from " + kind.table + " where root_id = ?")
+        return jdbc.sql("select body from %s where root_id = ?".formatted(kind.table))
                 .param(rootId)
                 .query(String.class)
                 .optional();
     }
 
     /**
-     * Updates a run's record under a row lock.
+     * Updates a run's memo under a row lock.
      *
-     * @param empty the initial text, passed to {@code change} if the run has no record yet
+     * @param initial the text that is passed to {@code change} if the run has no memo yet
      */
-    public void change(Kind kind, String rootId, String cluster, String empty, UnaryOperator<String> change) {
+    public void change(Kind kind, String rootId, String cluster, String initial, UnaryOperator<String> change) {
         Runnable once = () -> transaction.executeWithoutResult(
-                status -> transcript.write(() -> changeAlone(kind, rootId, cluster, empty, change)));
+                status -> transcript.write(() -> changeUnderLock(kind, rootId, cluster, initial, change)));
         try {
             once.run();
         } catch (DuplicateKeyException somebodyWasFirst) {
@@ -72,18 +72,19 @@ public final class RunRecords {
         }
     }
 
-    private void changeAlone(Kind kind, String rootId, String cluster, String empty, UnaryOperator<String> change) {
-        Optional<String> body = jdbc.sql("select body from " + kind.table + " where root_id = ? for update")
+    private void changeUnderLock(
+            Kind kind, String rootId, String cluster, String initial, UnaryOperator<String> change) {
+        Optional<String> body = jdbc.sql("select body from %s where root_id = ? for update".formatted(kind.table))
                 .param(rootId)
                 .query(String.class)
                 .optional();
         if (body.isPresent()) {
-            jdbc.sql("update " + kind.table + " set body = ? where root_id = ?")
+            jdbc.sql("update %s set body = ? where root_id = ?".formatted(kind.table))
                     .params(change.apply(body.get()), rootId)
                     .update();
         } else {
-            jdbc.sql("insert into " + kind.table + " (root_id, cluster, made_at, body) values (?, ?, ?, ?)")
-                    .params(rootId, cluster, Instant.now(clock).atOffset(ZoneOffset.UTC), change.apply(empty))
+            jdbc.sql("insert into %s (root_id, cluster, made_at, body) values (?, ?, ?, ?)".formatted(kind.table))
+                    .params(rootId, cluster, Instant.now(clock).atOffset(ZoneOffset.UTC), change.apply(initial))
                     .update();
         }
     }
@@ -95,17 +96,20 @@ public final class RunRecords {
      */
     public record OfRun(String rootId, Instant madeAt, String body) {}
 
-    /** Returns the clusters that have records of this kind. */
+    /** Returns the clusters that have memos of this kind. */
     public List<String> clusters(Kind kind) {
-        return jdbc.sql("select distinct cluster from " + kind.table + " order by cluster")
+        return jdbc.sql("select distinct cluster from %s order by cluster".formatted(kind.table))
                 .query(String.class)
                 .list();
     }
 
-    /** Returns the latest records of a cluster, the newest first. */
-    public List<OfRun> latest(Kind kind, String cluster, int most) {
-        return jdbc.sql("select root_id, made_at, body from " + kind.table + " where cluster = ?"
-                        + " order by made_at desc fetch first " + most + " rows only")
+    /** Returns the latest memos of a cluster, the newest first. */
+    public List<OfRun> latest(Kind kind, String cluster, int atMost) {
+        return jdbc.sql(
+                        """
+                        select root_id, made_at, body from %s
+                        where cluster = ? order by made_at desc fetch first %s rows only"""
+                                .formatted(kind.table, atMost))
                 .param(cluster)
                 .query((row, index) -> new OfRun(
                         row.getString("root_id"),

@@ -37,7 +37,7 @@ final class RunWords {
         String rows = words.stream().map(word -> "(cast(? as bytea))").collect(Collectors.joining(", "));
         List<Object> values = new ArrayList<>();
         values.add(rootId);
-        words.forEach(word -> values.add(bytes(word)));
+        words.forEach(word -> values.add(word.getBytes(StandardCharsets.UTF_8)));
         values.add(rootId);
         jdbc.sql(
                         """
@@ -48,9 +48,5 @@ final class RunWords {
                                 .formatted(rows))
                 .params(values)
                 .update();
-    }
-
-    static byte[] bytes(String word) {
-        return word.getBytes(StandardCharsets.UTF_8);
     }
 }

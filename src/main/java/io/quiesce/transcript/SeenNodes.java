@@ -30,6 +30,9 @@ public final class SeenNodes implements Lookout {
     /** The minimum interval between writes for a node that keeps answering. */
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
+    private static final String UPDATE =
+            "update seen_node set presence = ?, seen_at = ? where cluster = ? and node = ? and seen_at <= ?";
+
     private final JdbcClient jdbc;
     private final Clock clock;
     private final Map<Target, Instant> answered = new ConcurrentHashMap<>();
@@ -52,7 +55,7 @@ public final class SeenNodes implements Lookout {
     }
 
     /** Ignores database failures. Only pages read sightings, so a lost one must not fail the step. */
-    private static void asFarAsItGoes(Runnable write) {
+    private static void tryToWrite(Runnable write) {
         try {
             write.run();
         } catch (DataAccessException away) {
@@ -62,7 +65,7 @@ public final class SeenNodes implements Lookout {
 
     @Override
     public void saw(Target target, NodePresence presence) {
-        asFarAsItGoes(() -> keep(target, presence));
+        tryToWrite(() -> keep(target, presence));
     }
 
     private void keep(Target target, NodePresence presence) {
@@ -72,7 +75,7 @@ public final class SeenNodes implements Lookout {
         } else {
             answered.remove(target);
         }
-        if (change(target, presence, now, "") == 0) {
+        if (change(UPDATE, target, presence, now) == 0) {
             try {
                 jdbc.sql("insert into seen_node (cluster, node, presence, seen_at) values (?, ?, ?, ?)")
                         .params(target.cluster(), target.node(), presence.name(), now.atOffset(ZoneOffset.UTC))
@@ -83,10 +86,9 @@ public final class SeenNodes implements Lookout {
         }
     }
 
-    private int change(Target target, NodePresence presence, Instant now, String which) {
+    private int change(String update, Target target, NodePresence presence, Instant now) {
         OffsetDateTime at = now.atOffset(ZoneOffset.UTC);
-        return jdbc.sql("update seen_node set presence = ?, seen_at = ? where cluster = ? and node = ? and seen_at <= ?"
-                        + which)
+        return jdbc.sql(update)
                 .params(presence.name(), at, target.cluster(), target.node(), at)
                 .update();
     }
@@ -98,7 +100,7 @@ public final class SeenNodes implements Lookout {
             @Override
             public CommandResult run(Target target, Command command) {
                 CommandResult result = shells.run(target, command);
-                asFarAsItGoes(() -> heard(target, result));
+                tryToWrite(() -> noteResult(target, result));
                 return result;
             }
 
@@ -115,11 +117,11 @@ public final class SeenNodes implements Lookout {
     }
 
     /** Marks a silent node as unknown, unless it is known to be off. Silence alone does not prove "off". */
-    private void heard(Target target, CommandResult result) {
+    private void noteResult(Target target, CommandResult result) {
         Instant now = clock.instant();
         if (NodePresence.of(result) != NodePresence.UP) {
             answered.remove(target);
-            change(target, NodePresence.UNKNOWN, now, " and presence <> 'DOWN'");
+            change(UPDATE + " and presence <> 'DOWN'", target, NodePresence.UNKNOWN, now);
             return;
         }
         Instant before = answered.get(target);

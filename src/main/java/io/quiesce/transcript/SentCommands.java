@@ -17,18 +17,22 @@ public final class SentCommands {
     /** How much of an output is read. Reports shorten it further, to its beginning and end. */
     private static final int KEPT_CHARACTERS = 16_000;
 
-    private static final String SELECT = "select c.no, c.node, c.line, c.sent_at, c.outcome, c.exit_code,"
-            + " coalesce(c.detail, '') as detail,"
-            + " case when o.repeats is null then coalesce(substring(o.text from 1 for " + KEPT_CHARACTERS + "), '')"
-            + " else o.text end as printed, b.text as repeated,"
-            + " coalesce(substring(e.text from 1 for " + KEPT_CHARACTERS + "), '') as complained from command c"
-            + " left join command_output o on o.command_no = c.no and o.stream = 'out'"
-            + " left join command_output b on b.command_no = o.repeats and b.stream = 'out'"
-            + " left join command_output e on e.command_no = c.no and e.stream = 'err'"
-            + " where c.root_id = :root and c.step = :step and c.node in (:nodes)";
+    private static final String SELECT =
+            """
+            select c.no, c.node, c.line, c.sent_at, c.outcome, c.exit_code, coalesce(c.detail, '') as detail,
+                case when o.repeats is null then coalesce(substring(o.text from 1 for %1$s), '') else o.text end as printed,
+                b.text as repeated, coalesce(substring(e.text from 1 for %1$s), '') as complained
+            from command c
+            left join command_output o on o.command_no = c.no and o.stream = 'out'
+            left join command_output b on b.command_no = o.repeats and b.stream = 'out'
+            left join command_output e on e.command_no = c.no and e.stream = 'err'
+            where c.root_id = :root and c.step = :step and c.node in (:nodes)"""
+                    .formatted(KEPT_CHARACTERS);
 
-    private static final String LAST_WORK = " and c.work_id = (select w.work_id from command w"
-            + " where w.root_id = :root and w.step = :step order by w.no desc limit 1)";
+    private static final String LAST_WORK =
+            """
+            c.work_id = (
+                select w.work_id from command w where w.root_id = :root and w.step = :step order by w.no desc limit 1)""";
 
     private final JdbcClient jdbc;
 
@@ -47,28 +51,28 @@ public final class SentCommands {
 
     /** Returns the commands of a step's latest piece of work, the latest first. */
     public List<Sent> ofLastWork(String rootId, String step, Collection<String> nodes, int atMost) {
-        return sent(rootId, step, nodes, LAST_WORK, atMost);
+        return commands(rootId, step, nodes, LAST_WORK, atMost);
     }
 
     /** Returns the acts from all executions of a step, the latest first. */
     public List<Sent> acts(String rootId, String step, Collection<String> nodes, int atMost) {
-        return sent(rootId, step, nodes, " and c.kind = 'act'", atMost);
+        return commands(rootId, step, nodes, "c.kind = 'act'", atMost);
     }
 
-    private List<Sent> sent(String rootId, String step, Collection<String> nodes, String which, int atMost) {
+    private List<Sent> commands(String rootId, String step, Collection<String> nodes, String condition, int atMost) {
         return nodes.isEmpty()
                 ? List.of()
-                : jdbc.sql(SELECT + which + " order by c.no desc limit " + atMost)
+                : jdbc.sql("%s and %s order by c.no desc limit %s".formatted(SELECT, condition, atMost))
                         .param("root", rootId)
                         .param("step", step)
                         .param("nodes", List.copyOf(nodes))
-                        .query((row, index) -> sent(row))
+                        .query((row, index) -> command(row))
                         .list();
     }
 
-    private static Sent sent(ResultSet row) throws SQLException {
+    private static Sent command(ResultSet row) throws SQLException {
         List<String> printed = new ArrayList<>();
-        for (String text : List.of(printed(row), row.getString("complained"))) {
+        for (String text : List.of(standardOutput(row), row.getString("complained"))) {
             if (!text.isBlank()) {
                 printed.add(text.stripTrailing());
             }
@@ -78,18 +82,18 @@ public final class SentCommands {
                 row.getObject("sent_at", OffsetDateTime.class).toInstant(),
                 row.getString("node"),
                 row.getString("line"),
-                ended(row),
+                ending(row),
                 String.join("\n", printed));
     }
 
-    private static String printed(ResultSet row) throws SQLException {
+    private static String standardOutput(ResultSet row) throws SQLException {
         String text = row.getString("printed");
         String repeated = row.getString("repeated");
         String whole = repeated == null ? text : Repetition.whole(text, repeated);
         return whole.substring(0, Math.min(whole.length(), KEPT_CHARACTERS));
     }
 
-    private static String ended(ResultSet row) throws SQLException {
+    private static String ending(ResultSet row) throws SQLException {
         String outcome = row.getString("outcome");
         if (outcome == null) {
             return "how it ended is not known";

@@ -7,8 +7,9 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.TimedOut;
 import io.quiesce.command.CommandRunner;
-import io.quiesce.command.Output;
 import io.quiesce.command.Target;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -39,18 +40,24 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 public final class Transcript {
 
-    /** The start of a stop's transcript line. The id or id prefix of the commands to stop follows. */
+    /**
+     * The start of a stop's transcript line; the id or id prefix to stop follows. It is a stored format, and must not be
+     * reworded: no other column says what a stop covered, so {@link #unended} compares the line.
+     */
     static final String END_ALL = "end all processes of ";
 
     /** The last line of a stop's output, if nothing is left. */
     static final String NOTHING_LEFT = "0";
 
     /** Matches acts whose end is unknown. An earlier exit of the same id does not count: the act was restarted. */
-    private static final String UNHEARD = " and (c.outcome is null or c.outcome in ('timed out', 'connection lost'))"
-            + " and not exists (select 1 from command e where e.root_id = c.root_id"
-            + " and e.command_id = c.command_id and e.outcome = 'exited' and e.no > c.no)";
+    private static final String END_UNKNOWN =
+            """
+            (c.outcome is null or c.outcome in ('timed out', 'connection lost'))
+            and not exists (
+                select 1 from command e
+                where e.root_id = c.root_id and e.command_id = c.command_id and e.outcome = 'exited' and e.no > c.no)""";
 
-    private static final int LONGEST_FLOOD = 64 * 1024;
+    private static final int LONGEST_TEXT = 4000;
 
     private final JdbcClient jdbc;
     private final TransactionTemplate atOnce;
@@ -74,20 +81,20 @@ public final class Transcript {
      * @param node the node that the run is about; empty if it is about the whole cluster
      */
     public void began(String rootId, String node, String reason) {
-        Set<String> said = new LinkedHashSet<>(Words.written(reason));
+        Set<String> searchWords = new LinkedHashSet<>(Words.written(reason));
         if (!node.isEmpty()) {
-            said.add(Words.node(node));
+            searchWords.add(Words.node(node));
         }
-        words.keep(rootId, said);
+        words.keep(rootId, searchWords);
     }
 
     /**
      * A runner that writes a line before each command is sent and its outcome after it; see {@link Recorded}.
      *
-     * @param may asks the database, before each line, whether this piece of work may still send anything
+     * @param maySend asks the database, before each line, whether this piece of work may still send anything
      */
-    public Recorded recorded(CommandRunner wire, Origin origin, BooleanSupplier may) {
-        return new Recorded(wire, this, origin, may);
+    public Recorded recorded(CommandRunner wire, Origin origin, BooleanSupplier maySend) {
+        return new Recorded(wire, this, origin, maySend);
     }
 
     /**
@@ -114,37 +121,33 @@ public final class Transcript {
      * Records that a command is about to be sent, and returns the line's number. Returns empty if the piece of work may
      * no longer send. The caller must not send the command then, nor if this method throws.
      */
-    OptionalLong sent(Origin origin, Target target, Command command, String kind, BooleanSupplier may) {
+    OptionalLong sent(Origin origin, Target target, Command command, String kind, BooleanSupplier maySend) {
         return atOnce(() -> {
-            if (!may.getAsBoolean()) {
+            if (!maySend.getAsBoolean()) {
                 return OptionalLong.empty();
             }
-            GeneratedKeyHolder key = new GeneratedKeyHolder();
-            jdbc.sql(
-                            "insert into command (command_id, root_id, work_id, step, person, cluster, node, kind, line, input,"
-                                    + " kept, sent_at) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")
-                    .params(
-                            command.id(),
-                            origin.rootId(),
-                            origin.workId(),
-                            origin.step(),
-                            origin.person(),
-                            target.cluster(),
-                            target.node(),
-                            kind,
-                            command.line(),
-                            command.input(),
-                            command.kind() == Command.Kind.ACT,
-                            now())
-                    .update(key, "no");
-            Number number = key.getKey();
-            if (number == null) {
-                throw new IllegalStateException(
-                        "the database gave no number to the transcript line of " + command.id());
-            }
-            CommandWords.unread(jdbc, number.longValue());
-            return OptionalLong.of(number.longValue());
+            long number = insertLine(origin, target, command, kind);
+            CommandWords.unread(jdbc, number);
+            return OptionalLong.of(number);
         });
+    }
+
+    private long insertLine(Origin origin, Target target, Command command, String kind) {
+        GeneratedKeyHolder key = new GeneratedKeyHolder();
+        jdbc.sql(
+                        """
+                        insert into command (command_id, root_id, work_id, step, person, cluster, node, kind, line,
+                            input, kept, sent_at)
+                        values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""")
+                .params(command.id(), origin.rootId(), origin.workId(), origin.step(), origin.person())
+                .params(target.cluster(), target.node(), kind, command.line(), command.input())
+                .params(command.kind() == Command.Kind.ACT, now())
+                .update(key, "no");
+        Number number = key.getKey();
+        if (number == null) {
+            throw new IllegalStateException("the database gave no number to the transcript line of " + command.id());
+        }
+        return number.longValue();
     }
 
     /**
@@ -156,8 +159,10 @@ public final class Transcript {
 
     /** Returns the distinct command lines of a run's acts that may have reached a node. */
     public Set<Told> told(String rootId) {
-        return jdbc.sql("select distinct step, line from command where root_id = ? and kind = 'act'"
-                        + " and (outcome is null or outcome <> 'not started')")
+        return jdbc.sql(
+                        """
+                        select distinct step, line from command
+                        where root_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started')""")
                 .param(rootId)
                 .query((row, index) -> new Told(row.getString("step"), row.getString("line")))
                 .set();
@@ -168,13 +173,11 @@ public final class Transcript {
 
     /** Returns the distinct acts, from all rounds of a piece of work, that may have reached their nodes. */
     List<Act> acts(String workId) {
-        return jdbc.sql("select distinct cluster, node, command_id from command"
-                        + " where work_id = ? and kind = 'act'"
-                        + " and (outcome is null or outcome <> 'not started')")
-                .param(workId)
-                .query((row, index) -> new Act(
-                        new Target(row.getString("cluster"), row.getString("node")), row.getString("command_id")))
-                .list();
+        String sql =
+                """
+                select distinct cluster, node, command_id from command
+                where work_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started')""";
+        return jdbc.sql(sql).param(workId).query(Transcript::act).list();
     }
 
     /**
@@ -190,26 +193,26 @@ public final class Transcript {
         return forgettable("w.root_id = ?", rootId);
     }
 
-    private List<Act> forgettable(String of, Object value) {
-        return jdbc.sql("select distinct c.cluster, c.node, c.command_id from command c join work w on w.id = c.work_id"
-                        + " where c.kept = true and " + of
-                        + " and (c.outcome = 'exited' and w.state in ('CLOSED', 'CANCELLED')"
-                        + " or (c.outcome is null or c.outcome <> 'not started') and w.state = 'CLOSED')")
-                .param(value)
-                .query((row, index) -> new Act(
-                        new Target(row.getString("cluster"), row.getString("node")), row.getString("command_id")))
-                .list();
+    private List<Act> forgettable(String condition, Object value) {
+        String sql =
+                """
+                select distinct c.cluster, c.node, c.command_id from command c join work w on w.id = c.work_id
+                where c.kept = true and %s
+                  and (c.outcome = 'exited' and w.state in ('CLOSED', 'CANCELLED')
+                    or (c.outcome is null or c.outcome <> 'not started') and w.state = 'CLOSED')"""
+                        .formatted(condition);
+        return jdbc.sql(sql).param(value).query(Transcript::act).list();
     }
 
     /** Returns the acts of a run's cancelled steps whose end is unknown. They may still be running. */
     List<Act> overtaken(String rootId) {
-        return jdbc.sql("select distinct c.cluster, c.node, c.command_id from command c join work w on w.id = c.work_id"
-                        + " where w.root_id = ? and w.state = 'CANCELLED' and c.kept = true" + UNHEARD
-                        + " order by c.cluster, c.node, c.command_id")
-                .param(rootId)
-                .query((row, index) -> new Act(
-                        new Target(row.getString("cluster"), row.getString("node")), row.getString("command_id")))
-                .list();
+        String sql =
+                """
+                select distinct c.cluster, c.node, c.command_id from command c join work w on w.id = c.work_id
+                where w.root_id = ? and w.state = 'CANCELLED' and c.kept = true and %s
+                order by c.cluster, c.node, c.command_id"""
+                        .formatted(END_UNKNOWN);
+        return jdbc.sql(sql).param(rootId).query(Transcript::act).list();
     }
 
     /** Records that the nodes no longer keep files of these acts. */
@@ -223,14 +226,16 @@ public final class Transcript {
 
     /** Records that a node no longer keeps files of any act of this run. */
     void removed(String rootId, Target target) {
-        atOnce(() -> jdbc.sql("update command set kept = false where kept = true and root_id = ? and cluster = ?"
-                        + " and node = ?")
+        atOnce(() -> jdbc.sql(
+                        """
+                        update command set kept = false
+                        where kept = true and root_id = ? and cluster = ? and node = ?""")
                 .params(rootId, target.cluster(), target.node())
                 .update());
     }
 
     void ended(Origin origin, Target target, Command command, long number, CommandResult result) {
-        Printed printed = new Printed(origin.rootId(), target, command, number);
+        CommandOutputRows printed = new CommandOutputRows(jdbc, answers, origin.rootId(), target, command, number);
         atOnce(() -> {
             if (result instanceof Exited exited) {
                 end(number, "exited", exited.code(), "");
@@ -260,98 +265,24 @@ public final class Transcript {
                 .update();
     }
 
-    /** Keeps what one command has printed, in the caller's transaction. */
-    private final class Printed {
-
-        private final LastAnswers.Asked asked;
-        private final boolean isRead;
-        private final long number;
-        private LastAnswers.@Nullable Answer whole;
-
-        Printed(String rootId, Target target, Command command, long number) {
-            this.asked =
-                    new LastAnswers.Asked(rootId, target.cluster(), target.node(), command.line(), command.input());
-            this.isRead = command.kind() == Command.Kind.READ;
-            this.number = number;
-        }
-
-        void keep(Output out, Output err) {
-            if (out.bytes() > 0) {
-                keepAnswer(out);
-            }
-            if (err.bytes() > 0) {
-                insert("err", storable(kept(err)), err, null);
-            }
-            if (out.bytes() + err.bytes() > 0) {
-                CommandWords.unread(jdbc, number);
-            }
-        }
-
-        /** If a read mostly repeats an earlier output, stores only the differences. Never shortens an act this way. */
-        private void keepAnswer(Output out) {
-            String text = storable(kept(out));
-            LastAnswers.Answer earlier =
-                    isRead && !out.truncated() ? answers.of(asked).orElse(null) : null;
-            Optional<String> shortened =
-                    earlier == null ? Optional.empty() : Repetition.shortened(text, earlier.text(), earlier.command());
-            if (earlier != null && shortened.isPresent()) {
-                insert("out", shortened.get(), out, earlier.command());
-                return;
-            }
-            insert("out", text, out, null);
-            if (isRead && !out.truncated()) {
-                whole = new LastAnswers.Answer(number, text);
-            }
-        }
-
-        /** Caches the output so that later outputs can refer to it. Call it only after the commit. */
-        void remember() {
-            if (whole != null) {
-                answers.keep(asked, whole);
-            }
-        }
-
-        private void insert(String stream, String text, Output output, @Nullable Long repeats) {
-            jdbc.sql("insert into command_output (command_no, stream, text, bytes, sha256, repeats)"
-                            + " values (?, ?, ?, ?, ?, ?)")
-                    .params(Arrays.asList(number, stream, text, output.bytes(), output.sha256(), repeats))
-                    .update();
-        }
-    }
-
-    /**
-     * Returns the text to store. A truncated output is unusable, and the next read may flood us again. Only its
-     * beginning is stored, followed by a line that marks the cut.
-     */
-    private static String kept(Output output) {
-        if (!output.truncated()) {
-            return output.text();
-        }
-        String beginning = output.text().substring(0, Math.min(output.text().length(), LONGEST_FLOOD));
-        return beginning + "\n… cut here: " + (output.sha256().isEmpty() ? "at least " : "") + output.bytes()
-                + " bytes were printed";
-    }
-
     /** Adds a measurement to a drain of a run. */
     public void sampled(String rootId, String drain, Sample sample) {
-        atOnce.executeWithoutResult(status ->
-                write(() -> jdbc.sql("insert into sample (root_id, drain, taken_at, remaining, total, unit, rest)"
-                                + " values (?, ?, ?, ?, ?, ?, ?)")
-                        .params(
-                                rootId,
-                                drain,
-                                sample.at().atOffset(ZoneOffset.UTC),
-                                sample.left(),
-                                sample.total(),
-                                sample.unit(),
-                                sample.rest())
-                        .update()));
+        String sql =
+                """
+                insert into sample (root_id, drain, taken_at, remaining, total, unit, rest)
+                values (?, ?, ?, ?, ?, ?, ?)""";
+        atOnce.executeWithoutResult(status -> write(() -> jdbc.sql(sql)
+                .params(rootId, drain, sample.at().atOffset(ZoneOffset.UTC))
+                .params(sample.left(), sample.total(), sample.unit(), sample.rest())
+                .update()));
     }
 
     /** The measurements of a drain, oldest first; empty before the first one. */
     public List<Sample> samples(String rootId, String drain) {
-        return jdbc.sql("select taken_at, remaining, total, unit, rest from sample where root_id = ? and drain = ?"
-                        + " order by no")
+        return jdbc.sql(
+                        """
+                        select taken_at, remaining, total, unit, rest from sample
+                        where root_id = ? and drain = ? order by no""")
                 .params(rootId, drain)
                 .query((row, index) -> new Sample(
                         row.getObject("taken_at", OffsetDateTime.class).toInstant(),
@@ -369,8 +300,10 @@ public final class Transcript {
      */
     public void decided(
             String rootId, String taskId, String task, String person, String choice, String comment, String shown) {
-        jdbc.sql("insert into decision (root_id, task_id, task, person, decided_at, choice, comment_text, shown)"
-                        + " values (?, ?, ?, ?, ?, ?, ?, ?)")
+        jdbc.sql(
+                        """
+                        insert into decision (root_id, task_id, task, person, decided_at, choice, comment_text, shown)
+                        values (?, ?, ?, ?, ?, ?, ?, ?)""")
                 .params(rootId, taskId, task, person, now(), choice, cut(comment), shown)
                 .update();
         words.keep(rootId, Words.written(comment));
@@ -381,8 +314,11 @@ public final class Transcript {
 
     /** The last decisions of a run, the latest first. */
     public List<Decision> lastDecisions(String rootId, int atMost) {
-        return jdbc.sql("select decided_at, task, person, choice, comment_text from decision where root_id = ?"
-                        + " order by no desc limit " + atMost)
+        return jdbc.sql(
+                        """
+                        select decided_at, task, person, choice, comment_text from decision
+                        where root_id = ? order by no desc limit %s"""
+                                .formatted(atMost))
                 .param(rootId)
                 .query((row, index) -> new Decision(
                         row.getObject("decided_at", OffsetDateTime.class).toInstant(),
@@ -478,9 +414,12 @@ public final class Transcript {
     /** Maps each node to the time of the run's latest power-off request. Ignores unsent and refused requests. */
     public Map<String, Instant> askedToGoOff(String rootId) {
         Map<String, Instant> asked = new TreeMap<>();
-        jdbc.sql("select node, max(sent_at) as latest from command where root_id = ? and kind = 'last_act'"
-                        + " and (outcome is null or outcome <> 'not started') and (exit_code is null or exit_code = 0)"
-                        + " group by node")
+        jdbc.sql(
+                        """
+                        select node, max(sent_at) as latest from command
+                        where root_id = ? and kind = 'last_act'
+                          and (outcome is null or outcome <> 'not started')
+                          and (exit_code is null or exit_code = 0) group by node""")
                 .param(rootId)
                 .query(row -> {
                     asked.put(
@@ -497,8 +436,10 @@ public final class Transcript {
      */
     public Optional<Instant> lastRequest(String rootId, String step, Instant since) {
         return jdbc.sql(
-                        "select max(first) from (select min(sent_at) as first from command"
-                                + " where root_id = ? and step = ? and kind = 'act' and sent_at >= ? group by command_id) as acts")
+                        """
+                        select max(first) from (
+                            select min(sent_at) as first from command
+                            where root_id = ? and step = ? and kind = 'act' and sent_at >= ? group by command_id) as acts""")
                 .params(rootId, step, OffsetDateTime.ofInstant(since, ZoneOffset.UTC))
                 .query((row, index) -> Optional.ofNullable(row.getObject(1, OffsetDateTime.class))
                         .map(OffsetDateTime::toInstant))
@@ -509,7 +450,7 @@ public final class Transcript {
     public List<Target> targets(String rootId) {
         return jdbc.sql("select distinct cluster, node from command where root_id = ? order by cluster, node")
                 .params(rootId)
-                .query((row, index) -> new Target(row.getString("cluster"), row.getString("node")))
+                .query(Transcript::target)
                 .list();
     }
 
@@ -518,18 +459,30 @@ public final class Transcript {
      * reported zero processes.
      */
     public Set<Target> unended(String rootId) {
-        return Set.copyOf(jdbc.sql("select distinct cluster, node from command c where root_id = :root and kind = 'act'"
-                        + UNHEARD
-                        + " and not exists (select 1 from command s join command_output o on o.command_no = s.no"
-                        + " where s.root_id = c.root_id and s.cluster = c.cluster and s.node = c.node and s.no > c.no"
-                        + " and s.kind = 'stop' and s.line in (:all || c.command_id, :allOfRun)"
-                        + " and s.outcome = 'exited' and s.exit_code = 0 and o.stream = 'out' and o.text = :none)")
+        return Set.copyOf(jdbc.sql(
+                        """
+                        select distinct cluster, node from command c
+                        where root_id = :root and kind = 'act' and %s
+                          and not exists (
+                            select 1 from command s join command_output o on o.command_no = s.no
+                            where s.root_id = c.root_id and s.cluster = c.cluster and s.node = c.node and s.no > c.no
+                              and s.kind = 'stop' and s.line in (:all || c.command_id, :allOfRun)
+                              and s.outcome = 'exited' and s.exit_code = 0 and o.stream = 'out' and o.text = :none)"""
+                                .formatted(END_UNKNOWN))
                 .param("root", rootId)
                 .param("all", END_ALL)
                 .param("allOfRun", END_ALL + Origin.runPrefix(rootId))
                 .param("none", NOTHING_LEFT + "\n")
-                .query((row, index) -> new Target(row.getString("cluster"), row.getString("node")))
+                .query(Transcript::target)
                 .list());
+    }
+
+    private static Act act(ResultSet row, int index) throws SQLException {
+        return new Act(target(row, index), row.getString("command_id"));
+    }
+
+    private static Target target(ResultSet row, int index) throws SQLException {
+        return new Target(row.getString("cluster"), row.getString("node"));
     }
 
     private <T> T atOnce(Supplier<T> write) {
@@ -546,7 +499,7 @@ public final class Transcript {
 
     static String cut(String text) {
         String storable = storable(text);
-        return storable.length() <= 4000 ? storable : storable.substring(0, 3999) + "…";
+        return storable.length() <= LONGEST_TEXT ? storable : storable.substring(0, LONGEST_TEXT - 1) + "…";
     }
 
     /** PostgreSQL keeps no zero byte in a text. */

@@ -3,10 +3,11 @@ package io.quiesce.work;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Explains why the database is unusable and what to do, for the log and for error pages. */
 public final class DatabaseTrouble {
@@ -22,24 +23,36 @@ public final class DatabaseTrouble {
     public static Optional<String> of(Throwable problem) {
         boolean unusable = false;
         boolean ofDatabase = false;
-        String why = "";
+        String reason = "";
         String file = "";
-        @Nullable Throwable cause = problem;
-        for (int depth = 0; cause != null && depth < DEEPEST; depth++) {
-            String said = cause.getMessage();
+        for (Throwable cause : withCauses(problem)) {
+            String message = cause.getMessage();
             if (cause instanceof SQLException sql) {
                 ofDatabase = true;
                 unusable |= isUnusable(sql);
             }
             unusable |= ofDatabase && cause instanceof IOException;
-            if (ofDatabase && said != null) {
-                why = said;
-                Matcher named = FILE.matcher(said);
+            if (ofDatabase && message != null) {
+                reason = message;
+                Matcher named = FILE.matcher(message);
                 file = named.find() ? named.group(1) : file;
             }
-            cause = cause.getCause();
         }
-        return unusable ? Optional.of(sentence(CLASS_NAME.matcher(why).replaceFirst(""), file)) : Optional.empty();
+        return unusable ? Optional.of(sentence(CLASS_NAME.matcher(reason).replaceFirst(""), file)) : Optional.empty();
+    }
+
+    /** Describes any problem in one line, for the log. */
+    static String describe(Throwable problem) {
+        return of(problem).orElse(problem.toString());
+    }
+
+    /** Returns the problem and its causes, outermost first. The depth is limited, because causes can form a ring. */
+    static List<Throwable> withCauses(Throwable problem) {
+        List<Throwable> chain = new ArrayList<>();
+        for (Throwable cause = problem; cause != null && chain.size() < DEEPEST; cause = cause.getCause()) {
+            chain.add(cause);
+        }
+        return chain;
     }
 
     /** SQLSTATE 08, 53, 57P and 58: no connection, out of resources, shutting down, system error. */
@@ -49,12 +62,12 @@ public final class DatabaseTrouble {
                 || state != null && state.matches("(08|53|57P|58).*");
     }
 
-    private static String sentence(String why, String file) {
+    private static String sentence(String reason, String file) {
         String where = file.isEmpty() ? "" : " (" + file + ")";
-        return FULL.matcher(why).find()
-                ? "The disk of the database is full: %s%s. Make room there. ".formatted(why, where)
+        return FULL.matcher(reason).find()
+                ? "The disk of the database is full: %s%s. Make room there. ".formatted(reason, where)
                         + "Until then nothing is sent to any host; afterwards the runs go on by themselves."
-                : "The database cannot be used: %s%s. ".formatted(why, where)
+                : "The database cannot be used: %s%s. ".formatted(reason, where)
                         + "Until it can, nothing is sent to any host; afterwards the runs go on by themselves.";
     }
 }

@@ -38,16 +38,17 @@ final class EngineRows {
 
     /** Registers this incarnation under the name, which locks out any earlier incarnation. */
     void enter(String name, String incarnation, String place) {
-        boolean known = jdbc.sql("update engine set incarnation = ?, place = ?, entered_at = current_timestamp,"
-                                + " heartbeat = current_timestamp where name = ?")
-                        .params(incarnation, place, name)
-                        .update()
-                > 0;
-        if (!known) {
-            jdbc.sql("insert into engine (name, incarnation, place, entered_at, heartbeat)"
-                            + " values (?, ?, ?, current_timestamp, current_timestamp)")
-                    .params(name, incarnation, place)
-                    .update();
+        String update =
+                """
+                update engine set incarnation = ?, place = ?, entered_at = current_timestamp,
+                    heartbeat = current_timestamp
+                where name = ?""";
+        if (jdbc.sql(update).params(incarnation, place, name).update() == 0) {
+            String insert =
+                    """
+                    insert into engine (name, incarnation, place, entered_at, heartbeat)
+                    values (?, ?, ?, current_timestamp, current_timestamp)""";
+            jdbc.sql(insert).params(name, incarnation, place).update();
         }
     }
 

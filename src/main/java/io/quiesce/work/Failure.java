@@ -35,7 +35,7 @@ public record Failure(
     /** The code of the BPMN error that a failed step raises. */
     public static final String CODE = "StepFailed";
 
-    private static final int SHOWN = 3000;
+    private static final int LONGEST_TEXT = 3000;
 
     public Failure {
         command = cut(command);
@@ -110,6 +110,6 @@ public record Failure(
     }
 
     private static String cut(String text) {
-        return text.length() <= SHOWN ? text : text.substring(0, SHOWN - 1) + "…";
+        return text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT - 1) + "…";
     }
 }

@@ -1,14 +1,15 @@
 package io.quiesce.work;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
+import org.camunda.bpm.model.bpmn.instance.ExtensionElements;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the inputs that a call activity passes to its phase. Uses the deployed diagram, as users can write variables.
@@ -28,16 +29,18 @@ public final class GivenByCall {
     /** Returns the named inputs and the id of the called process instance; empty if the process has no caller. */
     public static Map<String, String> to(DelegateExecution execution, Set<String> names) {
         Map<String, String> given = new TreeMap<>();
-        @Nullable
         ExecutionEntity caller =
                 ((ExecutionEntity) execution).getProcessInstance().getSuperExecution();
         if (caller != null && caller.getBpmnModelElementInstance() instanceof CallActivity call) {
             given.put(CALL, execution.getProcessInstanceId());
-            Stream.ofNullable(call.getExtensionElements())
-                    .flatMap(extensions -> extensions.getChildElementsByType(CamundaIn.class).stream())
-                    .filter(in -> names.contains(String.valueOf(in.getCamundaTarget())))
-                    .filter(in -> in.getCamundaSourceExpression() != null)
-                    .forEach(in -> given.put(in.getCamundaTarget(), in.getCamundaSourceExpression()));
+            ExtensionElements extensions = call.getExtensionElements();
+            Collection<CamundaIn> passed =
+                    extensions == null ? List.of() : extensions.getChildElementsByType(CamundaIn.class);
+            for (CamundaIn in : passed) {
+                if (names.contains(String.valueOf(in.getCamundaTarget())) && in.getCamundaSourceExpression() != null) {
+                    given.put(in.getCamundaTarget(), in.getCamundaSourceExpression());
+                }
+            }
         }
         return given;
     }

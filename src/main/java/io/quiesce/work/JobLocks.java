@@ -21,7 +21,7 @@ final class JobLocks extends AbstractProcessEnginePlugin {
 
     private static final Logger log = LoggerFactory.getLogger(JobLocks.class);
 
-    private static final String FREE = "update ACT_RU_JOB set LOCK_OWNER_ = null, LOCK_EXP_TIME_ = null where ";
+    private static final String UNLOCK_WHERE = "update ACT_RU_JOB set LOCK_OWNER_ = null, LOCK_EXP_TIME_ = null where ";
 
     private final JdbcClient jdbc;
     private final String engine;
@@ -43,19 +43,19 @@ final class JobLocks extends AbstractProcessEnginePlugin {
     /** The job executor has not started yet, so any lock in this engine's name predates the restart. */
     @Override
     public void postProcessEngineBuild(ProcessEngine built) {
-        int back = takeBack();
-        if (back > 0) {
-            log.warn("{} jobs that this engine held when it ended are free again", back);
+        int freed = takeBack();
+        if (freed > 0) {
+            log.warn("{} jobs that this engine held when it ended are free again", freed);
         }
     }
 
     int takeBack() {
-        return jdbc.sql(FREE + "LOCK_OWNER_ = ?").param(engine).update();
+        return jdbc.sql(UNLOCK_WHERE + "LOCK_OWNER_ = ?").param(engine).update();
     }
 
     /** Unlocks the jobs that this engine locked before the given time. During an outage it cannot mark them failed. */
     int takeBack(Instant before) {
-        return jdbc.sql(FREE + "LOCK_OWNER_ = ? and LOCK_EXP_TIME_ < ?")
+        return jdbc.sql(UNLOCK_WHERE + "LOCK_OWNER_ = ? and LOCK_EXP_TIME_ < ?")
                 .params(engine, Timestamp.from(before.plus(lockTime)))
                 .update();
     }
@@ -65,9 +65,11 @@ final class JobLocks extends AbstractProcessEnginePlugin {
      * Optimistic locking rolls back one of the two executions, and jobs never act on hosts.
      */
     int takeOver() {
-        return jdbc.sql(FREE + "LOCK_OWNER_ is not null and LOCK_OWNER_ <> ? and not exists (select 1 from engine"
-                        + " where engine.name = LOCK_OWNER_ and engine.heartbeat >= " + EngineRows.ago(takeOver) + ")")
-                .param(engine)
-                .update();
+        String ofDeadEngines =
+                """
+                LOCK_OWNER_ is not null and LOCK_OWNER_ <> ?
+                and not exists (select 1 from engine where engine.name = LOCK_OWNER_ and engine.heartbeat >= %s)"""
+                        .formatted(EngineRows.ago(takeOver));
+        return jdbc.sql(UNLOCK_WHERE + ofDeadEngines).param(engine).update();
     }
 }

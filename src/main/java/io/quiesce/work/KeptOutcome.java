@@ -1,9 +1,9 @@
 package io.quiesce.work;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,25 +15,18 @@ import org.jspecify.annotations.Nullable;
  */
 record KeptOutcome(Map<String, Object> variables, Map<String, JsonNode> shown, @Nullable Failure failure) {
 
-    static String written(ObjectMapper json, Outcome.Done done, @Nullable Failure failure) {
-        Map<String, JsonNode> shown = new java.util.TreeMap<>();
-        done.shown().forEach((name, value) -> shown.put(name, json.valueToTree(value)));
-        return write(json, new KeptOutcome(done.variables(), shown, failure));
+    static KeptOutcome of(Outcome.Done done, @Nullable Failure failure) {
+        Map<String, JsonNode> shown = new TreeMap<>();
+        done.shown().forEach((name, value) -> shown.put(name, Json.treeOf(value)));
+        return new KeptOutcome(done.variables(), shown, failure);
     }
 
-    static KeptOutcome read(ObjectMapper json, String outcome) {
+    static KeptOutcome read(String json) {
         try {
-            return json.readValue(outcome, KeptOutcome.class);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the outcome of a step cannot be read: " + outcome, e);
-        }
-    }
-
-    private static String write(ObjectMapper json, KeptOutcome outcome) {
-        try {
-            return json.writeValueAsString(outcome);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the outcome of a step cannot be kept", e);
+            return Json.read("the outcome of a step", json, KeptOutcome.class);
+        } catch (IllegalStateException e) {
+            // the incident shows this message
+            throw new IllegalStateException("the outcome of a step cannot be read: " + json, e);
         }
     }
 }

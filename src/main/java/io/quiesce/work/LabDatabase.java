@@ -48,7 +48,9 @@ public final class LabDatabase {
     public void keep(boolean lab) {
         jdbc.sql("delete from lab_database where lab <> ?").param(lab).update();
         jdbc.sql(
-                        "insert into lab_database (lab) select cast(? as boolean) where not exists (select 1 from lab_database)")
+                        """
+                        insert into lab_database (lab)
+                        select cast(? as boolean) where not exists (select 1 from lab_database)""")
                 .param(lab)
                 .update();
     }
@@ -57,9 +59,9 @@ public final class LabDatabase {
         Set<String> tables = jdbc.sql(TABLES).query(String.class).set();
         return new DatabasePast(
                 tables.contains("lab_database") ? owner() : Owner.UNKNOWN,
-                tables.contains("act_id_user") && is("select exists (select 1 from act_id_user)"),
-                tables.contains("act_hi_procinst") && is("select exists (select 1 from act_hi_procinst)"),
-                tables.contains("act_ge_property") && is(LAB_MADE_ADMIN),
+                tables.contains("act_id_user") && isTrue("select exists (select 1 from act_id_user)"),
+                tables.contains("act_hi_procinst") && isTrue("select exists (select 1 from act_hi_procinst)"),
+                tables.contains("act_ge_property") && isTrue(LAB_MADE_ADMIN),
                 address().startsWith("jdbc:h2:"));
     }
 
@@ -71,7 +73,7 @@ public final class LabDatabase {
                 .orElse(Owner.UNKNOWN);
     }
 
-    private boolean is(String question) {
+    private boolean isTrue(String question) {
         return jdbc.sql(question).query(Boolean.class).single();
     }
 

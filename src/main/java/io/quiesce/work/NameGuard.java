@@ -1,9 +1,8 @@
 package io.quiesce.work;
 
+import io.quiesce.basics.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -28,20 +27,19 @@ final class NameGuard implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(NameGuard.class);
     private static final int SECONDS_TO_ANSWER = 5;
-    private static final String HOLDS = " and locktype = 'advisory' and granted and objsubid = 1"
-            + " and ((classid::bigint << 32) | objid::bigint) = ?";
+    private static final String START_LOCK = "start/";
 
     private final DataSource server;
-    private final String name;
+    private final String nameLock;
     private @Nullable Connection session;
-    private int backend;
-    private int former;
+    private int pid;
+    private int formerPid;
     private boolean held;
 
     /** @param server opens a new session each time it is asked; no pool */
     NameGuard(DataSource server, String name) {
         this.server = server;
-        this.name = name;
+        this.nameLock = "engine/" + name;
     }
 
     /**
@@ -52,28 +50,28 @@ final class NameGuard implements AutoCloseable {
      */
     synchronized void mustHaveWholeSessions() {
         try (Connection other = server.getConnection()) {
-            Connection own = opened();
+            Connection own = openSession();
             int process = process(own);
             if (process == process(other) || process != process(own)) {
                 throw new SharedSessions();
             }
         } catch (SQLException e) {
-            throw failed(e);
+            throw noAnswer(e);
         }
     }
 
     /** Tries to take the startup lock. Engines start one at a time, since they create tables, users and runbooks. */
     synchronized boolean tryStart() {
-        return lock("start", "");
+        return tryLock(START_LOCK);
     }
 
     synchronized void started() {
-        ask("select pg_advisory_unlock(?)", key("start", ""));
+        ask("select pg_advisory_unlock(?)", key(START_LOCK));
     }
 
     /** Tries to lock the name. Returns whether this engine holds it. */
     synchronized boolean tryName() {
-        held = held || lock("engine", name);
+        held = held || tryLock(nameLock);
         return held;
     }
 
@@ -89,22 +87,28 @@ final class NameGuard implements AutoCloseable {
         if (tryName()) {
             log.warn("the session that guards the name of this engine broke, and is there again");
         } else {
-            ask("select pg_terminate_backend(pid) from pg_locks where pid = " + former + HOLDS, key("engine", name));
+            String terminateFormer =
+                    """
+                    select pg_terminate_backend(pid) from pg_locks
+                    where pid = %s and locktype = 'advisory' and granted and objsubid = 1
+                      and ((classid::bigint << 32) | objid::bigint) = ?"""
+                            .formatted(formerPid);
+            ask(terminateFormer, key(nameLock));
         }
     }
 
-    private boolean lock(String what, String which) {
-        return ask("select pg_try_advisory_lock(?)", key(what, which));
+    private boolean tryLock(String lock) {
+        return ask("select pg_try_advisory_lock(?)", key(lock));
     }
 
     private boolean ask(String sql, long key) {
-        try (PreparedStatement statement = opened().prepareStatement(sql)) {
+        try (PreparedStatement statement = openSession().prepareStatement(sql)) {
             statement.setLong(1, key);
             try (ResultSet answer = statement.executeQuery()) {
                 return answer.next() && answer.getBoolean(1);
             }
         } catch (SQLException e) {
-            throw failed(e);
+            throw noAnswer(e);
         }
     }
 
@@ -117,7 +121,7 @@ final class NameGuard implements AutoCloseable {
         }
     }
 
-    private Connection opened() throws SQLException {
+    private Connection openSession() throws SQLException {
         Connection open = session;
         if (open != null && isOpen()) {
             return open;
@@ -131,8 +135,8 @@ final class NameGuard implements AutoCloseable {
             statement.execute("set tcp_keepalives_interval = 2");
             statement.execute("set tcp_keepalives_count = 3");
         }
-        former = backend;
-        backend = process(opened);
+        formerPid = pid;
+        pid = process(opened);
         return opened;
     }
 
@@ -146,19 +150,17 @@ final class NameGuard implements AutoCloseable {
     }
 
     /** The lock key includes the schema, so that installations in one database do not collide. */
-    private long key(String what, String which) {
+    private long key(String lock) {
         try {
-            String all = "quiesce/%s/%s/%s".formatted(opened().getSchema(), what, which);
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(all.getBytes(StandardCharsets.UTF_8)))
+            String path = "quiesce/%s/%s".formatted(openSession().getSchema(), lock);
+            return ByteBuffer.wrap(Sha256.newDigest().digest(path.getBytes(StandardCharsets.UTF_8)))
                     .getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         } catch (SQLException e) {
-            throw failed(e);
+            throw noAnswer(e);
         }
     }
 
-    private static RuntimeException failed(SQLException e) {
+    private static RuntimeException noAnswer(SQLException e) {
         return new DataAccessResourceFailureException("the session that guards this engine's name does not answer", e);
     }
 

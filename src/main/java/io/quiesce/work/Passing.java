@@ -19,35 +19,28 @@ import org.springframework.transaction.TransactionSystemException;
  */
 public final class Passing {
 
-    private static final int DEEPEST = 20;
-
     /** SQLSTATEs: rollback (class 40), foreign key (23503, and H2's 23506), lock not acquired (HYT00, 55P03). */
     private static final Pattern RACE = Pattern.compile("40...|23503|23506|HYT00|55P03");
 
     private Passing() {}
 
     public static boolean is(Throwable problem) {
-        if (DatabaseTrouble.of(problem).isPresent()) {
-            return true;
-        }
-        @Nullable Throwable cause = problem;
-        for (int depth = 0; cause != null && depth < DEEPEST; depth++) {
-            if (cause instanceof OptimisticLockingException
-                    || cause instanceof TransientDataAccessException
-                    || cause instanceof RecoverableDataAccessException
-                    || cause instanceof DataAccessResourceFailureException
-                    || cause instanceof CannotCreateTransactionException
-                    // neither a commit nor a rollback went through: the connection broke in between
-                    || cause instanceof TransactionSystemException
-                    || cause instanceof SQLTransientException
-                    || cause instanceof SQLRecoverableException
-                    || cause instanceof SQLNonTransientConnectionException
-                    || cause instanceof SQLException sql && (passes(sql.getSQLState()) || isClosed(sql))) {
-                return true;
-            }
-            cause = cause.getCause();
-        }
-        return false;
+        return DatabaseTrouble.of(problem).isPresent()
+                || DatabaseTrouble.withCauses(problem).stream().anyMatch(Passing::passes);
+    }
+
+    private static boolean passes(Throwable cause) {
+        return cause instanceof OptimisticLockingException
+                || cause instanceof TransientDataAccessException
+                || cause instanceof RecoverableDataAccessException
+                || cause instanceof DataAccessResourceFailureException
+                || cause instanceof CannotCreateTransactionException
+                // neither a commit nor a rollback went through: the connection broke in between
+                || cause instanceof TransactionSystemException
+                || cause instanceof SQLTransientException
+                || cause instanceof SQLRecoverableException
+                || cause instanceof SQLNonTransientConnectionException
+                || cause instanceof SQLException sql && (isPassingState(sql.getSQLState()) || isClosed(sql));
     }
 
     /**
@@ -56,14 +49,12 @@ public final class Passing {
      * same time, a foreign key violation is the only symptom.
      */
     public static boolean isRace(Throwable problem) {
-        @Nullable Throwable cause = problem;
-        for (int depth = 0; cause != null && depth < DEEPEST; depth++) {
+        for (Throwable cause : DatabaseTrouble.withCauses(problem)) {
             if (cause instanceof OptimisticLockingException
                     || cause instanceof SQLException sql
                             && RACE.matcher(String.valueOf(sql.getSQLState())).matches()) {
                 return true;
             }
-            cause = cause.getCause();
         }
         return false;
     }
@@ -74,7 +65,7 @@ public final class Passing {
     }
 
     /** SQLSTATE 08 and 57P: the connection or server is gone. 40: rolled back in favour of another transaction. */
-    private static boolean passes(@Nullable String state) {
+    private static boolean isPassingState(@Nullable String state) {
         return state != null && (state.startsWith("08") || state.startsWith("40") || state.startsWith("57P"));
     }
 }

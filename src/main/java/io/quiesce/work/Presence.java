@@ -36,7 +36,7 @@ import org.springframework.stereotype.Component;
 public final class Presence implements DisposableBean {
 
     private static final Logger log = LoggerFactory.getLogger(Presence.class);
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration POLL_PAUSE = Duration.ofMillis(100);
     private static final int SIGNS_OF_LIFE = 3;
     private static final Duration LONGEST_START = Duration.ofMinutes(5);
 
@@ -77,23 +77,28 @@ public final class Presence implements DisposableBean {
      * @throws EngineNameTaken if a running engine has the name
      * @throws SharedSessions if a connection pooler runs in transaction mode
      */
-    public void enter(Runnable tables) {
+    public void enter(Runnable migrations) {
         if (guard != null) {
             guard.mustHaveWholeSessions();
-            if (!guard.tryStart()) {
-                log.warn("another engine is just starting on the same database; this one waits for it");
-                if (!await(guard::tryStart, LONGEST_START)) {
-                    throw new IllegalStateException(
-                            "another engine is starting on the same database since %s, and has not got ready"
-                                    .formatted(LONGEST_START));
-                }
-            }
-            tables.run();
+            awaitTurnToStart(guard);
+        }
+        migrations.run();
+        if (guard != null) {
             takeName(guard);
-        } else {
-            tables.run();
         }
         rows.enter(name, incarnation, place());
+    }
+
+    private static void awaitTurnToStart(NameGuard guard) {
+        if (guard.tryStart()) {
+            return;
+        }
+        log.warn("another engine is just starting on the same database; this one waits for it");
+        if (!await(guard::tryStart, LONGEST_START)) {
+            throw new IllegalStateException(
+                    "another engine is starting on the same database since %s, and has not got ready"
+                            .formatted(LONGEST_START));
+        }
     }
 
     /**
@@ -117,7 +122,7 @@ public final class Presence implements DisposableBean {
                     || Thread.currentThread().isInterrupted()) {
                 return false;
             }
-            LockSupport.parkNanos(LOOK.toNanos());
+            LockSupport.parkNanos(POLL_PAUSE.toNanos());
         }
         return true;
     }
@@ -136,6 +141,10 @@ public final class Presence implements DisposableBean {
         if (guard != null) {
             guard.started();
         }
+    }
+
+    String name() {
+        return name;
     }
 
     String incarnation() {

@@ -1,7 +1,7 @@
 package io.quiesce.work;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,21 +21,19 @@ public final class StepBehavior extends AbstractBpmnActivityBehavior {
     private static final int LONGEST_INPUT = 4000;
 
     private final String bean;
-    private final Set<String> own;
+    private final Set<String> ofTask;
     private final Set<String> ofCall;
     private final Work work;
-    private final ObjectMapper json;
 
     /**
-     * @param own inputs read only from the task, because users can write a process variable of the same name
+     * @param ofTask inputs read only from the task, because users can write a process variable of the same name
      * @param ofCall inputs read from the call activity, unless the task itself supplies them
      */
-    StepBehavior(String bean, Set<String> own, Set<String> ofCall, Work work, ObjectMapper json) {
+    StepBehavior(String bean, Set<String> ofTask, Set<String> ofCall, Work work) {
         this.bean = bean;
-        this.own = Set.copyOf(own);
+        this.ofTask = Set.copyOf(ofTask);
         this.ofCall = Set.copyOf(ofCall);
         this.work = work;
-        this.json = json;
     }
 
     @Override
@@ -62,7 +60,7 @@ public final class StepBehavior extends AbstractBpmnActivityBehavior {
         if (failure == null) {
             leave(execution);
         } else {
-            execution.setVariable("failure", spin(json.valueToTree(failure)));
+            execution.setVariable("failure", spin(Json.treeOf(failure)));
             throw new BpmnError(Failure.CODE, failure.text());
         }
     }
@@ -74,7 +72,7 @@ public final class StepBehavior extends AbstractBpmnActivityBehavior {
     private Map<String, String> inputs(ActivityExecution execution) {
         Map<String, String> inputs = new TreeMap<>();
         for (String name : execution.getVariableNames()) {
-            Object value = own.contains(name) ? execution.getVariableLocal(name) : execution.getVariable(name);
+            Object value = ofTask.contains(name) ? execution.getVariableLocal(name) : execution.getVariable(name);
             if (value instanceof String || value instanceof Number || value instanceof Boolean) {
                 String text = value.toString();
                 if (text.length() <= LONGEST_INPUT) {
@@ -82,12 +80,12 @@ public final class StepBehavior extends AbstractBpmnActivityBehavior {
                 }
             }
         }
-        Set<String> open = new TreeSet<>(ofCall);
-        open.removeIf(
-                name -> own.contains(name) && !inputs.getOrDefault(name, "").isBlank());
-        if (!open.isEmpty()) {
-            inputs.keySet().removeAll(open);
-            inputs.putAll(GivenByCall.to(execution, open));
+        Set<String> fromCall = new TreeSet<>(ofCall);
+        fromCall.removeIf(
+                name -> ofTask.contains(name) && !inputs.getOrDefault(name, "").isBlank());
+        if (!fromCall.isEmpty()) {
+            inputs.keySet().removeAll(fromCall);
+            inputs.putAll(GivenByCall.to(execution, fromCall));
         }
         return inputs;
     }

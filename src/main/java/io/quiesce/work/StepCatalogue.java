@@ -3,10 +3,12 @@ package io.quiesce.work;
 import java.beans.Introspector;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
@@ -51,20 +53,17 @@ public final class StepCatalogue {
 
     /** Returns the inputs that must be literals on the task itself; none for an unknown step. */
     Set<String> literals(String bean) {
-        return find(bean).stream()
-                .flatMap(step -> step.inputs().stream())
-                .filter(input -> !input.variable() && !input.mayBeExpression())
-                .map(StepInput::name)
-                .collect(Collectors.toSet());
+        return inputNames(bean, input -> !input.variable() && !input.mayBeExpression());
     }
 
     /** Returns the inputs that the call of the step's phase may supply; none for an unknown step. */
     Set<String> ofCall(String bean) {
-        return find(bean).stream()
-                .flatMap(step -> step.inputs().stream())
-                .filter(StepInput::ofCall)
-                .map(StepInput::name)
-                .collect(Collectors.toSet());
+        return inputNames(bean, StepInput::ofCall);
+    }
+
+    private Set<String> inputNames(String bean, Predicate<StepInput> wanted) {
+        List<StepInput> inputs = find(bean).map(StepDescription::inputs).orElse(List.of());
+        return inputs.stream().filter(wanted).map(StepInput::name).collect(Collectors.toSet());
     }
 
     /** The names of all steps, in order. */

@@ -60,11 +60,7 @@ public record StepDescription(
         List<StepInput> inputs = new ArrayList<>();
         Map<String, String> sets = new LinkedHashMap<>();
         for (Class<?> shared : described.parts()) {
-            Described.Part part = shared.getAnnotation(Described.Part.class);
-            if (part == null) {
-                throw new IllegalArgumentException(
-                        "the step '%s' names %s, which is no part of steps".formatted(bean, shared.getSimpleName()));
-            }
+            Described.Part part = partOf(bean, shared);
             add(part.inputs(), part.sets(), inputs, sets);
         }
         add(described.inputs(), described.sets(), inputs, sets);
@@ -83,6 +79,15 @@ public record StepDescription(
                 described.raisesStepFailed(),
                 described.refusesOnly(),
                 StepOrder.of(described));
+    }
+
+    private static Described.Part partOf(String bean, Class<?> shared) {
+        Described.Part part = shared.getAnnotation(Described.Part.class);
+        if (part == null) {
+            throw new IllegalArgumentException(
+                    "the step '%s' names %s, which is no part of steps".formatted(bean, shared.getSimpleName()));
+        }
+        return part;
     }
 
     private static void add(

@@ -101,11 +101,8 @@ public record StepInput(
                     ? Optional.empty()
                     : Optional.of("%s: '%s' (%s)".formatted(message, value, String.join(", ", choices)));
         }
-        return pattern.isEmpty()
-                        || Pattern.compile(pattern, Pattern.DOTALL)
-                                .matcher(value)
-                                .matches()
-                ? Optional.empty()
-                : Optional.of("%s: '%s'".formatted(message, value));
+        boolean fits = pattern.isEmpty()
+                || Pattern.compile(pattern, Pattern.DOTALL).matcher(value).matches();
+        return fits ? Optional.empty() : Optional.of("%s: '%s'".formatted(message, value));
     }
 }

@@ -1,10 +1,9 @@
 package io.quiesce.work;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A step's constraints on the steps before and after it.
@@ -42,7 +41,7 @@ public record StepOrder(
         return new StepOrder(
                 described.plan(),
                 described.force(),
-                List.of(described.needs()).stream()
+                Stream.of(described.needs())
                         .map(words -> Set.of(words.split(" or ")))
                         .toList(),
                 Set.of(described.owes()),
@@ -56,17 +55,5 @@ public record StepOrder(
         return doneWhen.startsWith("!")
                 ? Map.of(doneWhen.substring(1), String.valueOf(!done))
                 : Map.of(doneWhen, String.valueOf(done));
-    }
-
-    /** Returns all steps that these constraints name. */
-    Set<String> steps() {
-        Set<String> steps = new TreeSet<>();
-        needs.stream()
-                .flatMap(Collection::stream)
-                .filter(one -> !one.startsWith(FORCE))
-                .forEach(steps::add);
-        steps.addAll(owes);
-        steps.addAll(undoes);
-        return steps;
     }
 }

@@ -1,6 +1,5 @@
 package io.quiesce.work;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.work.WorkItem.State;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -33,19 +32,16 @@ final class Tokens {
 
     private final WorkRows rows;
     private final ObjectProvider<RuntimeService> runtime;
-    private final ObjectMapper json;
     private final TransactionTemplate transaction;
     private final WorkSettings settings;
 
     Tokens(
             WorkRows rows,
             ObjectProvider<RuntimeService> runtime,
-            ObjectMapper json,
             PlatformTransactionManager transactions,
             WorkSettings settings) {
         this.rows = rows;
         this.runtime = runtime;
-        this.json = json;
         this.transaction = new TransactionTemplate(transactions);
         this.settings = settings;
     }
@@ -53,12 +49,12 @@ final class Tokens {
     /** Moves the token of a row that ended; nothing happens if it has moved already. */
     void move(String id) {
         try {
-            untilNobodyIsFaster(() -> rows.find(id)
+            commitWithRetries(() -> rows.find(id)
                     .filter(item -> item.state() == State.ENDED && rows.close(id))
                     .ifPresent(this::signal));
         } catch (RuntimeException e) {
             if (Passing.is(e)) {
-                // the outcome is stored, and Work's next poll tries again
+                // the outcome is stored, and the next poll tries again
                 log.warn(
                         "the token of work {} could not be moved yet: {}",
                         id,
@@ -66,12 +62,17 @@ final class Tokens {
                 return;
             }
             log.error("the outcome of work {} could not be used", id, e);
-            rows.find(id).ifPresent(item -> stuck(item, State.ENDED, e));
+            rows.find(id).ifPresent(item -> markStuck(item, State.ENDED, e));
         }
     }
 
+    /** Moves the tokens whose outcome was stored a heartbeat ago or earlier, for example by an engine that died. */
+    void moveOverdue() {
+        rows.endedFor(settings.heartbeat()).forEach(this::move);
+    }
+
     /** Runs the action in a transaction, and retries after a lost race or a transient error. */
-    private void untilNobodyIsFaster(Runnable action) {
+    private void commitWithRetries(Runnable action) {
         for (int tried = 1; ; tried++) {
             try {
                 transaction.executeWithoutResult(status -> action.run());
@@ -99,20 +100,20 @@ final class Tokens {
         if (outcome == null) {
             throw new IllegalStateException("work " + item.id() + " ended without an outcome");
         }
-        runtime.getObject().signal(execution.get(), null, KeptOutcome.read(json, outcome), null);
+        runtime.getObject().signal(execution.get(), null, KeptOutcome.read(outcome), null);
     }
 
     /** Marks a step that threw as stuck, without an outcome. Returns false if this engine no longer runs the step. */
     boolean broken(WorkItem item, Throwable problem) {
-        return stuck(item, State.RUNNING, problem);
+        return markStuck(item, State.RUNNING, problem);
     }
 
-    private boolean stuck(WorkItem item, State from, Throwable problem) {
+    private boolean markStuck(WorkItem item, State from, Throwable problem) {
         String text = problem.getMessage() == null ? problem.toString() : problem.getMessage();
         AtomicBoolean stuck = new AtomicBoolean();
-        untilNobodyIsFaster(() -> {
+        commitWithRetries(() -> {
             String waiting = item.activityInstanceId();
-            stuck.set(rows.stuck(item.id(), from, settings.engine(), text));
+            stuck.set(rows.stuck(item.id(), from, text));
             if (stuck.get() && waiting != null) {
                 execution(item.instanceId(), waiting).ifPresent(execution -> runtime.getObject()
                         .createIncident(INCIDENT, execution, item.id(), text));

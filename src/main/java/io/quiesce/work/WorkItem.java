@@ -1,7 +1,10 @@
 package io.quiesce.work;
 
+import io.quiesce.command.CommandRunner;
+import io.quiesce.transcript.Origin;
 import java.time.Instant;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +31,25 @@ record WorkItem(
         int tries,
         Instant createdAt,
         @Nullable String outcome) {
+
+    /** Returns new work that belongs to a run, but to no task of its diagram. */
+    static WorkItem beside(String rootId, String runbook, String bean, String person, Instant due) {
+        String id = UUID.randomUUID().toString();
+        return new WorkItem(
+                id, rootId, rootId, null, runbook, bean, bean, person, Map.of(), State.QUEUED, 0, 0, due, null);
+    }
+
+    boolean movesToken() {
+        return activityInstanceId != null;
+    }
+
+    Origin origin() {
+        return new Origin(rootId, id, step, person);
+    }
+
+    Assignment assignment(CommandRunner runner) {
+        return new Assignment(rootId, id, step, person, inputs, round, createdAt, runner);
+    }
 
     enum State {
         /** Waits for a free thread or for its due time. */

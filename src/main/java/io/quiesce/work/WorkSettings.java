@@ -1,6 +1,7 @@
 package io.quiesce.work;
 
 import java.time.Duration;
+import java.util.List;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -22,7 +23,7 @@ public record WorkSettings(
         @DefaultValue("16") int nodes,
         @DefaultValue("2s") Duration heartbeat,
         @DefaultValue("12s") Duration takeOver,
-        @DefaultValue({"500ms", "2s", "5s"}) java.util.List<Duration> backOff) {
+        @DefaultValue({"500ms", "2s", "5s"}) List<Duration> backOff) {
 
     private static final int LONGEST_NAME = 255;
 
@@ -40,6 +41,6 @@ public record WorkSettings(
             throw new IllegalArgumentException("quiesce.work.take-over is %s, expected at least three heartbeats of %s"
                     .formatted(takeOver, heartbeat));
         }
-        backOff = java.util.List.copyOf(backOff);
+        backOff = List.copyOf(backOff);
     }
 }

@@ -1,9 +1,8 @@
 package io.quiesce.notices;
 
+import static io.quiesce.transcript.TestRows.migratedDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.quiesce.notices.MatterRows.Matter;
 import io.quiesce.notices.Notice.Kind;
 import io.quiesce.notices.Notice.Stage;
@@ -11,9 +10,6 @@ import io.quiesce.notices.NoticeRows.Waiting;
 import io.quiesce.notices.Way.Means;
 import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
-import org.flywaydb.core.Flyway;
-import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -24,20 +20,13 @@ class NoticeRowsTest {
     private static final Way WEBHOOK = new Way(Means.WEBHOOK, List.of("operator"));
     private static final Instant NOW = Notices.THREE.plusSeconds(60);
 
-    private final JdbcDataSource database = new JdbcDataSource();
-    private JdbcClient jdbc;
-    private MatterRows matters;
-    private NoticeRows rows;
+    private final JdbcClient jdbc = JdbcClient.create(migratedDatabase());
+    private final MatterRows matters = new MatterRows(jdbc);
+    private final NoticeRows rows = new NoticeRows(jdbc);
     private Matter matter;
 
     @BeforeEach
     void aRunHasEnded() {
-        database.setURL("jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1".formatted(UUID.randomUUID()));
-        Flyway.configure().dataSource(database).load().migrate();
-        jdbc = JdbcClient.create(database);
-        matters = new MatterRows(jdbc);
-        rows = new NoticeRows(
-                jdbc, JsonMapper.builder().addModule(new JavaTimeModule()).build());
         matters.ended("r1", Notices.THREE);
         matter = matters.due(NOW).get(0);
         rows.insert(matter, WEBHOOK, Notices.of(Kind.END, Stage.FIRST, "Off"));
@@ -51,9 +40,13 @@ class NoticeRowsTest {
     }
 
     @Test
-    void oneEngineTellsAndOneSends() {
+    void onlyOneEngineCountsANotification() {
         assertThat(matters.tell(matter, null)).isTrue();
         assertThat(matters.tell(matter, null)).isFalse();
+    }
+
+    @Test
+    void onlyOneEngineSendsAMessage() {
         Waiting notice = rows.due(NOW).get(0);
 
         assertThat(notice.notice()).isEqualTo(Notices.of(Kind.END, Stage.FIRST, "Off"));

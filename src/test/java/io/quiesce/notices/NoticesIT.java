@@ -1,6 +1,8 @@
 package io.quiesce.notices;
 
 import static io.quiesce.Runs.PATIENCE;
+import static io.quiesce.transcript.TestRows.notes;
+import static io.quiesce.transcript.TestRows.number;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -130,11 +132,11 @@ class NoticesIT {
     }
 
     @Test
-    void tellsWhoMayAnswerThenAgainThenTheirDeputiesUntilSomebodyHasAnswered() {
+    void remindsTheGroupThenItsDeputiesUntilSomebodyAnswers() {
         String run = start(asking("nobodyAnswers", "Approve plan", "operator"));
         String task = runs.awaitTask(run, "Task_Ask").getId();
 
-        await().atMost(PATIENCE).until(() -> !mails("mary@example.org", task).isEmpty());
+        awaitMail("mary@example.org", task);
 
         List<Mail> olga = mails("olga@example.org", task);
         assertThat(olga)
@@ -150,7 +152,7 @@ class NoticesIT {
 
         answer(task, "approve");
         await().atMost(PATIENCE).until(() -> alerts(task).stream().anyMatch(NoticesIT::isOver));
-        await().atMost(PATIENCE).until(() -> notes(run).stream()
+        await().atMost(PATIENCE).until(() -> notes(jdbc, run).stream()
                 .anyMatch(note -> note.contains("by mail") && note.contains("has ended")));
 
         assertThat(alerts(task)).hasSizeGreaterThanOrEqualTo(4).last().satisfies(over -> assertThat(
@@ -159,7 +161,7 @@ class NoticesIT {
         assertThat(alerts(task))
                 .extracting(alert -> alert.get("labels"))
                 .containsOnly(alerts(task).get(0).get("labels"));
-        assertThat(notes(run))
+        assertThat(notes(jdbc, run))
                 .filteredOn(note -> note.contains("by mail"))
                 .containsSequence(
                         "Told operator by mail (olga@example.org, omar@example.org): Approve plan: approve or reject?",
@@ -169,7 +171,7 @@ class NoticesIT {
                                 + " Approve plan: approve or reject? Nobody has answered yet.")
                 .endsWith("Told managers, operator by mail (mary@example.org, olga@example.org, omar@example.org):"
                         + " \"nobodyAnswers\" has ended: All is done.");
-        await().atMost(PATIENCE).until(() -> notes(run)
+        await().atMost(PATIENCE).until(() -> notes(jdbc, run)
                 .contains("Told operator by webhook: Approve plan: approve or reject? This needs no answer any more."));
     }
 
@@ -177,13 +179,12 @@ class NoticesIT {
     void tellsOfAQuestionWhenTheMailServerIsBack() {
         MAIL.goAway();
         String run = start(asking("mailServerAway", "Decide without mail", "operator"));
-        await().atMost(PATIENCE).until(() -> notes(run).stream().anyMatch(note -> note.contains("Try 2 failed")));
+        awaitNote(run, "Try 2 failed");
 
         MAIL.comeBack();
 
-        await().atMost(PATIENCE)
-                .until(() -> !mails("olga@example.org", task(run)).isEmpty());
-        assertThat(notes(run)).anySatisfy(note -> assertThat(note)
+        awaitMail("olga@example.org", task(run));
+        assertThat(notes(jdbc, run)).anySatisfy(note -> assertThat(note)
                 .startsWith("Could not tell operator by mail: Decide without mail: approve or reject? Try 1 failed: "));
     }
 
@@ -216,14 +217,13 @@ class NoticesIT {
                 "takes the cluster");
 
         runs.awaitOver(run);
-        assertThat(notes(run))
+        assertThat(notes(jdbc, run))
                 .contains("Nobody told caretakers: The backup of T-7 begins."
                         + " No mail address and no webhook is set for them.");
-        await().atMost(PATIENCE).until(() -> notes(run).stream()
-                .anyMatch(note -> note.contains("The backup of T-7 begins. Try 2 failed")));
+        awaitNote(run, "The backup of T-7 begins. Try 2 failed");
         MAIL.comeBack();
         String title = "test-ovs: The backup of T-7 begins";
-        await().atMost(PATIENCE).until(() -> !mails("olga@example.org", title).isEmpty());
+        awaitMail("olga@example.org", title);
         assertThat(mails("olga@example.org", title)).singleElement().satisfies(mail -> assertThat(mail.text())
                 .contains("Started by: anna", "Reason: new batteries", "Details: It takes {{hours}}.")
                 .contains("Look at it here", "https://quiesce.example.org/runs/" + run));
@@ -238,13 +238,11 @@ class NoticesIT {
     void aWebhookThatHangsKeepsNobodyWaitingAndStaysSecret(CapturedOutput output) {
         String run = start(asking("hangs", "Confirm beside a silent webhook", "operator,approver"));
 
-        await().atMost(PATIENCE)
-                .until(() -> !mails("olga@example.org", task(run)).isEmpty());
-        await().atMost(PATIENCE)
-                .until(() -> notes(run).stream().anyMatch(note -> note.contains("no answer within 1000 ms")));
+        awaitMail("olga@example.org", task(run));
+        awaitNote(run, "no answer within 1000 ms");
 
         assertThat(HOOKS.at("/silent/" + SECRET)).isNotEmpty();
-        assertThat(notes(run)).noneMatch(note -> note.contains(SECRET));
+        assertThat(notes(jdbc, run)).noneMatch(note -> note.contains(SECRET));
         assertThat(output.getAll())
                 .contains("approver by webhook could not be told")
                 .doesNotContain(SECRET);
@@ -305,8 +303,7 @@ class NoticesIT {
     @Test
     void tellsThatSomebodyDeletedARun() {
         String run = start(asking("deleted", "Decide in vain", "operator"));
-        await().atMost(PATIENCE)
-                .until(() -> !mails("olga@example.org", task(run)).isEmpty());
+        awaitMail("olga@example.org", task(run));
 
         runtime.deleteProcessInstance(run, "not today");
 
@@ -321,7 +318,7 @@ class NoticesIT {
         assertThat(answer.statusCode()).isEqualTo(409);
         String title = "unknown-cluster: The power fails, and the shutdown cannot begin";
         for (String address : List.of("olga@example.org", "omar@example.org", "mary@example.org")) {
-            await().atMost(PATIENCE).until(() -> !mails(address, title).isEmpty());
+            awaitMail(address, title);
             assertThat(mails(address, title)).singleElement().satisfies(mail -> assertThat(mail.text())
                     .contains("Details: Quiesce does not know how to shut this cluster down."));
         }
@@ -354,10 +351,7 @@ class NoticesIT {
 
         await().atMost(PATIENCE.multipliedBy(3)).until(() -> !asked("over").isEmpty());
         assertThat(asked("over").get(0).get("detail").asText()).isEqualTo("arno approved it.");
-        assertThat(jdbc.sql("select times_told from matter where subject = ?")
-                        .param("in-advance-" + no)
-                        .query(Integer.class)
-                        .single())
+        assertThat(number(jdbc, "select times_told from matter where subject = ?", "in-advance-" + no))
                 .as("reminders")
                 .isZero();
     }
@@ -468,10 +462,11 @@ class NoticesIT {
         return !Instant.parse(alert.get("endsAt").asText()).isAfter(Instant.now());
     }
 
-    private List<String> notes(String run) {
-        return jdbc.sql("select text from note where root_id = ? order by no")
-                .param(run)
-                .query(String.class)
-                .list();
+    private static void awaitMail(String to, String about) {
+        await().atMost(PATIENCE).until(() -> !mails(to, about).isEmpty());
+    }
+
+    private void awaitNote(String run, String part) {
+        await().atMost(PATIENCE).until(() -> notes(jdbc, run).stream().anyMatch(note -> note.contains(part)));
     }
 }

@@ -1,11 +1,13 @@
 package io.quiesce.notices;
 
+import static io.quiesce.notices.Notices.THREE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.notices.Notice.Kind;
 import io.quiesce.notices.Notice.Stage;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the body for each kind of receiver. A user's text must never act as markup or as a mention. */
@@ -57,7 +59,7 @@ class WebhookFormTest {
     @Test
     void alertmanagerTakesTheSameAlertAsOverByItsLabels() {
         JsonNode open = WebhookForm.ALERTMANAGER.body(NASTY).get(0);
-        Instant later = Notices.THREE.plusSeconds(600);
+        Instant later = THREE.plusSeconds(600);
         JsonNode over = WebhookForm.ALERTMANAGER
                 .body(NASTY.over("jane answered: approve", later))
                 .get(0);
@@ -72,21 +74,7 @@ class WebhookFormTest {
     @Test
     void withoutTheAddressOfQuiesceThereAreNoLinks() {
         Notice bare = new Notice(
-                Kind.END,
-                Stage.FIRST,
-                "r1",
-                "r1",
-                "c",
-                "",
-                "R",
-                "Off",
-                "",
-                "",
-                java.util.List.of(),
-                "",
-                Notices.THREE,
-                Notices.THREE,
-                "");
+                Kind.END, Stage.FIRST, "r1", "r1", "c", "", "R", "Off", "", "", List.of(), "", THREE, THREE, "");
 
         assertThat(WebhookForm.SLACK.body(bare).get("blocks")).hasSize(1);
         assertThat(WebhookForm.TEAMS.body(bare).at("/attachments/0/content").has("actions"))

@@ -31,9 +31,10 @@ class InventoryFailureAnalyzerTest {
     }
 
     @Test
-    void isFoundBySpringBoot() {
+    void springBootFindsOurAnalyzers() {
         assertThat(SpringFactoriesLoader.forDefaultResourceLocation().load(FailureAnalyzer.class, ignoreOthers()))
-                .hasAtLeastOneElementOfType(InventoryFailureAnalyzer.class);
+                .hasAtLeastOneElementOfType(InventoryFailureAnalyzer.class)
+                .hasAtLeastOneElementOfType(FolderFailureAnalyzer.class);
     }
 
     /** Some of Spring Boot's own analyzers need a context to be made. */

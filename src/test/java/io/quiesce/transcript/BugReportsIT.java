@@ -1,5 +1,6 @@
 package io.quiesce.transcript;
 
+import static io.quiesce.transcript.TestRows.notes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.InEngine;
@@ -46,13 +47,6 @@ class BugReportsIT {
         reports.keep(run, begun, AS_IT_IS, MASKED, number -> "report " + number);
     }
 
-    private List<String> notes() {
-        return jdbc.sql("select text from note where root_id = ? order by no")
-                .param(run)
-                .query(String.class)
-                .list();
-    }
-
     @Test
     void bothFormsOfAReportAreKept() {
         keep(BEGUN);
@@ -70,7 +64,7 @@ class BugReportsIT {
         keep(BEGUN.plusSeconds(60));
 
         assertThat(reports.of(run)).extracting(Kept::number).containsExactly(2, 1);
-        assertThat(notes()).containsExactly("report 1", "report 2");
+        assertThat(notes(jdbc, run)).containsExactly("report 1", "report 2");
     }
 
     @Test
@@ -79,7 +73,7 @@ class BugReportsIT {
         keep(BEGUN);
 
         assertThat(reports.of(run)).hasSize(1);
-        assertThat(notes()).hasSize(1);
+        assertThat(notes(jdbc, run)).hasSize(1);
     }
 
     @Test

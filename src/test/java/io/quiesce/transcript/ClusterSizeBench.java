@@ -1,5 +1,6 @@
 package io.quiesce.transcript;
 
+import static io.quiesce.transcript.TestRows.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.OperatingSystemMXBean;
@@ -24,7 +25,6 @@ import java.util.Locale;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.flywaydb.core.Flyway;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,11 +104,7 @@ class ClusterSizeBench {
         Path file = Files.createTempDirectory(directory, "size").resolve("db");
         JdbcConnectionPool database = JdbcConnectionPool.create("jdbc:h2:async:" + file + ";WRITE_DELAY=0", "sa", "");
         database.setMaxConnections(24);
-        Flyway.configure()
-                .dataSource(database)
-                .javaMigrations(new WordsOfEarlierRuns())
-                .load()
-                .migrate();
+        TestRows.migrate(database, "latest");
         JdbcClient jdbc = JdbcClient.create(database);
         DataSourceTransactionManager transactions = new DataSourceTransactionManager(database);
         Transcript transcript = new Transcript(jdbc, transactions, Clock.systemUTC());
@@ -127,12 +123,8 @@ class ClusterSizeBench {
         double heap = heap() - heapBefore;
         // the transcript's cache must count towards the measured heap
         Reference.reachabilityFence(transcript);
-        long answered = jdbc.sql("select sum(bytes) from command_output")
-                .query(Long.class)
-                .single();
-        long kept = jdbc.sql("select sum(char_length(text)) from command_output")
-                .query(Long.class)
-                .single();
+        long answered = number(jdbc, "select sum(bytes) from command_output");
+        long kept = number(jdbc, "select sum(char_length(text)) from command_output");
         close(database);
         return new Cost(size, cpu, Math.max(0.1, heap), size(file), answered, kept);
     }

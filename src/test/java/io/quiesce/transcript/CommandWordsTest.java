@@ -1,5 +1,7 @@
 package io.quiesce.transcript;
 
+import static io.quiesce.transcript.TestRows.migratedDatabase;
+import static io.quiesce.transcript.TestRows.number;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,29 +12,18 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
-import org.flywaydb.core.Flyway;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 class CommandWordsTest {
 
-    private final DriverManagerDataSource database =
-            new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+    private final DataSource database = migratedDatabase();
     private final DataSourceTransactionManager transactions = new DataSourceTransactionManager(database);
     private final JdbcClient jdbc = JdbcClient.create(database);
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
-
-    CommandWordsTest() {
-        Flyway.configure()
-                .dataSource(database)
-                .javaMigrations(new WordsOfEarlierRuns())
-                .load()
-                .migrate();
-    }
 
     private void send(String run, String node, String line) {
         new Transcript(jdbc, transactions, Clock.systemUTC())
@@ -75,10 +66,7 @@ class CommandWordsTest {
         readAll();
 
         assertThat(words("run")).containsExactly("brick_a", "df", "mnt", "node:m");
-        assertThat(jdbc.sql("select count(*) from unread_command")
-                        .query(Long.class)
-                        .single())
-                .isZero();
+        assertThat(number(jdbc, "select count(*) from unread_command")).isZero();
     }
 
     @Test
@@ -100,9 +88,6 @@ class CommandWordsTest {
 
         readAll();
 
-        assertThat(jdbc.sql("select count(*) from unread_command")
-                        .query(Long.class)
-                        .single())
-                .isZero();
+        assertThat(number(jdbc, "select count(*) from unread_command")).isZero();
     }
 }

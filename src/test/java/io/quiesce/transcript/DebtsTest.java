@@ -1,17 +1,17 @@
 package io.quiesce.transcript;
 
+import static io.quiesce.transcript.TestRows.emptyDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.Debt.Kind;
 import java.time.Clock;
 import java.util.List;
-import java.util.UUID;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
 class DebtsTest {
@@ -19,8 +19,7 @@ class DebtsTest {
     private final Debts debts = debts();
 
     private static Debts debts() {
-        DriverManagerDataSource database =
-                new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+        DataSource database = emptyDatabase();
         new ResourceDatabasePopulator(new ClassPathResource("db/migration/V18__debts.sql")).execute(database);
         JdbcClient jdbc = JdbcClient.create(database);
         return new Debts(jdbc, new Transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC()));

@@ -1,5 +1,6 @@
 package io.quiesce.transcript;
 
+import static io.quiesce.transcript.TestRows.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -156,7 +157,7 @@ class EvidenceIT {
     }
 
     @Test
-    void anActOfWhichNobodyHasHeardMayGoOnUntilItIsSeenThatNothingIsLeftOfIt() {
+    void anActWithAnUnknownEndMayGoOnUntilAStopLeavesNothing() {
         nodes.when("lost").losesTheLine();
         Recorded runner = runner("goes on");
         runner.run(NODE, Command.act("lost", "lost", Duration.ofSeconds(5)));
@@ -270,10 +271,7 @@ class EvidenceIT {
 
         assertThat(lines("zero")).hasSize(2).allSatisfy(line -> assertThat(line)
                 .containsEntry("DETAIL", "it said \uFFFD"));
-        assertThat(jdbc.sql("select text from note where root_id = 'zero'")
-                        .query(String.class)
-                        .single())
-                .isEqualTo("left \uFFFD behind");
+        assertThat(text(jdbc, "select text from note where root_id = 'zero'")).isEqualTo("left \uFFFD behind");
     }
 
     @Test
@@ -313,7 +311,7 @@ class EvidenceIT {
     }
 
     @Test
-    void theLastRequestIsTheNewestThingThatWasAskedForCountedFromItsFirstTime() {
+    void aRepeatedRequestCountsFromTheFirstTimeItWasSent() {
         Instant begun = Instant.EPOCH;
         assertThat(transcript.lastRequest("asking", "Task_Step", begun)).isEmpty();
         nodes.when("hostname").by((target, command) -> new Exited(0, Output.EMPTY, Output.EMPTY));

@@ -1,27 +1,22 @@
 package io.quiesce.transcript;
 
+import static io.quiesce.transcript.TestRows.emptyDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.transcript.ForceToConfirm.ForcefulDecision;
-import java.util.UUID;
-import org.flywaydb.core.Flyway;
-import org.flywaydb.core.api.configuration.FluentConfiguration;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 class ForceToConfirmTest {
 
-    private final DriverManagerDataSource database =
-            new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
-    private final FluentConfiguration migrations =
-            Flyway.configure().dataSource(database).javaMigrations(new WordsOfEarlierRuns());
+    private final DataSource database = emptyDatabase();
     private final JdbcClient jdbc = JdbcClient.create(database);
     private final ForceToConfirm force = new ForceToConfirm(jdbc);
 
     @Test
     void isWhatWasAskedLastUntilSomebodyAnswers() {
-        migrations.load().migrate();
+        TestRows.migrate(database, "latest");
 
         force.ask("run", new ForcefulDecision("olga", "{\"choice\":\"destroy\"}"));
         force.ask("run", new ForcefulDecision("bert", "{\"choice\":\"proceed\"}"));
@@ -35,7 +30,7 @@ class ForceToConfirmTest {
     /** An upgrade must not stop a run that waits at its confirmation. */
     @Test
     void isTheLastDecisionOfARunThatAnEarlierReleaseLeftWaiting() {
-        migrations.target("13").load().migrate();
+        TestRows.migrate(database, "13");
         decided("waits", "Task_ApprovePlan", "arno");
         decided("waits", "Task_DecideLongDrain", "olga");
         lease("waits", "c1");
@@ -44,7 +39,7 @@ class ForceToConfirmTest {
         lease("confirmed", "c2");
         decided("over", "Task_DecideLongDrain", "olga");
 
-        migrations.target("latest").load().migrate();
+        TestRows.migrate(database, "latest");
 
         assertThat(force.of("waits")).contains(new ForcefulDecision("olga", ""));
         assertThat(force.of("confirmed")).isEmpty();

@@ -1,22 +1,17 @@
 package io.quiesce.transcript;
 
+import static io.quiesce.transcript.TestRows.emptyDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
-import java.util.UUID;
-import org.flywaydb.core.Flyway;
-import org.flywaydb.core.api.configuration.FluentConfiguration;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Tests the migration of runs that passed their point of no return under an earlier release. */
 class PointOfNoReturnTest {
 
-    private final DriverManagerDataSource database =
-            new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
-    private final FluentConfiguration migrations =
-            Flyway.configure().dataSource(database).javaMigrations(new WordsOfEarlierRuns());
+    private final DataSource database = emptyDatabase();
     private final JdbcClient jdbc = JdbcClient.create(database);
 
     private void note(String run, String second, String text) {
@@ -27,7 +22,7 @@ class PointOfNoReturnTest {
 
     @Test
     void isReadFromTheNotesOfAnEarlierRelease() {
-        migrations.target("12").load().migrate();
+        TestRows.migrate(database, "12");
         note("asked", "36", "vx-4 is asked to leave vx-lab; from here on there is no way back");
         note("asked", "40", "vx-4 waits");
         note("refused", "36", "vx-4 is asked to leave vx-lab; from here on there is no way back");
@@ -37,7 +32,7 @@ class PointOfNoReturnTest {
         note("again", "50", "vx-4 is asked to leave vx-lab; from here on there is no way back");
         note("said", "36", "The run was aborted by olga: x is asked to leave y; from here on there is no way back");
 
-        migrations.target("latest").load().migrate();
+        TestRows.migrate(database, "latest");
 
         assertThat(jdbc.sql(
                                 "select root_id, node, extract(second from since) as since from point_of_no_return order by root_id")

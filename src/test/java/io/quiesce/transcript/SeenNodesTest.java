@@ -1,5 +1,6 @@
 package io.quiesce.transcript;
 
+import static io.quiesce.transcript.TestRows.migratedDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.Command;
@@ -12,10 +13,8 @@ import io.quiesce.command.Target;
 import io.quiesce.transcript.SeenNodes.Seen;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.List;
-import org.flywaydb.core.Flyway;
-import org.h2.jdbcx.JdbcDataSource;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -23,21 +22,9 @@ class SeenNodesTest {
 
     private static final Target NODE = new Target("ovs", "m1");
 
-    private SeenNodes seen;
-    private JdbcClient jdbc;
-
-    @BeforeEach
-    void open() {
-        JdbcDataSource database = new JdbcDataSource();
-        database.setUrl("jdbc:h2:mem:" + System.nanoTime() + ";DB_CLOSE_DELAY=-1");
-        Flyway.configure()
-                .dataSource(database)
-                .javaMigrations(new WordsOfEarlierRuns())
-                .load()
-                .migrate();
-        jdbc = JdbcClient.create(database);
-        seen = new SeenNodes(jdbc, Clock.systemUTC());
-    }
+    private final JdbcClient jdbc = JdbcClient.create(migratedDatabase());
+    /** The column keeps milliseconds. A finer time may be rounded up, and then seem newer than the next sighting. */
+    private final SeenNodes seen = new SeenNodes(jdbc, Clock.tickMillis(ZoneOffset.UTC));
 
     private void asked(ScriptedCommandRunner node) {
         CommandRunner watched = seen.watching(node);
@@ -56,7 +43,7 @@ class SeenNodesTest {
     }
 
     @Test
-    void theAnswerToACommandCountsAlsoWhenHowItsNodeWasSeenCannotBeKept() {
+    void aSightingThatCannotBeStoredDoesNotFailTheCommand() {
         jdbc.sql("drop table seen_node").update();
         CommandRunner watched =
                 seen.watching(new ScriptedCommandRunner().when("true").prints("here"));
@@ -75,7 +62,7 @@ class SeenNodesTest {
     }
 
     @Test
-    void aNodeThatWasProvedOffStaysSoWhileItIsSilentAndIsOnOnceItAnswers() {
+    void aNodeThatWasProvedOffStaysOffUntilItAnswers() {
         seen.saw(NODE, NodePresence.DOWN);
         asked(new ScriptedCommandRunner().when("true").isNotStarted(Reason.REFUSED));
         assertThat(presence()).containsExactly(NodePresence.DOWN);

@@ -29,17 +29,21 @@ class DatabaseTroubleTest {
     }
 
     @Test
-    void knowsThatOfAPostgresTooAndSaysOfOtherTroubleWhatItSays() {
+    void recognizesAFullDiskOfPostgres() {
         assertThat(DatabaseTrouble.of(
                         new SQLException("could not extend file \"base/1\": No space left on device", "53100")))
                 .hasValueSatisfying(said -> assertThat(said).startsWith("The disk of the database is full: could not"));
+    }
+
+    @Test
+    void quotesTheDatabaseForAnyOtherOutage() {
         assertThat(DatabaseTrouble.of(new SQLException("the connection attempt failed", "08001")))
                 .hasValueSatisfying(said ->
                         assertThat(said).startsWith("The database cannot be used: the connection attempt failed."));
     }
 
     @Test
-    void isSilentAboutWhatOneTransactionHadOrADatabaseHadNothingToDoWith() {
+    void ignoresProblemsThatLeaveTheDatabaseUsable() {
         assertThat(DatabaseTrouble.of(new OptimisticLockingException("somebody was faster")))
                 .isEmpty();
         assertThat(DatabaseTrouble.of(new CannotAcquireLockException("", new SQLException("deadlock", "40001"))))

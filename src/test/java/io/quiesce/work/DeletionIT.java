@@ -1,6 +1,10 @@
 package io.quiesce.work;
 
 import static io.quiesce.Runs.PATIENCE;
+import static io.quiesce.transcript.TestRows.notes;
+import static io.quiesce.transcript.TestRows.number;
+import static io.quiesce.transcript.TestRows.text;
+import static io.quiesce.transcript.TestRows.texts;
 import static io.quiesce.work.Diagrams.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,7 +22,6 @@ import io.quiesce.lease.Leases;
 import io.quiesce.transcript.Origin;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
@@ -114,11 +117,8 @@ class DeletionIT {
         assertThat(afterwards.get()).isInstanceOf(CommandResult.NotStarted.class);
         assertThat(nodes.lines()).doesNotContain("more deleted");
         assertThat(runs.workState(run)).isEqualTo("CANCELLED");
-        assertThat(notes(run)).anyMatch(note -> note.contains("was deleted"));
-        assertThat(jdbc.sql("select count(*) from work where root_id = ? and bean = 'cleanUpDeletedRun'")
-                        .param(run)
-                        .query(Long.class)
-                        .single())
+        assertThat(notes(jdbc, run)).anyMatch(note -> note.contains("was deleted"));
+        assertThat(number(jdbc, "select count(*) from work where root_id = ? and bean = 'cleanUpDeletedRun'", run))
                 .isEqualTo(1);
     }
 
@@ -143,7 +143,7 @@ class DeletionIT {
         assertThat(runs.isOver(run)).isTrue();
         assertThat(runs.workState(run)).isEqualTo("CANCELLED");
         assertThat(leases.of("test-ovs")).isEmpty();
-        assertThat(notes(run)).isEmpty();
+        assertThat(notes(jdbc, run)).isEmpty();
     }
 
     @Test
@@ -187,17 +187,10 @@ class DeletionIT {
         Hang hang = steps.hanging(Outcome.done());
         steps.tell(
                 "terminated", assignment -> assignment.step().equals("Task_Long") ? hang.run(assignment) : quick(hang));
-        BpmnModelInstance diagram = step(
-                        step(
-                                        Bpmn.createExecutableProcess("terminated")
-                                                .startEvent()
-                                                .parallelGateway("Fork"),
-                                        "Task_Long")
-                                .endEvent()
-                                .moveToNode("Fork"),
-                        "Task_Quick")
-                .endEvent("End_Terminated")
-                .done();
+        var fork = Bpmn.createExecutableProcess("terminated").startEvent().parallelGateway("Fork");
+        step(fork, "Task_Long").endEvent();
+        BpmnModelInstance diagram =
+                step(fork, "Task_Quick").endEvent("End_Terminated").done();
         EndEvent end = diagram.getModelElementById("End_Terminated");
         end.addChildElement(diagram.newInstance(TerminateEventDefinition.class));
         String run = runs.start(diagram, "terminated");
@@ -206,10 +199,7 @@ class DeletionIT {
         runs.awaitOver(run);
 
         hang.awaitInterrupted();
-        assertThat(jdbc.sql("select state from work where root_id = ? order by step")
-                        .param(run)
-                        .query(String.class)
-                        .list())
+        assertThat(texts(jdbc, "select state from work where root_id = ? order by step", run))
                 .containsExactly("CANCELLED", "CLOSED");
         assertThat(leases.of("test-ovs")).isEmpty();
     }
@@ -220,15 +210,7 @@ class DeletionIT {
         Hang hang = steps.hanging(Outcome.done());
         steps.tell("left alone", hang);
         runs.deploy(Diagrams.oneStep());
-        String run = runs.start(
-                Bpmn.createExecutableProcess("calls")
-                        .startEvent()
-                        .callActivity("Task_Call")
-                        .calledElement("oneStep")
-                        .camundaIn("script", "script")
-                        .endEvent()
-                        .done(),
-                "left alone");
+        String run = runs.start(callingOneStep("calls"), "left alone");
         lease(run);
         hang.awaitBegun(1);
 
@@ -244,19 +226,11 @@ class DeletionIT {
     }
 
     @Test
-    void aPhaseThatWasLeftAloneEndsAlsoWhenTheClusterWasGivenBackBefore() {
+    void anOrphanedPhaseEndsEvenWithoutALease() {
         runs.deploy(Diagrams.oneStep());
         Hang hang = steps.hanging(Outcome.done());
         steps.tell("left without a lease", hang);
-        String run = runs.start(
-                Bpmn.createExecutableProcess("callsWithoutLease")
-                        .startEvent()
-                        .callActivity("Task_Call")
-                        .calledElement("oneStep")
-                        .camundaIn("script", "script")
-                        .endEvent()
-                        .done(),
-                "left without a lease");
+        String run = runs.start(callingOneStep("callsWithoutLease"), "left without a lease");
         hang.awaitBegun(1);
 
         runtime.deleteProcessInstance(run, "deleted over REST", true, false, true, true);
@@ -280,7 +254,7 @@ class DeletionIT {
         });
 
         assertThat(runs.workState(run)).isEqualTo("RUNNING");
-        assertThat(notes(run)).isEmpty();
+        assertThat(notes(jdbc, run)).isEmpty();
         assertThat(state()).isEqualTo("held");
         assertThat(hang.interrupted()).isZero();
         hang.letGo();
@@ -293,7 +267,7 @@ class DeletionIT {
 
         await().atMost(PATIENCE).until(() -> leases.of("test-ovs").isEmpty());
 
-        assertThat(notes("a run that is no more")).anyMatch(note -> note.contains("was deleted"));
+        assertThat(notes(jdbc, "a run that is no more")).anyMatch(note -> note.contains("was deleted"));
     }
 
     @Test
@@ -302,9 +276,9 @@ class DeletionIT {
 
         work.beginBeside("a broken clean-up", "oneStep", "doAsTold", "olga");
 
-        await().atMost(PATIENCE).until(() -> !notes("a broken clean-up").isEmpty());
+        await().atMost(PATIENCE).until(() -> !notes(jdbc, "a broken clean-up").isEmpty());
         assertThat(work.isOpenBeside("a broken clean-up", "doAsTold")).isTrue();
-        assertThat(notes("a broken clean-up")).singleElement().asString().contains("waits for a person");
+        assertThat(notes(jdbc, "a broken clean-up")).singleElement().asString().contains("waits for a person");
     }
 
     @Test
@@ -331,15 +305,16 @@ class DeletionIT {
     }
 
     private String state() {
-        return jdbc.sql("select state from lease where cluster = 'test-ovs'")
-                .query(String.class)
-                .single();
+        return text(jdbc, "select state from lease where cluster = 'test-ovs'");
     }
 
-    private List<String> notes(String run) {
-        return jdbc.sql("select text from note where root_id = ?")
-                .param(run)
-                .query(String.class)
-                .list();
+    private static BpmnModelInstance callingOneStep(String id) {
+        return Bpmn.createExecutableProcess(id)
+                .startEvent()
+                .callActivity("Task_Call")
+                .calledElement("oneStep")
+                .camundaIn("script", "script")
+                .endEvent()
+                .done();
     }
 }

@@ -17,6 +17,14 @@ public final class Diagrams {
                 .done();
     }
 
+    /** Start, the step, the user task {@code Task_After}, end. */
+    static BpmnModelInstance stepThenTask(String id) {
+        return step(Bpmn.createExecutableProcess(id).startEvent(), "Task_Step")
+                .userTask("Task_After")
+                .endEvent("End_Done")
+                .done();
+    }
+
     /** Adds the step under this id. */
     public static ServiceTaskBuilder step(AbstractFlowNodeBuilder<?, ?> after, String id) {
         return after.serviceTask(id).camundaAsyncBefore().camundaDelegateExpression("${doAsTold}");

@@ -1,5 +1,6 @@
 package io.quiesce.work;
 
+import static io.quiesce.transcript.TestRows.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
@@ -56,10 +57,7 @@ class EngineTimesInUtcTest {
     }
 
     private String time(String column, String id) {
-        return jdbc.sql("select cast(" + column + " as varchar) from act_ru_job where id_ = ?")
-                .param(id)
-                .query(String.class)
-                .single();
+        return text(jdbc, "select cast(" + column + " as varchar) from act_ru_job where id_ = ?", id);
     }
 
     @Test
@@ -69,9 +67,7 @@ class EngineTimesInUtcTest {
         assertThat(time("duedate_", "winter")).startsWith("2026-01-15 02:00:00.5");
         assertThat(time("duedate_", "summer")).startsWith("2026-07-15 01:00:00");
         assertThat(time("lock_exp_time_", "summer")).startsWith("2026-07-15 01:10:00");
-        assertThat(jdbc.sql("select cast(plain as varchar) from work")
-                        .query(String.class)
-                        .single())
+        assertThat(text(jdbc, "select cast(plain as varchar) from work"))
                 .as("a table of ours")
                 .startsWith("2026-07-15 03:00:00");
     }

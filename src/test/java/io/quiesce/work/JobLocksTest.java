@@ -1,5 +1,7 @@
 package io.quiesce.work;
 
+import static io.quiesce.transcript.TestRows.emptyDatabase;
+import static io.quiesce.transcript.TestRows.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Timestamp;
@@ -8,13 +10,12 @@ import java.time.Instant;
 import java.util.List;
 import org.camunda.bpm.engine.impl.cfg.StandaloneInMemProcessEngineConfiguration;
 import org.camunda.bpm.engine.impl.jobexecutor.DefaultJobExecutor;
-import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 class JobLocksTest {
 
-    private final JdbcClient jdbc = JdbcClient.create(database());
+    private final JdbcClient jdbc = JdbcClient.create(emptyDatabase());
     private final JobLocks locks = new JobLocks(
             jdbc,
             new WorkSettings(
@@ -83,14 +84,7 @@ class JobLocksTest {
     }
 
     private List<String> free() {
-        return jdbc.sql("select ID_ from ACT_RU_JOB where LOCK_OWNER_ is null and LOCK_EXP_TIME_ is null order by 1")
-                .query(String.class)
-                .list();
-    }
-
-    private static JdbcDataSource database() {
-        JdbcDataSource database = new JdbcDataSource();
-        database.setURL("jdbc:h2:mem:job-locks-" + System.nanoTime() + ";DB_CLOSE_DELAY=-1");
-        return database;
+        return texts(
+                jdbc, "select ID_ from ACT_RU_JOB where LOCK_OWNER_ is null and LOCK_EXP_TIME_ is null order by 1");
     }
 }

@@ -2,15 +2,13 @@ package io.quiesce.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class KeptOutcomeTest {
-
-    private final ObjectMapper json = new ObjectMapper();
 
     private final Failure failure = new Failure(
             "Stop services", "n1", "service x stop", "", "It did not stop.", "It goes on.", List.of("x", "y"));
@@ -19,7 +17,7 @@ class KeptOutcomeTest {
     void aFailureIsReadAsItWasKept() {
         Failure unclear = failure.withUnclear(List.of("y")).withSilent(List.of("x", "y"));
 
-        assertThat(KeptOutcome.read(json, KeptOutcome.written(json, new Outcome.Done(Map.of(), Map.of()), unclear))
+        assertThat(KeptOutcome.read(Json.write(KeptOutcome.of(new Outcome.Done(Map.of(), Map.of()), unclear)))
                         .failure())
                 .isEqualTo(unclear);
     }
@@ -32,7 +30,7 @@ class KeptOutcomeTest {
                 "output":"","text":"It did not stop.","whatSkipMeans":"It goes on.","objects":["x","y"]}}
                 """;
 
-        assertThat(KeptOutcome.read(json, kept).failure()).isEqualTo(failure);
+        assertThat(KeptOutcome.read(kept).failure()).isEqualTo(failure);
     }
 
     @Test

@@ -42,7 +42,7 @@ class LabDatabaseTest {
     }
 
     @Test
-    void oneWithRunsOfAnEarlierReleaseIsRefusedByItsNameWithoutPassword() {
+    void aRefusalNamesTheDatabaseWithoutItsLogin() {
         aRunOf("olga");
 
         assertThatThrownBy(labDatabase::require)

@@ -63,7 +63,7 @@ class PassingTest {
     }
 
     @Test
-    void whoeverIsOvertakenByAnotherTokenOfTheScopeIsToldByAForeignKey() throws SQLException {
+    void aViolatedForeignKeyCountsAsALostRace() throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:h2:mem:");
                 Statement statement = connection.createStatement()) {
             statement.execute("create table execution (id int primary key, parent int references execution)");

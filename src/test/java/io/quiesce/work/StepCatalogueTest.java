@@ -5,22 +5,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class StepCatalogueTest {
 
     private static final StepCatalogue CATALOGUE = StepCatalogue.in("io.quiesce.work");
+    private static final StepDescription SHEEP = CATALOGUE.find("countSheep").orElseThrow();
 
     @Test
     void findsAStepByTheNameThatADiagramCallsItBy() {
-        StepDescription step = CATALOGUE.find("countSheep").orElseThrow();
-
-        assertThat(step.name()).isEqualTo("Count sheep");
-        assertThat(step.version()).isEqualTo(3);
-        assertThat(step.template()).isEqualTo("io.quiesce.steps.countSheep");
-        assertThat(step.sets()).isEqualTo(Map.of("sheep", "how many there are"));
-        assertThat(step.destructive()).isTrue();
-        assertThat(step.raisesStepFailed()).isTrue();
+        assertThat(SHEEP.name()).isEqualTo("Count sheep");
+        assertThat(SHEEP.version()).isEqualTo(3);
+        assertThat(SHEEP.template()).isEqualTo("io.quiesce.steps.countSheep");
+        assertThat(SHEEP.sets()).isEqualTo(Map.of("sheep", "how many there are"));
+        assertThat(SHEEP.destructive()).isTrue();
+        assertThat(SHEEP.raisesStepFailed()).isTrue();
     }
 
     @Test
@@ -31,12 +31,12 @@ class StepCatalogueTest {
 
     @Test
     void keepsTheInputsInTheOrderOfTheDescription() {
-        StepDescription step = CATALOGUE.find("countSheep").orElseThrow();
-
-        assertThat(step.inputs()).extracting(StepInput::name).containsExactly("meadow", "within", "if", "tail", "pens");
-        assertThat(step.input("within")).get().satisfies(input -> assertThat(input.defaultValue())
+        assertThat(SHEEP.inputs())
+                .extracting(StepInput::name)
+                .containsExactly("meadow", "within", "if", "tail", "pens");
+        assertThat(SHEEP.input("within")).get().satisfies(input -> assertThat(input.defaultValue())
                 .isEqualTo("PT1M"));
-        assertThat(step.input("wolf")).isEmpty();
+        assertThat(SHEEP.input("wolf")).isEmpty();
     }
 
     @Test
@@ -85,36 +85,24 @@ class StepCatalogueTest {
 
     @Test
     void aDefaultMustBeAValueThatItWouldAccept() {
-        assertThatThrownBy(() -> new StepInput(
-                        "within",
-                        "",
-                        "",
-                        InputKind.DURATION,
-                        "",
-                        false,
-                        false,
-                        "PT[0-9]M",
-                        "is wrong",
-                        "PT1H",
-                        List.of()))
+        assertThatThrownBy(() -> input("within", InputKind.DURATION, "PT[0-9]M", "PT1H"))
                 .hasMessageContaining("the default of the input 'within'");
     }
 
     @Test
     void onlyAChoiceHasChoices() {
-        assertThatThrownBy(() -> new StepInput("if", "", "", InputKind.CHOICE, "", false, false, "", "", "", List.of()))
+        assertThatThrownBy(() -> input("if", InputKind.CHOICE, "", ""))
                 .hasMessage("the input 'if' is a CHOICE and has 0 choices");
-        assertThatThrownBy(
-                        () -> new StepInput("if", "", "", InputKind.TEXT, "", false, false, "", "", "", List.of("a")))
+        assertThatThrownBy(() -> input("if", InputKind.TEXT, "", "", "a"))
                 .hasMessage("the input 'if' is a TEXT and has 1 choices");
     }
 
-    private static java.util.Optional<String> refusal(String input, String value) {
-        return CATALOGUE
-                .find("countSheep")
-                .flatMap(step -> step.input(input))
-                .orElseThrow()
-                .refusal(value);
+    private static StepInput input(String name, InputKind kind, String pattern, String initial, String... choices) {
+        return new StepInput(name, "", "", kind, "", false, false, pattern, "is wrong", initial, List.of(choices));
+    }
+
+    private static Optional<String> refusal(String input, String value) {
+        return SHEEP.input(input).orElseThrow().refusal(value);
     }
 
     @Described(

@@ -3,6 +3,8 @@ package io.quiesce.work;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class StepOrderTest {
@@ -12,10 +14,9 @@ class StepOrderTest {
     @Test
     void namesOnlyStepsThatThereAre() {
         assertThat(CATALOGUE.all())
-                .anyMatch(step -> !step.order().steps().isEmpty())
-                .allSatisfy(step -> assertThat(CATALOGUE.names())
-                        .as(step.bean())
-                        .containsAll(step.order().steps()));
+                .anyMatch(step -> !stepsNamedIn(step.order()).isEmpty())
+                .allSatisfy(
+                        step -> assertThat(CATALOGUE.names()).as(step.bean()).containsAll(stepsNamedIn(step.order())));
     }
 
     @Test
@@ -32,5 +33,14 @@ class StepOrderTest {
         StepOrder order = CATALOGUE.find("selectNodes").orElseThrow().order();
 
         assertThat(order.done(true)).isEqualTo(Map.of("nodesLeft", "false"));
+    }
+
+    private static Set<String> stepsNamedIn(StepOrder order) {
+        Set<String> steps = new TreeSet<>();
+        order.needs().forEach(steps::addAll);
+        steps.removeIf(need -> need.startsWith(StepOrder.FORCE));
+        steps.addAll(order.owes());
+        steps.addAll(order.undoes());
+        return steps;
     }
 }

@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
@@ -190,7 +189,7 @@ class StepsInFlightIT {
     }
 
     @Test
-    void stepsOfParallelBranchesThatEndAtTheSameInstantAllMoveTheirTokens() {
+    void parallelStepsThatEndTogetherAllMoveTheirTokens() {
         int branches = 4;
         CyclicBarrier together = new CyclicBarrier(branches);
         steps.tell("together", assignment -> {
@@ -223,11 +222,7 @@ class StepsInFlightIT {
     @Test
     void remembersRunsAsLongAsTheyGoOnAndNoLonger() {
         steps.tell("remembered", assignment -> Outcome.done());
-        BpmnModelInstance diagram = step(
-                        Bpmn.createExecutableProcess("remembered").startEvent(), "Task_Step")
-                .userTask("Task_After")
-                .endEvent("End_Done")
-                .done();
+        BpmnModelInstance diagram = Diagrams.stepThenTask("remembered");
         String waits = runs.start(diagram, "remembered");
         String isCleanedUpAfter = runs.start(diagram, "remembered");
         String isOver = runs.start(diagram, "remembered");
@@ -235,7 +230,8 @@ class StepsInFlightIT {
         assertThat(known.now()).contains(waits, isCleanedUpAfter, isOver);
         tasks.complete(runs.awaitTask(isOver, "Task_After").getId());
         tasks.complete(runs.awaitTask(isCleanedUpAfter, "Task_After").getId());
-        WorkItem cleaning = beside(isCleanedUpAfter);
+        Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+        WorkItem cleaning = WorkItem.beside(isCleanedUpAfter, "remembered", "cleanUpDeletedRun", "olga", tomorrow);
         rows.insert(cleaning);
 
         try {
@@ -245,25 +241,6 @@ class StepsInFlightIT {
         } finally {
             rows.cancel(cleaning.id());
         }
-    }
-
-    /** Work of a run that belongs to no step of its diagram, and is due tomorrow. */
-    private static WorkItem beside(String run) {
-        return new WorkItem(
-                UUID.randomUUID().toString(),
-                run,
-                run,
-                null,
-                "remembered",
-                "cleanUpDeletedRun",
-                "cleanUpDeletedRun",
-                "olga",
-                Map.of(),
-                WorkItem.State.QUEUED,
-                0,
-                0,
-                Instant.now().plus(Duration.ofDays(1)),
-                null);
     }
 
     @Test
@@ -334,9 +311,7 @@ class StepsInFlightIT {
 
     @Test
     void aDisturbedStepIsDoneAgainAFewTimesAndThenFails() {
-        steps.tell(
-                "disturbed",
-                assignment -> Outcome.disturbed(new Failure("s", "n1", "", "", "The line was cut.", "", List.of())));
+        steps.tell("disturbed", assignment -> Outcome.disturbed(Failure.of("s", "The line was cut.")));
 
         String run = runs.start(
                 step(Bpmn.createExecutableProcess("disturbed").startEvent(), "Task_Step")
@@ -357,7 +332,7 @@ class StepsInFlightIT {
     void aStepThatWasDisturbedOnceInALongWhileIsNotGivenUp() {
         steps.tell("patient", assignment -> switch (assignment.round()) {
             case 0, 1, 3, 4, 6 -> Outcome.again(Duration.ofMillis(20));
-            case 2, 5 -> Outcome.disturbed(new Failure("s", "n1", "", "", "The line was cut.", "", List.of()));
+            case 2, 5 -> Outcome.disturbed(Failure.of("s", "The line was cut."));
             default -> Outcome.done();
         });
 

@@ -1,6 +1,7 @@
 package io.quiesce.work;
 
 import static io.quiesce.Runs.PATIENCE;
+import static io.quiesce.transcript.TestRows.text;
 import static io.quiesce.work.Diagrams.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -63,10 +64,7 @@ class StuckWorkIT {
         assertThat(incident.getIncidentMessage()).contains("missing");
         assertThat(incident.getConfiguration()).isEqualTo(runs.workId(run));
         assertThat(runs.workState(run)).isEqualTo("STUCK");
-        assertThat(jdbc.sql("select outcome from work where root_id = ?")
-                        .param(run)
-                        .query(String.class)
-                        .single())
+        assertThat(text(jdbc, "select outcome from work where root_id = ?", run))
                 .contains("left");
 
         runtime.setVariable(run, "missing", "yes");
@@ -110,9 +108,7 @@ class StuckWorkIT {
 
     @Test
     void aFailureThatNoEventCatchesIsAnIncidentAndNoSilentEnd() {
-        steps.tell(
-                "uncaught",
-                assignment -> Outcome.failed(new Failure("s", "n1", "", "", "It did not work.", "", List.of())));
+        steps.tell("uncaught", assignment -> Outcome.failed(Failure.of("s", "It did not work.")));
 
         String run = runs.start(Diagrams.oneStep(), "uncaught");
 

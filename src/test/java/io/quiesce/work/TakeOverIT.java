@@ -1,6 +1,10 @@
 package io.quiesce.work;
 
 import static io.quiesce.Runs.PATIENCE;
+import static io.quiesce.transcript.TestRows.notes;
+import static io.quiesce.transcript.TestRows.number;
+import static io.quiesce.transcript.TestRows.text;
+import static io.quiesce.transcript.TestRows.texts;
 import static io.quiesce.work.Diagrams.step;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,6 +52,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class TakeOverIT {
 
     private static final String LONG_AGO = "current_timestamp - interval '1' hour";
+    private static final String OF_DEAD_ENGINE = "owner = 'a dead engine', heartbeat = " + LONG_AGO;
+    private static final String OF_LIVING_ENGINE =
+            "owner = 'a living engine', heartbeat = current_timestamp + interval '1' hour";
+    private static final Target NODE = new Target("test-ovs", "n1");
     private static final Instant NOW = Instant.parse("2026-12-20T12:00:00Z");
     private static final Form REPORT = new Form("title", "text", Map.of());
 
@@ -104,26 +112,19 @@ class TakeOverIT {
         Hang hang = steps.hanging(Outcome.done());
         AtomicInteger times = new AtomicInteger();
         steps.tell("taken over", assignment -> {
-            assignment
-                    .runner()
-                    .run(new Target("test-ovs", "n1"), Command.read("look", "cat taken-over", Duration.ofSeconds(5)));
-            assignment
-                    .runner()
-                    .run(new Target("test-ovs", "n1"), Command.act("touch", "touch taken-over", Duration.ofSeconds(5)));
+            assignment.runner().run(NODE, Command.read("look", "cat taken-over", Duration.ofSeconds(5)));
+            assignment.runner().run(NODE, Command.act("touch", "touch taken-over", Duration.ofSeconds(5)));
             return times.incrementAndGet() == 1 ? hang.run(assignment) : Outcome.done();
         });
         String run = runs.start(Diagrams.oneStep(), "taken over");
         hang.awaitBegun(1);
 
-        set(run, "owner = 'a dead engine', heartbeat = " + LONG_AGO);
+        set(run, OF_DEAD_ENGINE);
 
         runs.awaitOver(run);
         // the thread that lost its work is interrupted
         hang.awaitInterrupted();
-        assertThat(jdbc.sql("select distinct command_id from command where root_id = ? order by 1")
-                        .param(run)
-                        .query(String.class)
-                        .list())
+        assertThat(texts(jdbc, "select distinct command_id from command where root_id = ? order by 1", run))
                 .hasSize(2)
                 .allMatch(id -> id.endsWith(".n1.look") || id.endsWith(".n1.touch"));
         assertThat(nodes.lines()).filteredOn("touch taken-over"::equals).hasSize(1);
@@ -137,7 +138,7 @@ class TakeOverIT {
         String run = runs.start(Diagrams.oneStep(), "alive");
         hang.awaitBegun(1);
 
-        set(run, "owner = 'a living engine', heartbeat = current_timestamp + interval '1' hour");
+        set(run, OF_LIVING_ENGINE);
 
         hang.awaitInterrupted();
         await().during(Duration.ofSeconds(1))
@@ -154,7 +155,7 @@ class TakeOverIT {
         steps.tell("restarted", assignment -> times.incrementAndGet() == 1 ? hang.run(assignment) : Outcome.done());
         String run = runs.start(Diagrams.oneStep(), "restarted");
         hang.awaitBegun(1);
-        set(run, "owner = 'a living engine', heartbeat = current_timestamp + interval '1' hour");
+        set(run, OF_LIVING_ENGINE);
         hang.awaitInterrupted();
         hang.awaitGone();
 
@@ -169,12 +170,7 @@ class TakeOverIT {
     void anOutcomeThatWasKeptButNotUsedMovesItsToken() {
         Hang hang = steps.hanging(Outcome.done(Map.of("left", 1)));
         steps.tell("kept", hang);
-        String run = runs.start(
-                step(Bpmn.createExecutableProcess("kept").startEvent(), "Task_Step")
-                        .userTask("Task_After")
-                        .endEvent()
-                        .done(),
-                "kept");
+        String run = runs.start(Diagrams.stepThenTask("kept"), "kept");
         hang.awaitBegun(1);
 
         set(
@@ -212,14 +208,9 @@ class TakeOverIT {
         Hang hang = steps.hanging(Outcome.done(Map.of("who", "its successor")));
         AtomicInteger times = new AtomicInteger();
         steps.tell("given up", assignment -> (times.incrementAndGet() == 1 ? late : hang).run(assignment));
-        String run = runs.start(
-                step(Bpmn.createExecutableProcess("givenUp").startEvent(), "Task_Step")
-                        .userTask("Task_After")
-                        .endEvent()
-                        .done(),
-                "given up");
+        String run = runs.start(Diagrams.stepThenTask("givenUp"), "given up");
         late.awaitBegun(1);
-        set(run, "owner = 'a dead engine', heartbeat = " + LONG_AGO);
+        set(run, OF_DEAD_ENGINE);
         hang.awaitBegun(1);
 
         late.letGo();
@@ -235,10 +226,8 @@ class TakeOverIT {
     void whatIsAnotherEnginesByNowSendsNothingAnyMore() {
         nodes.when("touch too late").prints("");
         steps.tell("too late", assignment -> {
-            set(assignment.rootId(), "owner = 'a living engine', heartbeat = current_timestamp + interval '1' hour");
-            assignment
-                    .runner()
-                    .run(new Target("test-ovs", "n1"), Command.act("touch", "touch too late", Duration.ofSeconds(5)));
+            set(assignment.rootId(), OF_LIVING_ENGINE);
+            assignment.runner().run(NODE, Command.act("touch", "touch too late", Duration.ofSeconds(5)));
             return Outcome.done();
         });
         String run = runs.start(Diagrams.oneStep(), "too late");
@@ -247,10 +236,7 @@ class TakeOverIT {
         set(run, "state = 'QUEUED', owner = null, due_at = current_timestamp + interval '1' hour");
 
         assertThat(nodes.lines()).doesNotContain("touch too late");
-        assertThat(jdbc.sql("select count(*) from command where root_id = ?")
-                        .param(run)
-                        .query(Long.class)
-                        .single())
+        assertThat(number(jdbc, "select count(*) from command where root_id = ?", run))
                 .isZero();
         runtime.deleteProcessInstance(run, "the test is over");
     }
@@ -258,19 +244,19 @@ class TakeOverIT {
     @Test
     void whatIsAnotherEnginesByNowWritesNothingAnyMore() {
         Map<String, Runnable> writes = Map.ofEntries(
-                entry("note", () -> transcript.note(stale(), "what a stale engine believes")),
-                entry("sample", () -> transcript.sampled(stale(), "flush", new Sample(NOW, 1, 2, "volumes", ""))),
-                entry("point_of_no_return", () -> transcript.passesPointOfNoReturn(stale(), "n1")),
-                entry("shutdown_record", () -> records.change(Kind.SHUTDOWN, stale(), "test-ovs", "{}", all -> all)),
-                entry("bug_report", () -> reports.keep(stale(), NOW, REPORT, REPORT, number -> "report " + number)),
-                entry("debt", () -> debts.keep(stale(), Debt.Kind.NODES_OFF, List.of("n1"))),
-                entry("plan", () -> plans.keep(stale(), "test-ovs", "hash", "{}", "survey")),
-                entry("machine", () -> machines.keep(stale(), "test-ovs", List.of(new Machine("n1", "id", "name")))),
-                entry("power_before", () -> controllers.keepBefore(stale(), Map.of("n1", "ON"))));
+                entry("note", () -> transcript.note(stale, "what a stale engine believes")),
+                entry("sample", () -> transcript.sampled(stale, "flush", new Sample(NOW, 1, 2, "volumes", ""))),
+                entry("point_of_no_return", () -> transcript.passesPointOfNoReturn(stale, "n1")),
+                entry("shutdown_record", () -> records.change(Kind.SHUTDOWN, stale, "test-ovs", "{}", all -> all)),
+                entry("bug_report", () -> reports.keep(stale, NOW, REPORT, REPORT, number -> "report " + number)),
+                entry("debt", () -> debts.keep(stale, Debt.Kind.NODES_OFF, List.of("n1"))),
+                entry("plan", () -> plans.keep(stale, "test-ovs", "hash", "{}", "survey")),
+                entry("machine", () -> machines.keep(stale, "test-ovs", List.of(new Machine("n1", "id", "name")))),
+                entry("power_before", () -> controllers.keepBefore(stale, Map.of("n1", "ON"))));
         Map<String, String> refused = new ConcurrentHashMap<>();
         steps.tell("writes too late", assignment -> {
             stale = assignment.rootId();
-            set(stale, "owner = 'a living engine', heartbeat = current_timestamp + interval '1' hour");
+            set(stale, OF_LIVING_ENGINE);
             writes.forEach((table, write) -> refused.put(table, outcome(write)));
             transcript.note(stale, "the end of the step");
             return Outcome.done();
@@ -282,7 +268,7 @@ class TakeOverIT {
         assertThat(refused).allSatisfy((table, outcome) -> assertThat(outcome).isEqualTo("superseded"));
         assertThat(writes.keySet())
                 .allSatisfy(table -> assertThat(rows(table, run)).as(table).isZero());
-        await().during(Duration.ofMillis(500)).atMost(PATIENCE).until(() -> notes(run)
+        await().during(Duration.ofMillis(500)).atMost(PATIENCE).until(() -> notes(jdbc, run)
                 .isEmpty());
         assertThat(runs.workState(run)).as("it is not broken, but another's").isEqualTo("RUNNING");
         runtime.deleteProcessInstance(run, "the test is over");
@@ -296,9 +282,7 @@ class TakeOverIT {
             records.change(Kind.SHUTDOWN, run, "test-ovs", "", before -> "what was true");
             outcome.set(outcome(() -> records.change(Kind.SHUTDOWN, run, "test-ovs", "", before -> {
                 // another thread, since this one is within the transaction of the write
-                CompletableFuture.runAsync(() -> set(
-                                run, "owner = 'a living engine', heartbeat = current_timestamp + interval '1' hour"))
-                        .join();
+                CompletableFuture.runAsync(() -> set(run, OF_LIVING_ENGINE)).join();
                 return "what a stale engine believes";
             })));
             return Outcome.done();
@@ -319,7 +303,7 @@ class TakeOverIT {
         AtomicReference<String> outcome = new AtomicReference<>("");
         steps.tell("approves too late", assignment -> {
             String run = assignment.rootId();
-            set(run, "owner = 'a living engine', heartbeat = current_timestamp + interval '1' hour");
+            set(run, OF_LIVING_ENGINE);
             CompletableFuture.runAsync(() -> plans.keep(run, "test-ovs", "new", "what has changed", "survey"))
                     .join();
             outcome.set(outcome(() -> plans.approve(run, "who agreed to the old plan")));
@@ -334,10 +318,6 @@ class TakeOverIT {
         runtime.deleteProcessInstance(run, "the test is over");
     }
 
-    private String stale() {
-        return stale;
-    }
-
     private static String outcome(Runnable write) {
         // an interrupted thread gets no connection
         Thread.interrupted();
@@ -350,10 +330,7 @@ class TakeOverIT {
     }
 
     private long rows(String table, String run) {
-        return jdbc.sql("select count(*) from " + table + " where root_id = ?")
-                .param(run)
-                .query(Long.class)
-                .single();
+        return number(jdbc, "select count(*) from " + table + " where root_id = ?", run);
     }
 
     @Test
@@ -372,14 +349,7 @@ class TakeOverIT {
         runtime.deleteProcessInstance(run, "deleted in Cockpit");
 
         hang.awaitInterrupted();
-        await().atMost(PATIENCE).until(() -> !notes(run).isEmpty());
-    }
-
-    private List<String> notes(String run) {
-        return jdbc.sql("select text from note where root_id = ?")
-                .param(run)
-                .query(String.class)
-                .list();
+        await().atMost(PATIENCE).until(() -> !notes(jdbc, run).isEmpty());
     }
 
     @Test
@@ -413,7 +383,6 @@ class TakeOverIT {
 
     @Test
     void whatAnOvertakenStepBeganIsEndedBeforeTheNextStep() {
-        Target node = new Target("test-ovs", "n1");
         nodes.when("touch overtaken").losesTheLine();
         nodes.when("touch heard").prints("");
         Hang hang = steps.hanging(Outcome.done());
@@ -427,28 +396,22 @@ class TakeOverIT {
             before.addAll(nodes.stopped());
             List.of("heard", "overtaken")
                     .forEach(what ->
-                            assignment.runner().run(node, Command.act(what, "touch " + what, Duration.ofSeconds(5))));
+                            assignment.runner().run(NODE, Command.act(what, "touch " + what, Duration.ofSeconds(5))));
             return hang.run(assignment);
         });
-        String run = runs.start(
-                step(
-                                step(
-                                                Bpmn.createExecutableProcess("overtaken")
-                                                        .startEvent()
-                                                        .subProcess("SubProcess")
-                                                        .embeddedSubProcess()
-                                                        .startEvent(),
-                                                "Task_Step")
-                                        .endEvent()
-                                        .subProcessDone()
-                                        .endEvent()
-                                        .moveToActivity("SubProcess")
-                                        .boundaryEvent()
-                                        .message("Go on"),
-                                "Task_Next")
-                        .endEvent()
-                        .done(),
-                "overtaken");
+        var subProcess = Bpmn.createExecutableProcess("overtaken")
+                .startEvent()
+                .subProcess("SubProcess")
+                .embeddedSubProcess()
+                .startEvent();
+        var interruption = step(subProcess, "Task_Step")
+                .endEvent()
+                .subProcessDone()
+                .endEvent()
+                .moveToActivity("SubProcess")
+                .boundaryEvent()
+                .message("Go on");
+        String run = runs.start(step(interruption, "Task_Next").endEvent().done(), "overtaken");
         hang.awaitBegun(1);
 
         runtime.createMessageCorrelation("Go on").processInstanceId(run).correlate();
@@ -456,7 +419,7 @@ class TakeOverIT {
         runs.awaitOver(run);
         stopped.removeAll(before);
         assertThat(stopped).singleElement().satisfies(named -> {
-            assertThat(named.target()).isEqualTo(node);
+            assertThat(named.target()).isEqualTo(NODE);
             assertThat(named.id()).endsWith(".n1.overtaken");
         });
         assertThat(jdbc.sql("select count(*) from command where root_id = ? and kind = 'act' and kept = true"
@@ -480,11 +443,7 @@ class TakeOverIT {
 
         hang.awaitInterrupted();
         await().atMost(PATIENCE)
-                .until(() -> jdbc.sql("select count(*) from work where root_id = ? and owner is null")
-                                .param(run)
-                                .query(Long.class)
-                                .single()
-                        == 1);
+                .until(() -> number(jdbc, "select count(*) from work where root_id = ? and owner is null", run) == 1);
         runtime.deleteProcessInstance(run, "the test is over");
     }
 
@@ -503,17 +462,14 @@ class TakeOverIT {
         String run = runs.start(Diagrams.oneStep(), "rounds");
         runs.awaitOver(run);
 
-        String id = jdbc.sql("select command_id from command where root_id = ?")
-                .param(run)
-                .query(String.class)
-                .single();
+        String id = text(jdbc, "select command_id from command where root_id = ?", run);
         await().atMost(PATIENCE).until(() -> nodes.forgotten().contains(new Named(node, id)));
     }
 
     @Test
     void whatHostsKeepOfStepsThatADeadEngineEndedIsRemoved() {
-        Named ended = left("inherited run", "CLOSED", "'exited', 0");
-        Named removedBefore = left("inherited run", "CLOSED", "'exited', 0");
+        Named ended = insertActOfDeadEngine("inherited run", "CLOSED", "'exited', 0");
+        Named removedBefore = insertActOfDeadEngine("inherited run", "CLOSED", "'exited', 0");
         jdbc.sql("update command set kept = false where command_id = ?")
                 .param(removedBefore.id())
                 .update();
@@ -524,16 +480,15 @@ class TakeOverIT {
     }
 
     @Test
-    void whatMayGoOnOfAStepThatWasOvertakenWhileAnotherEngineWasAtItIsEndedAndNotOnlyRemoved() {
-        Named goesOn = left("overtaken run", "CANCELLED", "'connection lost', null");
+    void anOvertakenActOfADeadEngineIsStoppedNotJustForgotten() {
+        Named goesOn = insertActOfDeadEngine("overtaken run", "CANCELLED", "'connection lost', null");
 
         inherit("overtaken run", () -> assertThat(nodes.stopped()).contains(goesOn));
 
         assertThat(nodes.forgotten()).doesNotContain(goesOn);
     }
 
-    /** Inserts an act of a step that a dead engine was running. */
-    private Named left(String run, String state, String outcomeAndCode) {
+    private Named insertActOfDeadEngine(String run, String state, String outcomeAndCode) {
         Named act = new Named(new Target("test-ovs", "n3"), "of-the-dead." + UUID.randomUUID());
         jdbc.sql(
                         "insert into work (id, root_id, instance_id, runbook, step, bean, person, inputs, state, due_at, round,"

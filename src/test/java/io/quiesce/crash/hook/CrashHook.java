@@ -1,5 +1,6 @@
 package io.quiesce.crash.hook;
 
+import io.quiesce.basics.Sha256;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandRunner;
@@ -49,15 +50,10 @@ public class CrashHook {
         };
     }
 
-    /** Returns the prefix of the run's command ids. */
-    private static String run(String rootId) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(rootId.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest).substring(0, 10);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
-    }
+/** Returns the start of the run's command ids, up to the dot. */
+private static String runKey(String rootId) {
+return Sha256.of(rootId).substring(0, 10);
+}
 
     private static String text(ObjectProvider<DataSource> database, String sql, Object... values) {
         return JdbcClient.create(database.getObject())
@@ -85,7 +81,7 @@ public class CrashHook {
                     if (arguments != null
                             && arguments.length == 1
                             && arguments[0] instanceof String sql
-                            && TAKE_BACK.stream().anyMatch(sql.replaceAll(" +", " ")::startsWith)) {
+                            && TAKE_BACK.stream().anyMatch(sql.replaceAll("\\s+", " ")::startsWith)) {
                         return client.sql(sql + " and 1 = 0");
                     }
                     return method.invoke(client, arguments);
@@ -95,7 +91,7 @@ public class CrashHook {
     private record WatchedStep(Step step, Reaper reaper, ObjectProvider<DataSource> database) implements Step {
         @Override
         public Outcome run(Assignment assignment) {
-            String run = CrashHook.run(assignment.rootId());
+            String run = runKey(assignment.rootId());
             String process = text(
                     database,
                     "select runbook from work where root_id = ? and step = ? and state = 'RUNNING'",
@@ -127,7 +123,7 @@ public class CrashHook {
             String root = entity.getRootProcessInstanceId();
             // the row of a run that is just being started is not there yet
             String runbook = root.equals(entity.getProcessInstanceId()) ? process : runbook(database, root);
-            String run = CrashHook.run(root);
+            String run = runKey(root);
             String name = runbook + "/" + process + "/" + entity.getActivityId();
             reaper.begins(run, name);
             delegate.execute(execution);
@@ -143,7 +139,7 @@ public class CrashHook {
         /** Gives an act a new id on every send. This disables the launch guard, to prove that tests notice. */
         private static final boolean UNGUARDED = Boolean.getBoolean("crash.unguarded");
 
-        private static Command another(Command command) {
+        private static Command withNewId(Command command) {
             return new Command(
                     command.id() + "-" + System.nanoTime(),
                     command.line(),
@@ -152,15 +148,15 @@ public class CrashHook {
                     command.deadline());
         }
 
-        private static String run(String id) {
+        private static String runKeyIn(String id) {
             return id.substring(0, Math.max(0, id.indexOf('.')));
         }
 
         @Override
         public CommandResult run(Target target, Command command) {
-            String run = run(command.id());
+            String run = runKeyIn(command.id());
             reaper.sends(run, command.kind());
-            CommandResult result = wire.run(target, UNGUARDED ? another(command) : command);
+            CommandResult result = wire.run(target, UNGUARDED ? withNewId(command) : command);
             reaper.wasAnswered(run);
             return result;
         }
@@ -172,7 +168,7 @@ public class CrashHook {
 
         @Override
         public CommandResult stop(Target target, String idPrefix) {
-            String run = run(idPrefix);
+            String run = runKeyIn(idPrefix);
             reaper.sends(run, Command.Kind.ACT);
             CommandResult result = wire.stop(target, idPrefix);
             reaper.wasAnswered(run);

@@ -58,19 +58,19 @@ final class Reaper {
     private final Set<String> acting;
     private final Set<String> only;
 
-    private final Map<String, At> runs = new HashMap<>();
+    private final Map<String, RunPosition> runs = new HashMap<>();
     private final List<String> gathered = new ArrayList<>();
-    private final CountDownLatch gong = new CountDownLatch(1);
+    private final CountDownLatch release = new CountDownLatch(1);
     private boolean waitsForWork;
-    private boolean rung;
+    private boolean striking;
 
     /** Where a run is. */
-    private static final class At {
+    private static final class RunPosition {
         private final String step;
         private int commands;
         private int firstAct;
 
-        At(String step) {
+        RunPosition(String step) {
             this.step = step;
         }
     }
@@ -141,9 +141,9 @@ final class Reaper {
     /** A run is at a step, named {@code RUNBOOK/PROCESS/STEP}. */
     void begins(String run, String step) {
         synchronized (this) {
-            At at = runs.get(run);
-            if (at == null || !at.step.equals(step)) {
-                runs.put(run, new At(step));
+            RunPosition position = runs.get(run);
+            if (position == null || !position.step.equals(step)) {
+                runs.put(run, new RunPosition(step));
             }
             if (waitsForWork) {
                 waitsForWork = false;
@@ -163,45 +163,45 @@ final class Reaper {
     }
 
     void ended(String run, String step) {
-        At at;
+        RunPosition position;
         synchronized (this) {
-            at = runs.remove(run);
-            if (at != null) {
-                write("visited %s %d %d".formatted(step, at.commands, at.firstAct));
+            position = runs.remove(run);
+            if (position != null) {
+                write("visited %s %d %d".formatted(step, position.commands, position.firstAct));
             }
         }
         if (moment == Moment.AFTER) {
             reached(step);
-        } else if (at != null && at.commands == 0) {
+        } else if (position != null && position.commands == 0) {
             inTheMiddle(step);
         }
     }
 
     void sends(String run, Command.Kind kind) {
-        String step = counted(run, kind);
+        String step = countCommand(run, kind);
         if (moment == Moment.SENT && step != null) {
             reached(step);
         }
     }
 
     /** Counts a command and returns its step. Null if there is no step, or if it is spared until it acts. */
-    private synchronized @Nullable String counted(String run, Command.Kind kind) {
-        At at = runs.get(run);
-        if (at == null) {
+    private synchronized @Nullable String countCommand(String run, Command.Kind kind) {
+        RunPosition position = runs.get(run);
+        if (position == null) {
             return null;
         }
-        at.commands++;
-        if (at.firstAct == 0 && kind != Command.Kind.READ) {
-            at.firstAct = at.commands;
+        position.commands++;
+        if (position.firstAct == 0 && kind != Command.Kind.READ) {
+            position.firstAct = position.commands;
         }
-        return at.firstAct > 0 || !isNamed(acting, at.step) ? at.step : null;
+        return position.firstAct > 0 || !isNamed(acting, position.step) ? position.step : null;
     }
 
     void wasAnswered(String run) {
         String step;
         synchronized (this) {
-            At at = runs.get(run);
-            step = at != null && (at.firstAct > 0 || !isNamed(acting, at.step)) ? at.step : null;
+            RunPosition position = runs.get(run);
+            step = position != null && (position.firstAct > 0 || !isNamed(acting, position.step)) ? position.step : null;
         }
         if (moment == Moment.ANSWERED && step != null) {
             reached(step);
@@ -211,7 +211,7 @@ final class Reaper {
     /** If the engine is to be killed at this step, blocks until the kill or shortly before it. */
     private void reached(String step) {
         synchronized (this) {
-            if (rung || !only.isEmpty() && !isNamed(only, step) || spared.contains(step)) {
+            if (striking || !only.isEmpty() && !isNamed(only, step) || spared.contains(step)) {
                 return;
             }
             if (gathered.isEmpty()) {
@@ -224,7 +224,7 @@ final class Reaper {
             gathered.add(step);
         }
         try {
-            gong.await();
+            release.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -253,9 +253,9 @@ final class Reaper {
             pause(gatherMillis);
         }
         synchronized (this) {
-            rung = true;
+            striking = true;
             if (moment == Moment.RANDOM) {
-                runs.values().forEach(at -> gathered.add(at.step));
+                runs.values().forEach(position -> gathered.add(position.step));
             }
             gathered.forEach(step -> write("killed " + step));
             write("died " + Instant.now());
@@ -263,7 +263,7 @@ final class Reaper {
         if (moment != Moment.RANDOM) {
             long afterMillis = moment == Moment.SENT ? WHILE_THE_HOST_WORKS + pauseMillis : pauseMillis;
             if (afterMillis > 0) {
-                gong.countDown();
+                release.countDown();
                 pause(afterMillis);
             }
         }

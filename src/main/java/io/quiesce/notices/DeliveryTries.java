@@ -1,0 +1,107 @@
+package io.quiesce.notices;
+
+import io.quiesce.notices.NoticeRows.Waiting;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.work.WorkSettings;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Tries to send queued notices, and records the result of each try in the queue and in the run. */
+@Component
+final class DeliveryTries {
+
+    private static final Logger log = LoggerFactory.getLogger(DeliveryTries.class);
+    /** With the default pauses, these tries take about a day. */
+    private static final int MOST_TRIES = 30;
+
+    private final NoticeRows rows;
+    private final Courier courier;
+    private final Transcript transcript;
+    private final NoticeSettings settings;
+    private final String engine;
+    private final TransactionTemplate transaction;
+    private final Clock clock;
+
+    DeliveryTries(
+            NoticeRows rows,
+            Courier courier,
+            Transcript transcript,
+            NoticeSettings settings,
+            WorkSettings work,
+            PlatformTransactionManager transactions,
+            Clock clock) {
+        this.rows = rows;
+        this.courier = courier;
+        this.transcript = transcript;
+        this.settings = settings;
+        this.engine = work.engine();
+        this.transaction = new TransactionTemplate(transactions);
+        this.clock = clock;
+    }
+
+    /** Sends in order until one notice fails. The rest would fail too, and wait for the next poll. */
+    void deliver(List<Waiting> notices) {
+        try {
+            for (Waiting queued : notices) {
+                if (rows.claim(queued, engine) && !deliver(queued)) {
+                    return;
+                }
+            }
+        } catch (RuntimeException e) {
+            log.warn("what became of a notice could not be kept: {}", e.toString());
+        }
+    }
+
+    private boolean deliver(Waiting queued) {
+        String sentence = Wording.ended(Wording.sentence(queued.notice()));
+        try {
+            String to = courier.send(
+                    queued.way(),
+                    queued.notice(),
+                    "notice-%d-%s".formatted(queued.no(), queued.notice().subject()));
+            transaction.executeWithoutResult(status -> {
+                if (rows.sent(queued, engine)) {
+                    note(queued, "Told %s%s: %s".formatted(queued.way(), to, sentence));
+                }
+            });
+            return true;
+        } catch (NotDelivered e) {
+            recordFailure(queued, sentence, e.why());
+            return false;
+        }
+    }
+
+    private void recordFailure(Waiting queued, String sentence, String why) {
+        int tries = queued.tries() + 1;
+        Duration pause = pauseAfter(tries);
+        log.warn("run {}: {} could not be told: {}", queued.notice().run(), queued.way(), why);
+        transaction.executeWithoutResult(status -> {
+            if (tries >= MOST_TRIES) {
+                rows.giveUp(queued, engine);
+            } else if (!rows.putOff(queued, engine, Instant.now(clock).plus(pause))) {
+                return;
+            }
+            note(queued, "Could not tell %s: %s Try %d failed: %s.".formatted(queued.way(), sentence, tries, why));
+        });
+    }
+
+    /** Adds a note to the run's transcript. Some notices, such as alarms, may have no run. */
+    private void note(Waiting queued, String text) {
+        if (!queued.notice().run().isEmpty()) {
+            transcript.note(queued.notice().run(), text);
+        }
+    }
+
+    /** The last pause of the list repeats. */
+    private Duration pauseAfter(int tries) {
+        List<Duration> pauses = settings.backOff();
+        return pauses.get(Math.min(tries, pauses.size()) - 1);
+    }
+}

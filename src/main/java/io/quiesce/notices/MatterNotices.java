@@ -1,0 +1,118 @@
+package io.quiesce.notices;
+
+import io.quiesce.notices.KnownRuns.KnownQuestion;
+import io.quiesce.notices.KnownRuns.KnownRun;
+import io.quiesce.notices.MatterRows.Matter;
+import io.quiesce.notices.MatterRows.Question;
+import io.quiesce.notices.MatterRows.Trouble;
+import io.quiesce.notices.Notice.Kind;
+import io.quiesce.notices.Notice.Stage;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.springframework.stereotype.Component;
+
+/** Writes the notice about a question, a stuck step or the end of a run, and decides which groups get it. */
+@Component
+final class MatterNotices {
+
+    /** Gets questions without candidate groups. Also gets stuck steps, which only operators and admins can retry. */
+    private static final String OPERATOR = "operator";
+
+    private final MatterRows rows;
+    private final NoticeRows notices;
+    private final Receivers receivers;
+    private final KnownRuns runs;
+    private final HomeAddress home;
+
+    MatterNotices(MatterRows rows, NoticeRows notices, Receivers receivers, KnownRuns runs, HomeAddress home) {
+        this.rows = rows;
+        this.notices = notices;
+        this.receivers = receivers;
+        this.runs = runs;
+        this.home = home;
+    }
+
+    /** A notice, and the groups that it is for. */
+    record Addressed(Notice notice, Set<String> groups) {}
+
+    /** Returns empty if the run is no longer stored, or if the question was just answered. */
+    Optional<Addressed> about(Matter matter, Instant now) {
+        KnownRun run = runs.of(matter.run()).orElse(null);
+        if (run == null) {
+            return Optional.empty();
+        }
+        return switch (matter.kind()) {
+            case QUESTION -> rows.question(matter.subject()).map(question -> question(matter, run, question, now));
+            case STUCK -> rows.trouble(matter.subject()).map(trouble -> stuck(matter, run, trouble, now));
+            case END -> Optional.of(end(matter, run, now));
+            case ALARM, MESSAGE, TEST -> Optional.empty();
+        };
+    }
+
+    private Addressed question(Matter matter, KnownRun run, Question question, Instant now) {
+        List<String> groups = rows.candidateGroups(matter.subject());
+        List<String> mayAnswer = new ArrayList<>(groups);
+        mayAnswer.addAll(rows.candidatePeople(matter.subject()));
+        KnownQuestion asked = runs.question(matter.subject(), question.name(), run.cluster());
+        Notice notice = notice(
+                matter, run, question.name(), asked.sentence(), asked.detail(), mayAnswer, question.takenBy(), now);
+        return new Addressed(notice, withDeputies(matter, groups.isEmpty() ? List.of(OPERATOR) : groups));
+    }
+
+    private Addressed stuck(Matter matter, KnownRun run, Trouble trouble, Instant now) {
+        String step = trouble.diagram()
+                .map(diagram -> runs.step(diagram, trouble.activity()))
+                .orElse(trouble.activity());
+        Notice notice = notice(matter, run, step, "", trouble.problem(), List.of(OPERATOR), "", now);
+        return new Addressed(notice, withDeputies(matter, List.of(OPERATOR)));
+    }
+
+    /** The end of a run goes to the operators and to every group that was sent a notice about the run. */
+    private Addressed end(Matter matter, KnownRun run, Instant now) {
+        Set<String> groups = notices.toldGroups(matter.run());
+        groups.add(OPERATOR);
+        return new Addressed(notice(matter, run, run.ending(), "", "", List.of(), "", now), groups);
+    }
+
+    private Set<String> withDeputies(Matter matter, List<String> groups) {
+        Set<String> told = new TreeSet<>(groups);
+        if (Reminders.reachDeputies(matter.timesTold())) {
+            told.addAll(receivers.deputies(groups));
+        }
+        return told;
+    }
+
+    private Notice notice(
+            Matter matter,
+            KnownRun run,
+            String what,
+            String question,
+            String detail,
+            List<String> mayAnswer,
+            String takenBy,
+            Instant now) {
+        String link = matter.kind() == Kind.QUESTION
+                ? home.ofQuestion(matter.run(), matter.subject())
+                : home.ofRun(matter.run());
+        return new Notice(
+                matter.kind(),
+                matter.timesTold() == 0 ? Stage.FIRST : Stage.AGAIN,
+                matter.run(),
+                matter.subject(),
+                run.cluster(),
+                run.node(),
+                run.runbook(),
+                what,
+                question,
+                detail,
+                mayAnswer,
+                takenBy,
+                matter.since(),
+                now,
+                link);
+    }
+}

@@ -1,0 +1,80 @@
+package io.quiesce.work;
+
+import io.quiesce.command.CommandRunner;
+import io.quiesce.transcript.Recorded;
+import io.quiesce.transcript.Superseded;
+import io.quiesce.transcript.Transcript;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.stereotype.Component;
+
+/** Runs the step of a claimed piece of work on the calling thread. Thread-safe. */
+@Component
+final class StepRunner {
+
+    private static final Logger log = LoggerFactory.getLogger(StepRunner.class);
+
+    private final WorkRows rows;
+    private final Transcript transcript;
+    private final CommandRunner wire;
+    private final ActGuard guard;
+    private final BeanFactory beans;
+    private final HostLeftovers leftovers;
+    private final StepEndings endings;
+
+    StepRunner(
+            WorkRows rows,
+            Transcript transcript,
+            CommandRunner wire,
+            ActGuard guard,
+            BeanFactory beans,
+            HostLeftovers leftovers,
+            StepEndings endings) {
+        this.rows = rows;
+        this.transcript = transcript;
+        this.wire = wire;
+        this.guard = guard;
+        this.beans = beans;
+        this.leftovers = leftovers;
+        this.endings = endings;
+    }
+
+    /**
+     * Runs the step and stores how it ended.
+     *
+     * @param abandoned whether to store nothing, because the work is cancelled or a stopping engine will requeue it
+     * @return the pause after which the work is due again, if it was postponed
+     */
+    Optional<Duration> run(Flight flight, WorkItem item, BooleanSupplier abandoned) {
+        leftovers.removeInheritedFiles(item.rootId());
+        Recorded runner = transcript.recorded(wire, item.origin(), () -> rows.isAt(item.id()));
+        flight.begun(item.rootId(), runner);
+        Assignment assignment = item.assignment(guard.guarded(item.rootId(), runner));
+        Outcome outcome;
+        try {
+            outcome = runFenced(item, runner, assignment);
+        } catch (StepRefused refused) {
+            outcome = Outcome.failed(refused.failure());
+        } catch (Superseded superseded) {
+            log.warn("step {} of run {}: {}", item.step(), item.rootId(), superseded.getMessage());
+            return Optional.empty();
+        } catch (RuntimeException | Error e) {
+            return abandoned.getAsBoolean() ? Optional.empty() : endings.settleThrown(item, e);
+        }
+        return abandoned.getAsBoolean() ? Optional.empty() : endings.settle(item, outcome, runner);
+    }
+
+    private Outcome runFenced(WorkItem item, Recorded runner, Assignment assignment) {
+        Step step = beans.getBean(item.bean(), Step.class);
+        return transcript.within(() -> rows.isOurs(item.id()), () -> {
+            if (item.movesToken() && !step.endsOvertaken()) {
+                leftovers.endOvertaken(item, runner);
+            }
+            return step.run(assignment);
+        });
+    }
+}
