@@ -5,7 +5,6 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import java.util.stream.Stream;
 
 /**
  * A node's answer to an act. Only a later probe shows whether the act took effect.
@@ -35,11 +34,8 @@ public record Asked(boolean accepted, String said) {
     }
 
     private static Asked of(Exited exited) {
-        String said = Stream.of(exited.err(), exited.out())
-                .map(output -> output.text().strip())
-                .filter(text -> !text.isEmpty())
-                .findFirst()
-                .orElse("");
-        return new Asked(exited.ok(), said.substring(said.lastIndexOf('\n') + 1).strip());
+        String err = exited.err().text().strip();
+        String text = err.isEmpty() ? exited.out().text().strip() : err;
+        return new Asked(exited.ok(), text.substring(text.lastIndexOf('\n') + 1).strip());
     }
 }

@@ -29,6 +29,9 @@ public record Identity(String node, String name, List<String> ids) {
             [ -n "$id" ] || id=$(cat /etc/machine-id 2>/dev/null)
             """;
 
+    private static final String NO_ID =
+            "The node does not say who it is: neither /etc/openvstorage_id nor /etc/machine-id can be read.";
+
     public Identity {
         ids = List.copyOf(ids);
     }
@@ -36,37 +39,40 @@ public record Identity(String node, String name, List<String> ids) {
     /**
      * Returns the findings that forbid shutting these nodes down. Pure.
      *
-     * @param seen the identities of all nodes that answered
+     * @param identities the identities of all nodes that answered
      * @param going the names of the nodes to shut down
      * @param engineHostIds the ids of the machine on which this engine runs
      */
     public static List<Finding> beforeOff(
-            Collection<Identity> seen, Collection<String> going, Set<String> engineHostIds) {
+            Collection<Identity> identities, Collection<String> going, Set<String> engineHostIds) {
         List<Finding> findings = new ArrayList<>();
-        Map<String, Set<String>> nodesByMachine = new TreeMap<>();
-        for (Identity one : seen) {
-            if (!one.ids.isEmpty()) {
-                // the key includes the host name, because cloned machines share their ids
-                String machine =
-                        "%s with the id %s".formatted(one.name.isEmpty() ? "a machine" : one.name, one.ids.get(0));
-                nodesByMachine.computeIfAbsent(machine, any -> new TreeSet<>()).add(one.node);
+        for (Identity identity : identities) {
+            if (going.contains(identity.node) && identity.ids.isEmpty()) {
+                findings.add(blocks(identity.node, NO_ID));
             }
-            if (going.contains(one.node) && one.ids.isEmpty()) {
-                findings.add(
-                        blocks(
-                                one.node,
-                                "The node does not say who it is: neither /etc/openvstorage_id nor /etc/machine-id can be read."));
-            }
-            if (going.contains(one.node) && one.ids.stream().anyMatch(engineHostIds::contains)) {
-                findings.add(blocks(one.node, "Quiesce itself runs on this node; it would switch itself off."));
+            if (going.contains(identity.node) && identity.ids.stream().anyMatch(engineHostIds::contains)) {
+                findings.add(blocks(identity.node, "Quiesce itself runs on this node; it would switch itself off."));
             }
         }
-        nodesByMachine.forEach((machine, nodes) -> {
+        nodesByMachine(identities).forEach((machine, nodes) -> {
             if (nodes.size() > 1 && nodes.stream().anyMatch(going::contains)) {
                 findings.add(blocks(
                         String.join(", ", nodes), "These are one and the same machine: each is " + machine + "."));
             }
         });
         return findings;
+    }
+
+    /** The key includes the host name, because cloned machines share their ids. */
+    private static Map<String, Set<String>> nodesByMachine(Collection<Identity> identities) {
+        Map<String, Set<String>> nodes = new TreeMap<>();
+        for (Identity identity : identities) {
+            if (!identity.ids.isEmpty()) {
+                String machine =
+                        (identity.name.isEmpty() ? "a machine" : identity.name) + " with the id " + identity.ids.get(0);
+                nodes.computeIfAbsent(machine, any -> new TreeSet<>()).add(identity.node);
+            }
+        }
+        return nodes;
     }
 }

@@ -55,8 +55,8 @@ public final class PowerOff {
         }
         return Reading.of(result, exited -> {
             if (exited.code() == WRONG_NODE) {
-                String said = exited.out().text().strip();
-                return new Reading.Read<>(new Answer.WrongNode(said.replaceFirst("^wrong node:\\s*", "")));
+                String output = exited.out().text().strip();
+                return new Reading.Read<>(new Answer.WrongNode(output.replaceFirst("^wrong node:\\s*", "")));
             }
             if (exited.ok()) {
                 return new Reading.Read<>(new Answer.Requested());

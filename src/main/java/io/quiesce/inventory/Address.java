@@ -1,6 +1,7 @@
 package io.quiesce.inventory;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -56,12 +57,13 @@ public final class Address {
             return Optional.empty();
         }
         int missing = GROUPS - before.get().size() - after.get().size();
-        List<String> all = new ArrayList<>(before.get());
-        for (int i = 0; i < missing; i++) {
-            all.add("0");
+        if (missing <= 0) {
+            return Optional.empty();
         }
+        List<String> all = new ArrayList<>(before.get());
+        all.addAll(Collections.nCopies(missing, "0"));
         all.addAll(after.get());
-        return missing > 0 ? Optional.of(joined(all)) : Optional.empty();
+        return Optional.of(joined(all));
     }
 
     private static String joined(List<String> groups) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -29,22 +30,25 @@ record Branch(String path, Node node, List<Fault> faults) {
 
     /** Records a fault that shows this value and the expected one. */
     void wrong(String expected) {
-        wrong(shown(), expected);
+        wrong(description(), expected);
     }
 
     void wrong(String value, String expected) {
-        faults.add(fault(path, node, value, expected));
+        Mark start = node.getStartMark();
+        OptionalInt line = start == null ? OptionalInt.empty() : OptionalInt.of(start.getLine() + 1);
+        OptionalInt column = start == null ? OptionalInt.empty() : OptionalInt.of(start.getColumn() + 1);
+        faults.add(new Fault(path, line, column, value, expected));
     }
 
     /** Reads a map and records a fault for each unknown key. Any other value gives a fault and no fields. */
-    Fields fields(String... known) {
+    Fields fields(String... knownKeys) {
         List<NodeTuple> tuples = List.of();
         if (node instanceof MappingNode mapping) {
             tuples = mapping.getValue();
         } else {
-            wrong("a map with the keys " + String.join(", ", known));
+            wrong("a map with the keys " + String.join(", ", knownKeys));
         }
-        return Fields.of(this, tuples, List.of(known));
+        return Fields.of(this, tuples, List.of(knownKeys));
     }
 
     /** Reads a map with arbitrary keys. Any other value gives a fault and an empty map. */
@@ -73,9 +77,21 @@ record Branch(String path, Node node, List<Fault> faults) {
         return items;
     }
 
+    /** Like {@link #items}, but an empty list is a fault too. */
+    List<Branch> atLeastOneItem(String expected) {
+        if (node instanceof SequenceNode sequence && sequence.getValue().isEmpty()) {
+            wrong("an empty list", expected);
+        }
+        return items(expected);
+    }
+
     /** Reads a non-blank scalar. Any other value gives a fault. */
     Optional<String> text(String expected) {
         return read(expected, Optional::of);
+    }
+
+    Optional<String> text(String expected, Predicate<String> isValid) {
+        return read(expected, text -> Optional.of(text).filter(isValid));
     }
 
     /** Parses a scalar with {@code grammar}. Records a fault if the value is not a scalar or does not parse. */
@@ -115,19 +131,7 @@ record Branch(String path, Node node, List<Fault> faults) {
         return Tag.NULL.equals(node.getTag());
     }
 
-    static Fault fault(String path, Node at, String value, String expected) {
-        Mark start = at.getStartMark();
-        return start == null
-                ? new Fault(path, OptionalInt.empty(), value, expected)
-                : new Fault(
-                        path,
-                        OptionalInt.of(start.getLine() + 1),
-                        OptionalInt.of(start.getColumn() + 1),
-                        value,
-                        expected);
-    }
-
-    private String shown() {
+    private String description() {
         if (node instanceof MappingNode) {
             return "a map";
         }

@@ -38,10 +38,10 @@ public record Cluster(
     }
 
     public Optional<Node> node(String name) {
-        return nodes.stream().filter(n -> n.name().equals(name)).findFirst();
+        return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
     }
 
     public List<Node> nodes(Role role) {
-        return nodes.stream().filter(n -> n.roles().contains(role)).toList();
+        return nodes.stream().filter(node -> node.roles().contains(role)).toList();
     }
 }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -23,10 +24,10 @@ final class Fields {
         this.owner = owner;
     }
 
-    static Fields of(Branch owner, List<NodeTuple> tuples, List<String> known) {
+    static Fields of(Branch owner, List<NodeTuple> tuples, List<String> knownKeys) {
         Fields fields = new Fields(owner);
-        fields.addOwn(tuples, known);
-        fields.addMerged(tuples, known, new IdentityHashMap<>());
+        fields.addOwn(tuples, knownKeys);
+        fields.addMerged(tuples, knownKeys, new IdentityHashMap<>());
         return fields;
     }
 
@@ -36,16 +37,16 @@ final class Fields {
     }
 
     /** Visits each node once, because an alias may name a map or list that contains it. */
-    private static Stream<String> keys(Node node, IdentityHashMap<Node, Boolean> seen) {
-        if (seen.put(node, true) != null) {
+    private static Stream<String> keys(Node node, IdentityHashMap<Node, Boolean> visited) {
+        if (visited.put(node, true) != null) {
             return Stream.empty();
         }
         if (node instanceof SequenceNode sequence) {
-            return sequence.getValue().stream().flatMap(merged -> keys(merged, seen));
+            return sequence.getValue().stream().flatMap(merged -> keys(merged, visited));
         }
         if (node instanceof MappingNode map) {
             return map.getValue().stream()
-                    .flatMap(tuple -> isMerge(tuple) ? keys(tuple.getValueNode(), seen) : Stream.of(key(tuple)));
+                    .flatMap(tuple -> isMerge(tuple) ? keys(tuple.getValueNode(), visited) : Stream.of(key(tuple)));
         }
         return Stream.empty();
     }
@@ -64,17 +65,30 @@ final class Fields {
         return found;
     }
 
+    /** Parses the value of a key that may be absent, see {@link Branch#read}. */
+    <T> Optional<T> readOptional(String key, String expected, Function<String, Optional<T>> grammar) {
+        return get(key).flatMap(value -> value.read(expected, grammar));
+    }
+
+    <T> Optional<T> readRequired(String key, String expected, Function<String, Optional<T>> grammar) {
+        return require(key, expected).flatMap(value -> value.read(expected, grammar));
+    }
+
+    /** Records a fault at the value of this key, if the key has one. */
+    void wrong(String key, String value, String expected) {
+        get(key).ifPresent(at -> at.wrong(value, expected));
+    }
+
     void missing(String key, String expected) {
         if (!(owner.node() instanceof MappingNode)) {
             return; // "not a map" is already reported
         }
         Branch place = byKey.get(key);
-        owner.faults()
-                .add(Branch.fault(
-                        owner.path() + "." + key,
-                        place == null ? owner.node() : place.node(),
-                        place == null ? "missing" : "nothing",
-                        expected));
+        if (place == null) {
+            child(key, owner.node()).wrong("missing", expected);
+        } else {
+            place.wrong("nothing", expected);
+        }
     }
 
     /** Whether the key is present, with or without a value. */
@@ -86,58 +100,50 @@ final class Fields {
         return owner;
     }
 
-    private void addOwn(List<NodeTuple> tuples, List<String> known) {
+    private void addOwn(List<NodeTuple> tuples, List<String> knownKeys) {
         for (NodeTuple tuple : tuples) {
             if (isMerge(tuple)) {
                 continue;
             }
             String key = key(tuple);
-            Branch place = new Branch(owner.path() + "." + key, tuple.getKeyNode(), owner.faults());
-            if (!known.contains(key)) {
-                place.wrong("unknown key " + Branch.quoted(key), suggestion(key, known));
+            Branch place = child(key, tuple.getKeyNode());
+            if (!knownKeys.contains(key)) {
+                place.wrong("unknown key " + Branch.quoted(key), suggestion(key, knownKeys));
             } else if (byKey.containsKey(key)) {
                 place.wrong("key " + Branch.quoted(key) + " for the second time", "each key once");
             } else {
-                byKey.put(key, new Branch(place.path(), tuple.getValueNode(), owner.faults()));
+                byKey.put(key, child(key, tuple.getValueNode()));
             }
         }
     }
 
     /** The map's own keys override merged ones. An unknown merged key is ignored without a fault. */
-    private void addMerged(List<NodeTuple> tuples, List<String> known, IdentityHashMap<Node, Boolean> seen) {
-        tuples.stream()
-                .filter(Fields::isMerge)
-                .flatMap(tuple -> sources(tuple.getValueNode()))
-                .filter(source -> seen.put(source, true) == null)
-                .forEach(source -> {
-                    for (NodeTuple tuple : source.getValue()) {
-                        String key = key(tuple);
-                        if (!isMerge(tuple) && known.contains(key)) {
-                            byKey.putIfAbsent(
-                                    key, new Branch(owner.path() + "." + key, tuple.getValueNode(), owner.faults()));
-                        }
-                    }
-                    addMerged(source.getValue(), known, seen);
-                });
-    }
-
-    private Stream<MappingNode> sources(Node merged) {
-        if (merged instanceof MappingNode mapping) {
-            return Stream.of(mapping);
+    private void addMerged(List<NodeTuple> tuples, List<String> knownKeys, IdentityHashMap<Node, Boolean> visited) {
+        for (NodeTuple tuple : tuples) {
+            if (isMerge(tuple)) {
+                Node value = tuple.getValueNode();
+                List<Node> sources = value instanceof SequenceNode sequence ? sequence.getValue() : List.of(value);
+                sources.forEach(source -> merge(source, knownKeys, visited));
+            }
         }
-        if (merged instanceof SequenceNode sequence) {
-            return sequence.getValue().stream().flatMap(this::sourcesOfOne);
+    }
+
+    private void merge(Node source, List<String> knownKeys, IdentityHashMap<Node, Boolean> visited) {
+        if (!(source instanceof MappingNode map)) {
+            child("<<", source).wrong("a map to merge, named by its *alias");
+        } else if (visited.put(map, true) == null) {
+            for (NodeTuple tuple : map.getValue()) {
+                String key = key(tuple);
+                if (!isMerge(tuple) && knownKeys.contains(key)) {
+                    byKey.putIfAbsent(key, child(key, tuple.getValueNode()));
+                }
+            }
+            addMerged(map.getValue(), knownKeys, visited);
         }
-        return notAMap(merged);
     }
 
-    private Stream<MappingNode> sourcesOfOne(Node merged) {
-        return merged instanceof MappingNode mapping ? Stream.of(mapping) : notAMap(merged);
-    }
-
-    private Stream<MappingNode> notAMap(Node merged) {
-        new Branch(owner.path() + ".<<", merged, owner.faults()).wrong("a map to merge, named by its *alias");
-        return Stream.empty();
+    private Branch child(String key, Node node) {
+        return new Branch(owner.path() + "." + key, node, owner.faults());
     }
 
     private static boolean isMerge(NodeTuple tuple) {
@@ -148,9 +154,9 @@ final class Fields {
         return tuple.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "?";
     }
 
-    private static String suggestion(String key, List<String> known) {
-        return Names.nearest(key, known)
+    private static String suggestion(String key, List<String> knownKeys) {
+        return Names.nearest(key, knownKeys)
                 .map(nearest -> nearest + " (did you mean that?)")
-                .orElseGet(() -> "one of " + String.join(", ", known));
+                .orElseGet(() -> "one of " + String.join(", ", knownKeys));
     }
 }

@@ -24,10 +24,10 @@ record Grammar(Path folder, Path home) {
     static final String USER = "a login name";
     static final String HOP = "user@host or user@host:port";
 
-    private static final Pattern PLACES =
+    private static final Pattern HOST_AND_PORT =
             Pattern.compile("(?:\\[(?<ipv6>[^\\[\\]]*:[^\\[\\]]*)]|(?<host>[^:\\[\\]]+))(?::(?<port>[0-9]{1,5}))?");
     private static final Pattern LOGIN = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._@\\\\-]{0,63}\\$?");
-    private static final Pattern HOPPING =
+    private static final Pattern JUMP_HOST =
             Pattern.compile("(?:(?<user>[^@\\s]+)@)?(?<host>\\[[^\\]]+]|[^@:\\s\\[\\]]+)(?::(?<port>[0-9]{1,5}))?");
 
     /** A machine's address; the port is empty if the inventory gives none. */
@@ -47,15 +47,17 @@ record Grammar(Path folder, Path home) {
 
     /** An address with or without a port. One with several colons and no brackets is an IPv6 address without a port. */
     static Optional<Place> place(String text) {
-        Matcher written = PLACES.matcher(text);
+        Matcher written = HOST_AND_PORT.matcher(text);
         if (!written.matches()) {
             return address(text).map(host -> new Place(host, Optional.empty()));
         }
         Optional<Integer> port = Optional.ofNullable(written.group("port")).map(Integer::parseInt);
         String host = written.group("host") == null ? written.group("ipv6") : written.group("host");
-        return address(host)
-                .filter(it -> port.isEmpty() || port.get() >= 1 && port.get() <= 65_535)
-                .map(it -> new Place(it, port));
+        return address(host).filter(it -> port.isEmpty() || isPort(port.get())).map(it -> new Place(it, port));
+    }
+
+    private static boolean isPort(int number) {
+        return number >= 1 && number <= 65_535;
     }
 
     static Optional<String> ipv4(String text) {
@@ -68,15 +70,15 @@ record Grammar(Path folder, Path home) {
 
     /** Parses a jump host; the port defaults to 22. */
     static Optional<SshAccess.Jump> hop(String text) {
-        Matcher written = HOPPING.matcher(text);
+        Matcher written = JUMP_HOST.matcher(text);
         if (!written.matches() || written.group("user") == null) {
             return Optional.empty();
         }
         String host = written.group("host").replaceAll("[\\[\\]]", "");
         int port = written.group("port") == null ? 22 : Integer.parseInt(written.group("port"));
-        boolean sound =
-                user(written.group("user")).isPresent() && address(host).isPresent() && port >= 1 && port <= 65_535;
-        return sound ? Optional.of(new SshAccess.Jump(written.group("user"), host, port)) : Optional.empty();
+        boolean isValid =
+                user(written.group("user")).isPresent() && address(host).isPresent() && isPort(port);
+        return isValid ? Optional.of(new SshAccess.Jump(written.group("user"), host, port)) : Optional.empty();
     }
 
     static Optional<String> mac(String text) {

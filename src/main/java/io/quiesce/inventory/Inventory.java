@@ -11,7 +11,7 @@ public record Inventory(List<Cluster> clusters) {
     }
 
     public Optional<Cluster> cluster(String name) {
-        return clusters.stream().filter(c -> c.name().equals(name)).findFirst();
+        return clusters.stream().filter(cluster -> cluster.name().equals(name)).findFirst();
     }
 
     /**

@@ -43,8 +43,8 @@ public final class InventoryFaults extends RuntimeException {
     }
 
     static InventoryFaults of(Path file, List<Fault> faults) {
-        return new InventoryFaults(
-                file, faults.stream().sorted(inOrderOfTheFile()).toList());
+        Comparator<Fault> byLine = Comparator.comparingInt(fault -> fault.line().orElse(Integer.MAX_VALUE));
+        return new InventoryFaults(file, faults.stream().sorted(byLine).toList());
     }
 
     public Path file() {
@@ -53,10 +53,6 @@ public final class InventoryFaults extends RuntimeException {
 
     public List<Fault> faults() {
         return faults;
-    }
-
-    private static Comparator<Fault> inOrderOfTheFile() {
-        return Comparator.comparingInt(fault -> fault.line().orElse(Integer.MAX_VALUE));
     }
 
     private static String report(Path file, List<Fault> faults) {

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Node;
@@ -42,25 +43,26 @@ public final class InventoryFile {
     /**
      * Reads and validates a file.
      *
-     * @param known the stacks with built-in support
+     * @param builtInStacks the stacks with built-in support
      * @param file paths inside it are relative to its folder; {@code ~} is the home of the user who runs Quiesce
      * @throws InventoryFaults with all faults, also if the file is missing, empty or not YAML
      */
-    public static Inventory read(Path file, List<Stack> known) {
-        return read(file, known, Path.of(System.getProperty("user.home", "/")));
+    public static Inventory read(Path file, List<Stack> builtInStacks) {
+        return read(file, builtInStacks, Path.of(System.getProperty("user.home", "/")));
     }
 
-    static Inventory read(Path file, List<Stack> known, Path home) {
+    static Inventory read(Path file, List<Stack> builtInStacks, Path home) {
         List<Fault> faults = new ArrayList<>();
         Path absolute = file.toAbsolutePath();
         Grammar grammar = new Grammar(Optional.ofNullable(absolute.getParent()).orElse(absolute), home);
         Inventory inventory = tree(file, faults)
                 .flatMap(tree -> new Branch("", tree, faults).fields("quiesce").require("quiesce", "ssh and clusters"))
-                .map(root -> new InventoryReader(grammar, known).read(new Branch("quiesce", root.node(), faults)))
+                .map(root ->
+                        new InventoryReader(grammar, builtInStacks).read(new Branch("quiesce", root.node(), faults)))
                 .orElseGet(() -> new Inventory(List.of()));
         if (!faults.isEmpty()) {
             throw InventoryFaults.of(
-                    file, faults.stream().map(InventoryFile::named).toList());
+                    file, faults.stream().map(InventoryFile::withTidyPath).toList());
         }
         return inventory;
     }
@@ -69,11 +71,11 @@ public final class InventoryFile {
         try {
             return tree(text(file), faults);
         } catch (NoSuchFileException missing) {
-            faults.add(whole("no such file", "an inventory; inventory/sample.yml shows one"));
+            faults.add(faultOfFile("no such file", "an inventory; inventory/sample.yml shows one"));
         } catch (CharacterCodingException binary) {
-            faults.add(whole("not UTF-8", "a text file in UTF-8"));
+            faults.add(faultOfFile("not UTF-8", "a text file in UTF-8"));
         } catch (IOException unreadable) {
-            faults.add(whole("cannot be read: " + unreadable, "a file that the user who runs Quiesce can read"));
+            faults.add(faultOfFile("cannot be read: " + unreadable, "a file that the user who runs Quiesce can read"));
         }
         return Optional.empty();
     }
@@ -86,11 +88,11 @@ public final class InventoryFile {
             if (tree != null && !Tag.NULL.equals(tree.getTag())) {
                 return Optional.of(tree);
             }
-            faults.add(whole("an empty file", "the key quiesce with ssh and clusters"));
+            faults.add(faultOfFile("an empty file", "the key quiesce with ssh and clusters"));
         } catch (MarkedYAMLException broken) {
             faults.add(oddBlank(text).orElseGet(() -> notYaml(broken)));
         } catch (YAMLException broken) {
-            faults.add(whole(
+            faults.add(faultOfFile(
                     "no YAML: " + broken.getMessage(), "a YAML file with %d aliases at most".formatted(MOST_ALIASES)));
         }
         return Optional.empty();
@@ -109,7 +111,7 @@ public final class InventoryFile {
                         || bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF && bytes[2] == 0 && bytes[3] != 0);
     }
 
-    private static Fault whole(String value, String expected) {
+    private static Fault faultOfFile(String value, String expected) {
         return new Fault("the file", OptionalInt.empty(), value, expected);
     }
 
@@ -131,17 +133,16 @@ public final class InventoryFile {
     }
 
     private static Fault notYaml(MarkedYAMLException broken) {
-        OptionalInt line = broken.getProblemMark() == null
-                ? OptionalInt.empty()
-                : OptionalInt.of(broken.getProblemMark().getLine() + 1);
-        String column = broken.getProblemMark() == null
-                ? ""
-                : " at column " + (broken.getProblemMark().getColumn() + 1);
-        return new Fault("the file", line, "no YAML" + column + ": " + broken.getProblem(), "a YAML file");
+        Mark mark = broken.getProblemMark();
+        if (mark == null) {
+            return faultOfFile("no YAML: " + broken.getProblem(), "a YAML file");
+        }
+        String value = "no YAML at column " + (mark.getColumn() + 1) + ": " + broken.getProblem();
+        return new Fault("the file", OptionalInt.of(mark.getLine() + 1), value, "a YAML file");
     }
 
     /** Tidies the path of a fault: the root becomes "the file", and top-level keys lose their leading dot. */
-    private static Fault named(Fault fault) {
+    private static Fault withTidyPath(Fault fault) {
         String path = fault.path().isEmpty() ? "the file" : fault.path().replaceFirst("^\\.", "");
         return new Fault(path, fault.line(), fault.column(), fault.value(), fault.expected());
     }

@@ -1,6 +1,7 @@
 package io.quiesce.inventory;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,9 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
@@ -30,22 +29,21 @@ final class InventoryReader {
 
     private final Grammar grammar;
     private final PowerReader power;
-    private final List<String> known;
+    private final List<String> builtInStacks;
     private final Map<String, Stack> stacks = new LinkedHashMap<>();
-    private final Map<String, String> placesByAddress = new HashMap<>();
-    private final Map<String, String> placesByController = new HashMap<>();
+    private final Map<String, String> pathsByAddress = new HashMap<>();
+    private final Map<String, String> pathsByController = new HashMap<>();
 
-    /** @param known the stacks with built-in support */
-    InventoryReader(Grammar grammar, List<Stack> known) {
+    InventoryReader(Grammar grammar, List<Stack> builtInStacks) {
         this.grammar = grammar;
         this.power = new PowerReader(grammar);
-        this.known = known.stream().map(Stack::word).toList();
-        known.forEach(stack -> stacks.put(stack.word(), stack));
+        this.builtInStacks = builtInStacks.stream().map(Stack::word).toList();
+        builtInStacks.forEach(stack -> stacks.put(stack.word(), stack));
     }
 
     Inventory read(Branch root) {
         Fields quiesce = root.fields("ssh", "clusters");
-        SshSettings ssh = quiesce.get("ssh").map(this::ssh).orElseGet(SshSettings::none);
+        SshSettings ssh = ssh(quiesce);
         SshSettings.Defaults defaults = new SshSettings.Defaults(grammar, quiesce);
         Map<String, String> names = new HashMap<>();
         List<Cluster> clusters = new ArrayList<>();
@@ -58,15 +56,14 @@ final class InventoryReader {
     private Cluster cluster(Branch at, SshSettings above, SshSettings.Defaults defaults, Map<String, String> names) {
         Fields fields = at.fields("name", "stack", "ssh", "nodes", "vpools", "applications", "facts");
         String name = name(fields, "cluster", names);
-        Optional<Stack> stack = fields.require("stack", stackWords()).flatMap(this::stack);
-        SshSettings ssh =
-                fields.get("ssh").map(this::ssh).orElseGet(SshSettings::none).over(above);
+        Optional<Stack> stack = fields.require("stack", expectedStack()).flatMap(this::stack);
+        SshSettings ssh = ssh(fields).over(above);
 
         Map<String, String> nodeNames = new HashMap<>();
         List<Node> nodes = members(fields, "nodes", "a list of at least one node").stream()
                 .map(it -> node(it, stack, ssh, defaults, nodeNames))
                 .toList();
-        requireRole(fields, stack, nodes);
+        stack.flatMap(Stack::neededRole).ifPresent(role -> requireRole(fields, role, nodes));
         return new Cluster(
                 name,
                 stack.orElse(Stack.called(UNREAD)),
@@ -79,26 +76,30 @@ final class InventoryReader {
     /** Accepts any stack name, except a misspelt known one or one whose runbook ids could match another stack. */
     private Optional<Stack> stack(Branch at) {
         Optional<String> word = at.scalar();
-        if (word.filter(stacks::containsKey).isPresent()) {
+        if (word.isPresent() && stacks.containsKey(word.get())) {
             return word.map(stacks::get);
         }
-        Optional<String> meant = word.flatMap(it -> Names.surelyMeant(it, known));
-        Optional<Stack> stack = at.read(
-                stackWords() + meant.map(" (did you mean %s?)"::formatted).orElse(""), it -> Optional.of(it)
-                        .filter(Stack::isWord)
-                        .filter(any -> meant.isEmpty())
-                        .map(Stack::called));
-        Optional<Stack> mistaken = stack.flatMap(
-                it -> stacks.values().stream().filter(it::isMistakenFor).findFirst());
-        mistaken.ifPresent(other -> at.wrong(
+        Optional<String> meant = word.flatMap(text -> Names.surelyMeant(text, builtInStacks));
+        if (meant.isPresent()) {
+            at.wrong("%s (did you mean %s?)".formatted(expectedStack(), meant.get()));
+            return Optional.empty();
+        }
+        return at.text(expectedStack(), Stack::isWord).map(text -> addStack(text, at));
+    }
+
+    private Stack addStack(String word, Branch at) {
+        Stack stack = Stack.called(word);
+        Optional<Stack> similar =
+                stacks.values().stream().filter(stack::isMistakenFor).findFirst();
+        similar.ifPresent(other -> at.wrong(
                 "a word that can be told apart from the stack %s: the ids of runbooks begin with the word and a hyphen"
                         .formatted(other.word())));
-        stack.ifPresent(it -> stacks.put(it.word(), it));
+        stacks.put(word, stack);
         return stack;
     }
 
-    private String stackWords() {
-        return "%s or another stack, %s".formatted(words(List.copyOf(stacks.keySet())), Stack.EXPECTED);
+    private String expectedStack() {
+        return "%s or another stack, %s".formatted(String.join(", ", stacks.keySet()), Stack.EXPECTED);
     }
 
     private Node node(
@@ -109,71 +110,68 @@ final class InventoryReader {
             Map<String, String> names) {
         Fields fields = at.fields(NODE_KEYS);
         String name = name(fields, "node", names);
-        Optional<Grammar.Place> place =
-                fields.require("address", Grammar.PLACE).flatMap(it -> it.read(Grammar.PLACE, Grammar::place));
+        Optional<Grammar.Place> place = fields.readRequired("address", Grammar.PLACE, Grammar::place);
         Set<Role> roles = roles(fields, stack);
         SshSettings ssh = nodeSsh(fields).over(above);
         Optional<PowerControl> control = fields.get("power").flatMap(power::read);
-        control.map(PowerControl::place).filter(it -> !it.isEmpty()).ifPresent(it -> requireOwnController(fields, it));
+        control.flatMap(PowerControl::controller).ifPresent(controller -> requireOwnController(fields, controller));
         int port = port(fields, place, ssh);
-        place.filter(it -> port != SshSettings.UNREAD_PORT).ifPresent(it -> requireOwnAddress(fields, it.host(), port));
+        if (place.isPresent() && port != SshSettings.UNREAD_PORT) {
+            requireOwnAddress(fields, place.get().host(), port);
+        }
         String host = place.map(Grammar.Place::host).orElse(UNREAD);
         return new Node(name, host, Math.max(port, 1), roles, ssh.complete(defaults), control);
     }
 
     /** A port in the address overrides the SSH settings. It is a fault if the node also has the key {@code port}. */
     private static int port(Fields fields, Optional<Grammar.Place> place, SshSettings ssh) {
-        Optional<Integer> behind = place.flatMap(Grammar.Place::port);
-        if (behind.isPresent() && fields.get("port").isPresent()) {
-            fields.get("port").get().wrong("written here and behind the address", "one of the two");
+        Optional<Integer> inAddress = place.flatMap(Grammar.Place::port);
+        if (inAddress.isPresent()) {
+            fields.wrong("port", "written here and behind the address", "one of the two");
         }
-        return behind.orElseGet(ssh::portOrDefault);
+        return inAddress.orElseGet(ssh::portOrDefault);
     }
 
     /** Merges a node's own SSH keys with its {@code ssh} map. A key in both places is a fault. */
     private SshSettings nodeSsh(Fields fields) {
         SshSettings direct = SshSettings.read(fields, grammar);
-        Optional<Fields> map = fields.get("ssh").map(it -> it.fields(SshSettings.KEYS));
-        map.ifPresent(inner -> Stream.of("user", "port", "identity", "sudo")
-                .filter(key -> inner.get(key).isPresent())
-                .forEach(key ->
-                        fields.get(key).ifPresent(it -> it.wrong("written here and under ssh", "one of the two"))));
-        return map.map(inner -> direct.over(SshSettings.read(inner, grammar))).orElse(direct);
+        Optional<Branch> at = fields.get("ssh");
+        if (at.isEmpty()) {
+            return direct;
+        }
+        Fields underSsh = at.get().fields(SshSettings.KEYS);
+        for (String key : List.of("user", "port", "identity", "sudo")) {
+            if (underSsh.get(key).isPresent()) {
+                fields.wrong(key, "written here and under ssh", "one of the two");
+            }
+        }
+        return direct.over(SshSettings.read(underSsh, grammar));
     }
 
     private Set<Role> roles(Fields fields, Optional<Stack> stack) {
-        List<String> known = stack.map(Stream::of)
-                .orElseGet(() -> stacks.values().stream())
-                .flatMap(it -> it.roles().stream())
-                .map(Role::word)
-                .toList();
-        String expected = known.isEmpty() ? "a list of at least one role" : "a list of at least one of " + words(known);
-        Optional<Branch> at = fields.get("roles");
         Optional<Role> usual = stack.flatMap(Stack::usualRole);
-        if (at.isEmpty() && usual.isPresent()) {
+        if (fields.get("roles").isEmpty() && usual.isPresent()) {
             return Set.of(usual.get());
         }
-        if (at.isEmpty()) {
-            fields.missing("roles", expected);
-            return Set.of();
-        }
+        Collection<Stack> possibleStacks = stack.isPresent() ? List.of(stack.get()) : stacks.values();
+        List<String> allowed = possibleStacks.stream()
+                .flatMap(possible -> possible.roles().stream())
+                .map(Role::word)
+                .toList();
+        String expected = "a list of at least one " + (allowed.isEmpty() ? "role" : "of " + String.join(", ", allowed));
         Set<Role> roles = new LinkedHashSet<>();
-        List<Branch> items = at.get().items(expected);
-        for (Branch item : items) {
-            item.read(known.isEmpty() ? Role.EXPECTED : oneOf(item, known), word -> Optional.of(word)
-                            .filter(it -> known.isEmpty() ? Role.isWord(it) : known.contains(it))
-                            .map(Role::new))
-                    .ifPresent(roles::add);
-        }
-        if (items.isEmpty() && at.get().node() instanceof SequenceNode) {
-            at.get().wrong("an empty list", expected);
+        for (Branch item : members(fields, "roles", expected)) {
+            Optional<String> word = allowed.isEmpty()
+                    ? item.text(Role.EXPECTED, Role::isWord)
+                    : item.text(oneOf(item, allowed), allowed::contains);
+            word.map(Role::new).ifPresent(roles::add);
         }
         return roles;
     }
 
     private List<VPool> vpools(Fields fields, Optional<Stack> stack) {
         Map<String, String> names = new HashMap<>();
-        return only("vpools", "a list of vPools", fields, stack).stream()
+        return stackSpecificList("vpools", "a list of vPools", fields, stack).stream()
                 .map(it -> vpool(it, names))
                 .toList();
     }
@@ -201,31 +199,22 @@ final class InventoryReader {
     }
 
     private static List<String> values(Branch at) {
-        if (!(at.node() instanceof SequenceNode)) {
-            return at.text(Facts.EXPECTED_VALUE).stream().toList();
-        }
-        List<Branch> items = at.items(Facts.EXPECTED_VALUE);
-        if (items.isEmpty()) {
-            at.wrong("an empty list", Facts.EXPECTED_VALUE);
-        }
+        List<Branch> items = at.node() instanceof SequenceNode ? at.atLeastOneItem(Facts.EXPECTED_VALUE) : List.of(at);
         return items.stream()
                 .flatMap(item -> item.text(Facts.EXPECTED_VALUE).stream())
                 .toList();
     }
 
     /** Reads a list that only some stacks allow. Records a fault if the cluster has another stack. */
-    private List<Branch> only(String key, String expected, Fields fields, Optional<Stack> stack) {
+    private List<Branch> stackSpecificList(String key, String expected, Fields fields, Optional<Stack> stack) {
         Optional<Branch> at = fields.get(key);
-        Optional<Stack> other = stack.filter(it -> !it.lists().contains(key));
-        if (at.isPresent() && other.isPresent()) {
-            at.get()
-                    .wrong(
-                            key + " in a cluster of the stack " + other.get().word(),
-                            key + " only with the stack "
-                                    + words(stacks.values().stream()
-                                            .filter(it -> it.lists().contains(key))
-                                            .map(Stack::word)
-                                            .toList()));
+        if (at.isPresent() && stack.isPresent() && !stack.get().lists().contains(key)) {
+            String allowing = stacks.values().stream()
+                    .filter(other -> other.lists().contains(key))
+                    .map(Stack::word)
+                    .collect(Collectors.joining(", "));
+            String value = key + " in a cluster of the stack " + stack.get().word();
+            at.get().wrong(value, key + " only with the stack " + allowing);
             return List.of();
         }
         return at.map(it -> it.items(expected)).orElse(List.of());
@@ -256,57 +245,50 @@ final class InventoryReader {
         return new VPool(name, mount, config);
     }
 
-    private SshSettings ssh(Branch at) {
-        return SshSettings.read(at.fields(SshSettings.KEYS), grammar);
+    private SshSettings ssh(Fields fields) {
+        return fields.get("ssh")
+                .map(at -> SshSettings.read(at.fields(SshSettings.KEYS), grammar))
+                .orElse(SshSettings.UNSET);
     }
 
     private void requireOwnAddress(Fields fields, String host, int port) {
         String place = fields.owner().path();
         String endpoint = Address.canonical(host).orElse(host) + " port " + port;
-        String other = placesByAddress.putIfAbsent(endpoint, place);
+        String other = pathsByAddress.putIfAbsent(endpoint, place);
         if (other != null) {
-            fields.get("address")
-                    .ifPresent(it -> it.wrong(endpoint, "an address and port of its own (also at " + other + ")"));
+            fields.wrong("address", endpoint, "an address and port of its own (also at " + other + ")");
         }
     }
 
     /** Two nodes must not share a controller, because its power state and its commands apply to one machine. */
     private void requireOwnController(Fields fields, String controller) {
         String key = controller.toLowerCase(Locale.ROOT).replaceFirst("/+$", "");
-        String other = placesByController.putIfAbsent(key, fields.owner().path());
+        String other = pathsByController.putIfAbsent(key, fields.owner().path());
         if (other != null) {
-            fields.get("power")
-                    .ifPresent(it -> it.wrong(controller, "a controller of its own (also at " + other + ")"));
+            fields.wrong("power", controller, "a controller of its own (also at " + other + ")");
         }
     }
 
-    private static void requireRole(Fields fields, Optional<Stack> stack, List<Node> nodes) {
-        boolean known = !nodes.isEmpty()
+    private static void requireRole(Fields fields, Role needed, List<Node> nodes) {
+        boolean allRolesRead = !nodes.isEmpty()
                 && nodes.stream().noneMatch(node -> node.roles().isEmpty());
-        stack.flatMap(Stack::neededRole)
-                .filter(needed ->
-                        known && nodes.stream().noneMatch(node -> node.roles().contains(needed)))
-                .ifPresent(missing -> fields.get("nodes")
-                        .ifPresent(it -> it.wrong(
-                                "no node with the role " + missing.word(),
-                                "at least one %s in the cluster".formatted(missing.word()))));
+        if (allRolesRead && nodes.stream().noneMatch(node -> node.roles().contains(needed))) {
+            String role = needed.word();
+            fields.wrong("nodes", "no node with the role " + role, "at least one %s in the cluster".formatted(role));
+        }
     }
 
     /** The members of a list that must be there and must not be empty. */
     private static List<Branch> members(Fields fields, String key, String expected) {
-        Optional<Branch> at = fields.require(key, expected);
-        List<Branch> members = at.map(it -> it.items(expected)).orElse(List.of());
-        if (members.isEmpty()) {
-            at.filter(it -> it.node() instanceof SequenceNode).ifPresent(it -> it.wrong("an empty list", expected));
-        }
-        return members;
+        return fields.require(key, expected)
+                .map(at -> at.atLeastOneItem(expected))
+                .orElse(List.of());
     }
 
     /** Reads a name, and records a fault if it is malformed or a duplicate. */
     private static String name(Fields fields, String what, Map<String, String> taken) {
         Optional<Branch> at = fields.require("name", Names.EXPECTED);
-        Optional<String> name = at.flatMap(
-                it -> it.read(Names.EXPECTED, text -> Optional.of(text).filter(Names::isName)));
+        Optional<String> name = at.flatMap(value -> value.text(Names.EXPECTED, Names::isName));
         name.ifPresent(word -> {
             String other = taken.putIfAbsent(word, fields.owner().path());
             if (other != null) {
@@ -316,21 +298,15 @@ final class InventoryReader {
         return name.orElse(UNREAD);
     }
 
-    private static String text(Fields fields, String key, String expected, Predicate<String> sound) {
+    private static String text(Fields fields, String key, String expected, Predicate<String> isValid) {
         return fields.require(key, expected)
-                .flatMap(it -> it.read(expected, text -> Optional.of(text).filter(sound)))
+                .flatMap(at -> at.text(expected, isValid))
                 .orElse(UNREAD);
     }
 
-    private static String oneOf(Branch at, List<String> known) {
-        Supplier<String> all = () -> known.size() == 1 ? known.get(0) : "one of " + words(known);
-        return at.scalar()
-                .flatMap(word -> Names.nearest(word, known))
-                .map(nearest -> all.get() + " (did you mean " + nearest + "?)")
-                .orElseGet(all);
-    }
-
-    private static String words(List<String> words) {
-        return words.stream().collect(Collectors.joining(", "));
+    private static String oneOf(Branch at, List<String> allowed) {
+        String choices = allowed.size() == 1 ? allowed.get(0) : "one of " + String.join(", ", allowed);
+        Optional<String> nearest = at.scalar().flatMap(word -> Names.nearest(word, allowed));
+        return nearest.isPresent() ? choices + " (did you mean " + nearest.get() + "?)" : choices;
     }
 }

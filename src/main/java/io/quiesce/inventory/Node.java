@@ -40,7 +40,7 @@ public record Node(
 
     /** Returns the address of the node's management controller; empty if the node has none. */
     public String controller() {
-        return power.map(PowerControl::place).orElse("");
+        return power.flatMap(PowerControl::controller).orElse("");
     }
 
     /** Whether Quiesce can read the power state; otherwise it relies on a person or on the node's reachability. */

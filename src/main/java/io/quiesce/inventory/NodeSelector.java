@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Resolves a selector to nodes of a cluster. A selector is {@code all}, {@code node} for the run's node, or a
@@ -21,10 +20,6 @@ public final class NodeSelector {
 
     /** Stands for the run's node, in runs that concern a single node. */
     public static final String NODE = "node";
-
-    private static final String EXPECTED =
-            "expected '%s', '%s' (the one that the run is about), a role such as master, or several roles and names separated by commas"
-                    .formatted(ALL, NODE);
 
     private NodeSelector() {}
 
@@ -50,31 +45,21 @@ public final class NodeSelector {
      * @param node the name of the run's node; empty if the run concerns the whole cluster
      */
     public static Selection select(String text, Cluster cluster, Optional<String> node) {
-        if (text.isBlank()) {
-            return new Selection.Refused("No nodes are given, %s.".formatted(EXPECTED));
-        }
         String word = text.strip();
-        Optional<Role> role =
-                roles(cluster).filter(it -> it.word().equals(word)).findFirst();
-        if (cluster.node(word).isPresent() && (word.equals(ALL) || word.equals(NODE) || role.isPresent())) {
-            return new Selection.Refused(
-                    "'%1$s' stands for nodes of the cluster '%2$s', and one of them is called so: give it another name in the inventory, or write '%1$s,%1$s' for this one alone."
-                            .formatted(word, cluster.name()));
+        if (word.isEmpty()) {
+            return SelectorSentences.blank();
         }
-        if (word.equals(ALL)) {
-            return some(cluster.nodes(), "The cluster '%s' has no nodes.".formatted(cluster.name()));
+        if (!isKeywordOrRole(word, cluster)) {
+            return named(word, cluster);
         }
-        if (word.equals(NODE)) {
-            return node.map(name -> named(name, cluster))
-                    .orElseGet(() -> new Selection.Refused(
-                            "The run is about the cluster '%s' and not about one node of it, so there is none that '%s' stands for."
-                                    .formatted(cluster.name(), NODE)));
+        if (cluster.node(word).isPresent()) {
+            return SelectorSentences.ambiguous(word, cluster);
         }
-        return role.isPresent()
-                ? some(
-                        cluster.nodes(role.get()),
-                        "The cluster '%s' has no node with the role '%s'.".formatted(cluster.name(), word))
-                : named(word, cluster);
+        return switch (word) {
+            case ALL -> selectedOr(cluster.nodes(), SelectorSentences.noNodes(cluster));
+            case NODE -> node.isPresent() ? named(node.get(), cluster) : SelectorSentences.runHasNoNode(cluster);
+            default -> selectedOr(withRole(word, cluster), SelectorSentences.noNodeWithRole(word, cluster));
+        };
     }
 
     /**
@@ -98,16 +83,22 @@ public final class NodeSelector {
     /** Explains why the text does not match this cluster; empty if it does, or is one role or one keyword. */
     public static Optional<String> unknownNodes(String text, Cluster cluster) {
         String word = text.strip();
-        boolean isOfAnyCluster = word.equals(ALL)
-                || word.equals(NODE)
-                || roles(cluster).anyMatch(role -> role.word().equals(word));
-        return !isOfAnyCluster && select(word, cluster, Optional.empty()) instanceof Selection.Refused refused
+        return !isKeywordOrRole(word, cluster)
+                        && select(word, cluster, Optional.empty()) instanceof Selection.Refused refused
                 ? Optional.of(refused.why())
                 : Optional.empty();
     }
 
-    private static Selection some(List<Node> nodes, String otherwise) {
-        return nodes.isEmpty() ? new Selection.Refused(otherwise) : new Selection.Selected(nodes);
+    private static boolean isKeywordOrRole(String word, Cluster cluster) {
+        return word.equals(ALL) || word.equals(NODE) || roles(cluster).contains(word);
+    }
+
+    private static Selection selectedOr(List<Node> nodes, Selection refusal) {
+        return nodes.isEmpty() ? refusal : new Selection.Selected(nodes);
+    }
+
+    private static List<Node> withRole(String word, Cluster cluster) {
+        return roles(cluster).contains(word) ? cluster.nodes(new Role(word)) : List.of();
     }
 
     private static Selection named(String text, Cluster cluster) {
@@ -116,42 +107,28 @@ public final class NodeSelector {
         for (String part : text.split(",", -1)) {
             String name = part.strip();
             if (name.isEmpty()) {
-                return new Selection.Refused(
-                        "A name is missing between the commas of '%s', %s.".formatted(text, EXPECTED));
+                return SelectorSentences.missingName(text);
             }
-            List<Node> some = cluster.node(name).map(List::of).orElseGet(() -> roles(cluster)
-                    .filter(role -> role.word().equals(name))
-                    .findFirst()
-                    .map(cluster::nodes)
-                    .orElse(List.of()));
-            if (some.isEmpty()) {
-                return new Selection.Refused(unknown(name, cluster));
+            List<Node> matches = cluster.node(name).map(List::of).orElseGet(() -> withRole(name, cluster));
+            if (matches.isEmpty()) {
+                return SelectorSentences.unknownNode(name, nearestWord(name, cluster), cluster);
             }
-            nodes.addAll(some);
+            nodes.addAll(matches);
         }
         return new Selection.Selected(List.copyOf(nodes));
     }
 
     /** Returns the roles that the stack defines and the roles that the nodes have. */
-    private static Stream<Role> roles(Cluster cluster) {
-        return Stream.concat(
-                cluster.stack().roles().stream(), cluster.nodes().stream().flatMap(node -> node.roles().stream()));
+    private static Set<String> roles(Cluster cluster) {
+        List<Role> roles = new ArrayList<>(cluster.stack().roles());
+        cluster.nodes().forEach(node -> roles.addAll(node.roles()));
+        return roles.stream().map(Role::word).collect(Collectors.toSet());
     }
 
-    private static String unknown(String name, Cluster cluster) {
-        Set<String> known = new TreeSet<>();
-        cluster.nodes().stream().map(Node::name).forEach(known::add);
-        Set<String> words = new TreeSet<>(known);
-        words.add(ALL);
-        words.add(NODE);
-        roles(cluster).map(Role::word).forEach(words::add);
-        return "The cluster '%s' has no node '%s'%s; it has %s."
-                .formatted(
-                        cluster.name(),
-                        name,
-                        Names.nearest(name, words)
-                                .map(word -> ", perhaps '%s' is meant".formatted(word))
-                                .orElse(""),
-                        String.join(", ", known));
+    private static Optional<String> nearestWord(String name, Cluster cluster) {
+        Set<String> words = new TreeSet<>(List.of(ALL, NODE));
+        words.addAll(roles(cluster));
+        cluster.nodes().forEach(node -> words.add(node.name()));
+        return Names.nearest(name, words);
     }
 }

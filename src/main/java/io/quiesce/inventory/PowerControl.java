@@ -22,8 +22,8 @@ public sealed interface PowerControl {
     }
 
     /** Returns the controller's address for display; empty if there is none. Equal values mean the same controller. */
-    default String place() {
-        return "";
+    default Optional<String> controller() {
+        return Optional.empty();
     }
 
     /**
@@ -50,8 +50,8 @@ public sealed interface PowerControl {
         }
 
         @Override
-        public String place() {
-            return url + system.map(id -> " (system " + id + ")").orElse("");
+        public Optional<String> controller() {
+            return Optional.of(url + system.map(id -> " (system " + id + ")").orElse(""));
         }
     }
 
@@ -78,8 +78,9 @@ public sealed interface PowerControl {
         }
 
         @Override
-        public String place() {
-            return address + through.map(host -> " behind " + host.host()).orElse("");
+        public Optional<String> controller() {
+            return Optional.of(
+                    address + through.map(host -> " behind " + host.host()).orElse(""));
         }
     }
 
@@ -97,11 +98,6 @@ public sealed interface PowerControl {
 
         /** The port of the discard service. No listener is needed, and the network card ignores the port. */
         static final int DISCARD = 9;
-
-        /** Broadcasts on the engine's network segment. */
-        public WakeOnLan(String mac) {
-            this(mac, EVERYBODY, DISCARD);
-        }
 
         @Override
         public boolean switchesOff() {

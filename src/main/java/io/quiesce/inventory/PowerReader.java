@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ final class PowerReader {
     private static final String PRIVILEGES = "one of "
             + Stream.of(IpmiPrivilege.values()).map(IpmiPrivilege::word).collect(Collectors.joining(", "));
     private static final String VARIABLE = "the name of an environment variable";
+    private static final Pattern VARIABLE_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
     /** Every current controller offers cipher suite 17; old ones use 3. */
     private static final int DEFAULT_CIPHER_SUITE = 17;
@@ -39,7 +41,7 @@ final class PowerReader {
             return Optional.of(new PowerControl.ByHand());
         }
         Fields kinds = at.fields(KINDS);
-        List<String> given = List.of(KINDS).stream().filter(kinds::has).toList();
+        List<String> given = Stream.of(KINDS).filter(kinds::has).toList();
         if (given.size() != 1) {
             if (!given.isEmpty() || at.node() instanceof MappingNode) {
                 at.wrong(given.isEmpty() ? "none" : String.join(" and ", given), ONE_KIND);
@@ -72,26 +74,25 @@ final class PowerReader {
         Optional<SecretSource> password = password(fields);
         Optional<String> system = fields.get("system").flatMap(it -> it.text("the id of a system"));
         Optional<Path> certificate = fields.get("certificate").map(it -> SshSettings.file(it, grammar));
-        RedfishLogin login = fields.get("auth")
-                .flatMap(it -> it.read(LOGINS, RedfishLogin::of))
-                .orElse(RedfishLogin.BASIC);
-        return url.flatMap(u -> user.flatMap(
-                who -> password.map(secret -> new PowerControl.Redfish(u, who, secret, system, certificate, login))));
+        RedfishLogin login =
+                fields.readOptional("auth", LOGINS, RedfishLogin::of).orElse(RedfishLogin.BASIC);
+        if (url.isEmpty() || user.isEmpty() || password.isEmpty()) {
+            return Optional.empty(); // the missing value is already reported
+        }
+        return Optional.of(new PowerControl.Redfish(url.get(), user.get(), password.get(), system, certificate, login));
     }
 
     private Optional<PowerControl> ipmi(Branch at) {
         Fields fields =
                 at.fields("address", "user", "password-file", "password-env", "cipher-suite", "privilege", "through");
-        Optional<String> address =
-                fields.require("address", Grammar.ADDRESS).flatMap(it -> it.read(Grammar.ADDRESS, Grammar::address));
+        Optional<String> address = fields.readRequired("address", Grammar.ADDRESS, Grammar::address);
         Optional<String> user = user(fields);
         Optional<SecretSource> password = password(fields);
         int cipherSuite =
                 fields.get("cipher-suite").flatMap(it -> it.number(0, 17)).orElse(DEFAULT_CIPHER_SUITE);
-        IpmiPrivilege privilege = fields.get("privilege")
-                .flatMap(it -> it.read(PRIVILEGES, IpmiPrivilege::of))
-                .orElse(IpmiPrivilege.ADMINISTRATOR);
-        Optional<SshAccess.Jump> through = fields.get("through").flatMap(it -> it.read(Grammar.HOP, Grammar::hop));
+        IpmiPrivilege privilege =
+                fields.readOptional("privilege", PRIVILEGES, IpmiPrivilege::of).orElse(IpmiPrivilege.ADMINISTRATOR);
+        Optional<SshAccess.Jump> through = fields.readOptional("through", Grammar.HOP, Grammar::hop);
         if (address.isEmpty() || user.isEmpty() || password.isEmpty()) {
             return Optional.empty(); // the missing value is already reported
         }
@@ -102,17 +103,14 @@ final class PowerReader {
     private static Optional<PowerControl> wakeOnLan(Branch at) {
         String expected = "six pairs of hexadecimal digits, such as 52:54:00:12:34:56";
         Fields fields = at.fields("mac", "broadcast", "port");
-        String broadcast = fields.get("broadcast")
-                .flatMap(it -> it.read(Grammar.IPV4, Grammar::ipv4))
-                .orElse(WakeOnLan.EVERYBODY);
+        String broadcast =
+                fields.readOptional("broadcast", Grammar.IPV4, Grammar::ipv4).orElse(WakeOnLan.EVERYBODY);
         int port = fields.get("port").flatMap(it -> it.number(1, 65_535)).orElse(WakeOnLan.DISCARD);
-        return fields.require("mac", expected)
-                .flatMap(it -> it.read(expected, Grammar::mac))
-                .map(mac -> new WakeOnLan(mac, broadcast, port));
+        return fields.readRequired("mac", expected, Grammar::mac).map(mac -> new WakeOnLan(mac, broadcast, port));
     }
 
     private static Optional<String> user(Fields fields) {
-        return fields.require("user", Grammar.USER).flatMap(it -> it.read(Grammar.USER, Grammar::user));
+        return fields.readRequired("user", Grammar.USER, Grammar::user);
     }
 
     private Optional<SecretSource> password(Fields fields) {
@@ -124,8 +122,8 @@ final class PowerReader {
         }
         Optional<SecretSource> fromFile =
                 file.map(it -> SshSettings.file(it, grammar)).map(SecretSource.SecretFile::new);
-        Optional<SecretSource> fromVariable = variable.flatMap(it -> it.read(
-                        VARIABLE, text -> Optional.of(text).filter(name -> name.matches("[A-Za-z_][A-Za-z0-9_]*"))))
+        Optional<SecretSource> fromVariable = variable.flatMap(
+                        it -> it.text(VARIABLE, VARIABLE_NAME.asMatchPredicate()))
                 .map(SecretSource.SecretVariable::new);
         return fromFile.or(() -> fromVariable);
     }
@@ -148,13 +146,13 @@ final class PowerReader {
         try {
             URI url = new URI(text);
             String scheme = url.getScheme() == null ? "" : url.getScheme().toLowerCase(Locale.ROOT);
-            boolean plainAtHome = scheme.equals("http") && isOwnMachine(url.getHost());
-            boolean sound = (scheme.equals("https") || plainAtHome)
+            boolean isLocalHttp = scheme.equals("http") && isOwnMachine(url.getHost());
+            boolean isValid = (scheme.equals("https") || isLocalHttp)
                     && url.getHost() != null
                     && url.getRawUserInfo() == null
                     && url.getRawQuery() == null
                     && url.getRawFragment() == null;
-            return sound ? Optional.of(url) : Optional.empty();
+            return isValid ? Optional.of(url) : Optional.empty();
         } catch (URISyntaxException noUrl) {
             return Optional.empty();
         }

@@ -16,7 +16,9 @@ public enum RedfishLogin {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    public static Optional<RedfishLogin> of(String word) {
-        return Arrays.stream(values()).filter(l -> l.word().equals(word)).findFirst();
+    static Optional<RedfishLogin> of(String word) {
+        return Arrays.stream(values())
+                .filter(login -> login.word().equals(word))
+                .findFirst();
     }
 }

@@ -4,7 +4,9 @@ import io.quiesce.inventory.SshAccess.Jump;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The SSH settings of one level of the file: all clusters, one cluster or one node. Missing values are inherited from
@@ -26,6 +28,16 @@ record SshSettings(
     /** The placeholder for an invalid port. */
     static final int UNREAD_PORT = 0;
 
+    static final SshSettings UNSET = new SshSettings(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+
+    private static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final String READABLE = "a file that the user who runs Quiesce can read";
 
     static SshSettings read(Fields fields, Grammar grammar) {
@@ -36,20 +48,9 @@ record SshSettings(
                 fields.get("identity").map(at -> file(at, grammar)),
                 fields.get("known-hosts").map(at -> file(at, grammar)),
                 fields.get("connect-timeout")
-                        .map(at -> at.read(Grammar.DURATION, Grammar::duration).orElse(Duration.ofSeconds(10))),
+                        .map(at -> at.read(Grammar.DURATION, Grammar::duration).orElse(DEFAULT_CONNECT_TIMEOUT)),
                 fields.get("jump").map(SshSettings::jump),
                 fields.get("sudo").map(at -> at.flag().orElse(false)));
-    }
-
-    static SshSettings none() {
-        return new SshSettings(
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
     }
 
     /** These settings, completed by those of the level above. */
@@ -72,10 +73,10 @@ record SshSettings(
     SshAccess complete(Defaults defaults) {
         return new SshAccess(
                 user.orElse("root"),
-                identity.orElseGet(defaults::identity),
-                knownHosts.orElseGet(defaults::knownHosts),
-                connectTimeout.orElse(Duration.ofSeconds(10)),
-                jump.flatMap(said -> said),
+                identity.orElseGet(() -> defaults.file("ssh.identity", "id_ed25519")),
+                knownHosts.orElseGet(() -> defaults.file("ssh.known-hosts", "known_hosts")),
+                connectTimeout.orElse(DEFAULT_CONNECT_TIMEOUT),
+                jump.orElse(Optional.empty()),
                 sudo.orElse(false));
     }
 
@@ -101,31 +102,19 @@ record SshSettings(
 
         private final Path folder;
         private final Fields root;
-        private boolean identitySaid;
-        private boolean knownHostsSaid;
+        private final Set<String> checkedKeys = new HashSet<>();
 
         Defaults(Grammar grammar, Fields root) {
             this.folder = grammar.home().resolve(".ssh");
             this.root = root;
         }
 
-        Path identity() {
-            Path file = folder.resolve("id_ed25519");
-            identitySaid = check("ssh.identity", file, identitySaid);
-            return file;
-        }
-
-        Path knownHosts() {
-            Path file = folder.resolve("known_hosts");
-            knownHostsSaid = check("ssh.known-hosts", file, knownHostsSaid);
-            return file;
-        }
-
-        private boolean check(String key, Path file, boolean said) {
-            if (!said && !isReadableFile(file)) {
+        Path file(String key, String name) {
+            Path file = folder.resolve(name);
+            if (checkedKeys.add(key) && !isReadableFile(file)) {
                 root.missing(key, READABLE + " there, or in the default place " + file);
             }
-            return true;
+            return file;
         }
     }
 }

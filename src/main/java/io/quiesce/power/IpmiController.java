@@ -41,8 +41,6 @@ final class IpmiController implements Control {
      */
     private static final Duration LONGEST_REFUSAL = Duration.ofSeconds(10);
 
-    private static final int LONGEST_SAYING = 200;
-
     private final Ipmi control;
     private final Map<String, String> environment;
     private final Ipmitool ipmitool;
@@ -70,16 +68,8 @@ final class IpmiController implements Control {
     }
 
     private List<String> arguments(PowerRequest request) {
-        List<String> arguments = new ArrayList<>(List.of(
-                "-I",
-                "lanplus",
-                "-H",
-                control.address(),
-                "-U",
-                control.user(),
-                "-C",
-                String.valueOf(control.cipherSuite()),
-                "-E"));
+        List<String> arguments = new ArrayList<>(List.of("-I", "lanplus", "-H", control.address()));
+        arguments.addAll(List.of("-U", control.user(), "-C", String.valueOf(control.cipherSuite()), "-E"));
         if (control.privilege() != IpmiPrivilege.ADMINISTRATOR) {
             // administrator is ipmitool's default
             arguments.addAll(List.of("-L", control.privilege().name()));
@@ -99,8 +89,8 @@ final class IpmiController implements Control {
         if (result instanceof Exited exited) {
             if (exited.ok()) {
                 return request == PowerRequest.UUID
-                        ? new Exited(0, Output.of(shown(exited.out(), password) + "\n"), Output.EMPTY)
-                        : answered(request, exited, password).answer();
+                        ? new Exited(0, Output.of(excerpt(exited.out(), password) + "\n"), Output.EMPTY)
+                        : word(request, exited, password).answer();
             }
             throw failure(request, exited, password, took);
         }
@@ -119,8 +109,8 @@ final class IpmiController implements Control {
     }
 
     /** Ignores stderr, which on success holds only noise such as "Get HPM.x Capabilities request failed". */
-    private Word answered(PowerRequest request, Exited exited, Secret password) throws NotDone {
-        Map<String, Word> known =
+    private Word word(PowerRequest request, Exited exited, Secret password) throws NotDone {
+        Map<String, Word> wordsByOutput =
                 switch (request) {
                     case UUID -> Map.of();
                     case STATE -> Map.of("Chassis Power is on", Word.ON, "Chassis Power is off", Word.OFF);
@@ -128,22 +118,19 @@ final class IpmiController implements Control {
                     case SOFT_OFF -> Map.of("Chassis Power Control: Soft", Word.ACCEPTED);
                     case FORCE_OFF -> Map.of("Chassis Power Control: Down/Off", Word.ACCEPTED);
                 };
-        Word word = known.get(exited.out().text().strip());
+        Word word = wordsByOutput.get(exited.out().text().strip());
         if (word == null) {
-            throw unknown(
-                    request,
-                    "ipmitool on %s printed '%s', expected %s"
-                            .formatted(
-                                    ipmitool,
-                                    shown(exited.out(), password),
-                                    String.join(" or ", new TreeSet<>(known.keySet()))));
+            String printed = excerpt(exited.out(), password);
+            String expected = String.join(" or ", new TreeSet<>(wordsByOutput.keySet()));
+            throw unexpected(
+                    request, "ipmitool on %s printed '%s', expected %s".formatted(ipmitool, printed, expected));
         }
         return word;
     }
 
     private NotDone failure(PowerRequest request, Exited exited, Secret password, Duration took) {
         Output output = exited.err().text().isBlank() ? exited.out() : exited.err();
-        String printed = shown(output, password);
+        String printed = excerpt(output, password);
         if (exited.code() == Ipmitool.NO_PROGRAM) {
             return NotDone.refused("there is no program ipmitool on " + ipmitool);
         }
@@ -156,7 +143,7 @@ final class IpmiController implements Control {
         if (NOTHING_DONE.matcher(output.text()).find()) {
             return NotDone.refused("ipmitool on %s did nothing: %s".formatted(ipmitool, printed));
         }
-        return unknown(request, "ipmitool on %s ended with %d: '%s'".formatted(ipmitool, exited.code(), printed));
+        return unexpected(request, "ipmitool on %s ended with %d: '%s'".formatted(ipmitool, exited.code(), printed));
     }
 
     private NotDone noSession(String printed, Duration took) {
@@ -174,12 +161,12 @@ final class IpmiController implements Control {
     }
 
     /** After an unexpected result a read has simply failed, but an act may have taken effect. */
-    private static NotDone unknown(PowerRequest request, String why) {
+    private static NotDone unexpected(PowerRequest request, String why) {
         return request.isRead() ? NotDone.refused(why) : NotDone.unclear(why);
     }
 
-    private static String shown(Output output, Secret password) {
-        return Shown.of(password.hiddenIn(output.text()), LONGEST_SAYING);
+    private static String excerpt(Output output, Secret password) {
+        return Shown.of(password.hiddenIn(output.text()));
     }
 
     /** Names the controller in messages for the operator. */

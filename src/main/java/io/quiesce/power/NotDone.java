@@ -66,15 +66,12 @@ final class NotDone extends Exception {
 
     /** Converts the failure of a query that precedes an act. The act was not sent, so its effect is not in doubt. */
     NotDone beforeTheAct() {
+        String why = String.valueOf(getMessage());
         if (result instanceof TimedOut) {
             boolean stopped = Thread.currentThread().isInterrupted();
-            return notSent(stopped ? Reason.CANCELLED : Reason.UNREACHABLE, why());
+            return notSent(stopped ? Reason.CANCELLED : Reason.UNREACHABLE, why);
         }
-        return result instanceof ConnectionLost ? notSent(Reason.BROKEN, why()) : this;
-    }
-
-    String why() {
-        return String.valueOf(getMessage());
+        return result instanceof ConnectionLost ? notSent(Reason.BROKEN, why) : this;
     }
 
     CommandResult result() {

@@ -1,5 +1,6 @@
 package io.quiesce.power;
 
+import io.quiesce.basics.DaemonThreads;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.TimedOut;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -24,6 +26,7 @@ final class OwnIpmitool implements Ipmitool {
     private static final String NO_SUCH_FILE = "error=2,";
 
     private static final Duration GRACE = Duration.ofSeconds(1);
+    private static final ThreadFactory READERS = DaemonThreads.named("quiesce-ipmitool");
 
     /** The only environment variables that ipmitool inherits. The others may hold passwords. */
     private static final Set<String> HARMLESS = Set.of("PATH", "HOME");
@@ -46,8 +49,8 @@ final class OwnIpmitool implements Ipmitool {
             return new Exited(code, Output.EMPTY, Output.of(why));
         }
         close(process.getOutputStream());
-        CompletableFuture<String> out = text(process.getInputStream());
-        CompletableFuture<String> err = text(process.getErrorStream());
+        CompletableFuture<String> out = readInBackground(process.getInputStream());
+        CompletableFuture<String> err = readInBackground(process.getErrorStream());
         boolean ended = false;
         try {
             ended = process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
@@ -81,22 +84,19 @@ final class OwnIpmitool implements Ipmitool {
     }
 
     /** Read on a thread of its own: a full pipe would stop the program. */
-    private static CompletableFuture<String> text(InputStream stream) {
-        CompletableFuture<String> text = new CompletableFuture<>();
-        Thread reader = new Thread(
-                () -> {
-                    try (stream) {
-                        String kept = new String(stream.readNBytes(MOST_BYTES), StandardCharsets.UTF_8);
-                        stream.transferTo(OutputStream.nullOutputStream());
-                        text.complete(kept);
-                    } catch (IOException e) {
-                        text.complete("");
-                    }
-                },
-                "quiesce-ipmitool");
-        reader.setDaemon(true);
-        reader.start();
-        return text;
+    private static CompletableFuture<String> readInBackground(InputStream stream) {
+        return CompletableFuture.supplyAsync(
+                () -> text(stream), task -> READERS.newThread(task).start());
+    }
+
+    private static String text(InputStream stream) {
+        try (stream) {
+            String text = new String(stream.readNBytes(MOST_BYTES), StandardCharsets.UTF_8);
+            stream.transferTo(OutputStream.nullOutputStream());
+            return text;
+        } catch (IOException e) {
+            return "";
+        }
     }
 
     /** Waits only briefly for the output, because a background child may keep the stream open after the exit. */

@@ -22,9 +22,8 @@ import java.util.Optional;
 public final class Power {
 
     // ipmitool gives up on a controller that is not there after 20 s
-    private static final Duration READING = Duration.ofSeconds(30);
-    private static final Duration SWITCHING = Duration.ofSeconds(60);
-    private static final int LONGEST_SAYING = 200;
+    private static final Duration READ_DEADLINE = Duration.ofSeconds(30);
+    private static final Duration SWITCH_DEADLINE = Duration.ofSeconds(60);
 
     private final CommandRunner runner;
 
@@ -34,7 +33,7 @@ public final class Power {
 
     /** Reads a node's power state. Returns {@link PowerState.Unknown} on any failure, or without a readable control. */
     public PowerState read(Target target) {
-        return state(run(target, PowerRequest.STATE, READING));
+        return state(run(target, PowerRequest.STATE, READ_DEADLINE));
     }
 
     /**
@@ -42,24 +41,24 @@ public final class Power {
      * control reports no UUID or a placeholder.
      */
     public Optional<SystemUuid> uuid(Target target) {
-        CommandResult result = run(target, PowerRequest.UUID, READING);
+        CommandResult result = run(target, PowerRequest.UUID, READ_DEADLINE);
         return result instanceof Exited exited && exited.ok()
                 ? SystemUuid.in(exited.out().text())
                 : Optional.empty();
     }
 
     public Switched on(Target target) {
-        return switched(run(target, PowerRequest.ON, SWITCHING));
+        return switched(run(target, PowerRequest.ON, SWITCH_DEADLINE));
     }
 
     /** Asks the node's operating system to shut down. The node stays on until it complies, which it may never do. */
     public Switched askOff(Target target) {
-        return switched(run(target, PowerRequest.SOFT_OFF, SWITCHING));
+        return switched(run(target, PowerRequest.SOFT_OFF, SWITCH_DEADLINE));
     }
 
     /** Cuts a node's power, so unwritten data is lost. Needs a person's decision; never use it as a fallback. */
     public Switched forceOff(Target target) {
-        return switched(run(target, PowerRequest.FORCE_OFF, SWITCHING));
+        return switched(run(target, PowerRequest.FORCE_OFF, SWITCH_DEADLINE));
     }
 
     private CommandResult run(Target target, PowerRequest request, Duration limit) {
@@ -69,12 +68,10 @@ public final class Power {
     static PowerState state(CommandResult result) {
         if (result instanceof Exited exited && exited.ok()) {
             Optional<PowerState> state = Word.in(exited.out()).flatMap(Word::state);
-            return state.orElseGet(() -> new PowerState.Unknown("the power control said '%s', expected %s"
-                    .formatted(
-                            Shown.of(exited.out().text(), LONGEST_SAYING),
-                            Word.listed(Word.ON, Word.OFF, Word.POWERING_ON, Word.POWERING_OFF))));
+            return state.orElseGet(() -> new PowerState.Unknown(
+                    unexpectedAnswer(exited, Word.ON, Word.OFF, Word.POWERING_ON, Word.POWERING_OFF)));
         }
-        return new PowerState.Unknown(why(result), NotDone.isLoginRefused(result));
+        return new PowerState.Unknown(reason(result), NotDone.isLoginRefused(result));
     }
 
     static Switched switched(CommandResult result) {
@@ -84,18 +81,22 @@ public final class Power {
                     .isPresent();
             return taken
                     ? new Switched.Accepted()
-                    : new Switched.Unclear("the power control said '%s', expected %s"
-                            .formatted(
-                                    Shown.of(exited.out().text(), LONGEST_SAYING),
-                                    Word.listed(Word.ACCEPTED, Word.SENT)));
+                    : new Switched.Unclear(unexpectedAnswer(exited, Word.ACCEPTED, Word.SENT));
         }
         if (result instanceof Exited) {
-            return new Switched.Refused(why(result));
+            return new Switched.Refused(reason(result));
         }
-        return result instanceof NotStarted ? new Switched.NotSent(why(result)) : new Switched.Unclear(why(result));
+        return result instanceof NotStarted
+                ? new Switched.NotSent(reason(result))
+                : new Switched.Unclear(reason(result));
     }
 
-    private static String why(CommandResult result) {
+    private static String unexpectedAnswer(Exited exited, Word... expected) {
+        return "the power control said '%s', expected %s"
+                .formatted(Shown.of(exited.out().text()), Word.listed(expected));
+    }
+
+    private static String reason(CommandResult result) {
         if (result instanceof NotStarted notStarted) {
             return notStarted.why();
         }
@@ -103,13 +104,13 @@ public final class Power {
             return lost.why();
         }
         if (result instanceof TimedOut timedOut) {
-            return said(timedOut.err(), "no answer within " + timedOut.after().toSeconds() + " s");
+            return textOr(timedOut.err(), "no answer within " + timedOut.after().toSeconds() + " s");
         }
         Exited exited = (Exited) result;
-        return said(exited.err(), "exit code " + exited.code());
+        return textOr(exited.err(), "exit code " + exited.code());
     }
 
-    private static String said(Output err, String otherwise) {
+    private static String textOr(Output err, String otherwise) {
         return err.text().isBlank() ? otherwise : err.text().strip();
     }
 }

@@ -1,8 +1,5 @@
 package io.quiesce.power;
 
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.PowerControl.Ipmi;
@@ -46,27 +43,11 @@ public final class PowerControls {
         this(environment, hosts, CONNECT, REQUEST, IPMITOOL, mayAct);
     }
 
-    /** For an engine that may always act, because no other engine takes over its work. */
-    public PowerControls(Map<String, String> environment, ManagementHosts hosts) {
-        this(environment, hosts, () -> true);
-    }
-
-    /** For use without management hosts. Requests that need one fail as unreachable. */
-    public PowerControls(Map<String, String> environment) {
-        this(environment, CONNECT, REQUEST);
-    }
-
     /**
-     * Like {@link #PowerControls(Map)}, with other timeouts.
-     *
      * @param connect the timeout for connecting
      * @param request the timeout for one query, from connecting to the last byte of the response
+     * @param ipmitool the name or path of the program on this host
      */
-    PowerControls(Map<String, String> environment, Duration connect, Duration request) {
-        this(environment, PowerControls::unreached, connect, request, IPMITOOL, () -> true);
-    }
-
-    /** @param ipmitool the name or path of the program on this host */
     PowerControls(
             Map<String, String> environment,
             ManagementHosts hosts,
@@ -80,11 +61,6 @@ public final class PowerControls {
         this.request = request;
         this.ipmitool = ipmitool;
         this.mayAct = mayAct;
-    }
-
-    private static CommandResult unreached(SshAccess.Jump host, SshAccess like, Command command) {
-        return NotDone.notSent(Reason.UNREACHABLE, "no way to the management host " + host.host() + " is known here")
-                .result();
     }
 
     Control control(Node node) {

@@ -36,6 +36,8 @@ enum PowerRequest {
     }
 
     static Optional<PowerRequest> of(String line) {
-        return Arrays.stream(values()).filter(r -> r.line().equals(line)).findFirst();
+        return Arrays.stream(values())
+                .filter(request -> request.line().equals(line))
+                .findFirst();
     }
 }

@@ -9,6 +9,7 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -40,13 +41,7 @@ public final class PoweredRunner implements CommandRunner {
         if (command.kind() != Command.Kind.POWER) {
             return shells.run(target, command);
         }
-        PowerRequest request = PowerRequest.of(command.line())
-                .orElseThrow(() -> new IllegalArgumentException("a power control was asked for '%s', expected one of %s"
-                        .formatted(
-                                command.line(),
-                                Arrays.stream(PowerRequest.values())
-                                        .map(PowerRequest::line)
-                                        .toList())));
+        PowerRequest request = PowerRequest.of(command.line()).orElseThrow(() -> unknownRequest(command));
         Optional<Node> node = inventory.cluster(target.cluster()).flatMap(cluster -> cluster.node(target.node()));
         if (node.isEmpty()) {
             return NotStarted.noSuchNode(target);
@@ -58,6 +53,13 @@ public final class PoweredRunner implements CommandRunner {
                     .result();
         }
         return control.ask(request, command.id(), command.deadline());
+    }
+
+    private static IllegalArgumentException unknownRequest(Command command) {
+        List<String> lines =
+                Arrays.stream(PowerRequest.values()).map(PowerRequest::line).toList();
+        return new IllegalArgumentException(
+                "a power control was asked for '%s', expected one of %s".formatted(command.line(), lines));
     }
 
     /** Concerns only shell commands, because a power control stores no results. */

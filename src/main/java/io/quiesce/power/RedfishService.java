@@ -1,11 +1,10 @@
 package io.quiesce.power;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.quiesce.inventory.PowerControl.Redfish;
 import io.quiesce.inventory.RedfishLogin;
+import io.quiesce.json.Json;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RedfishService implements AutoCloseable {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String SERVICE = "/redfish/v1/";
 
     /** The schema's path for sessions. It is used unless the controller's service root names another. */
@@ -37,7 +35,7 @@ final class RedfishService implements AutoCloseable {
     private static final int FORBIDDEN = 403;
 
     /** Redirects that ask the client to repeat the request elsewhere. The controller has not executed it. */
-    private static final Set<Integer> ELSEWHERE = Set.of(307, 308);
+    private static final Set<Integer> REDIRECTS = Set.of(307, 308);
 
     private static final int UNAVAILABLE = 503;
 
@@ -51,8 +49,8 @@ final class RedfishService implements AutoCloseable {
     private final Duration timeout;
     private @Nullable Session session;
 
-    /** An open session. The token is as secret as the password; {@code place} is the logout URI, if one was given. */
-    private record Session(Secret token, Optional<URI> place) {}
+    /** An open session. The token is as secret as the password. */
+    private record Session(Secret token, Optional<URI> logout) {}
 
     /**
      * @param timeout the timeout for one query
@@ -72,7 +70,7 @@ final class RedfishService implements AutoCloseable {
         URI uri = uri(root + path);
         HttpResponse<String> response = wire.send(authorized(uri).GET().build(), timeout);
         if (response.statusCode() / 100 == 3) {
-            response = wire.send(authorized(elsewhere(uri, response)).GET().build(), timeout);
+            response = wire.send(authorized(redirectTarget(uri, response)).GET().build(), timeout);
         }
         return read(path, response);
     }
@@ -84,7 +82,8 @@ final class RedfishService implements AutoCloseable {
      * @param path encoded, beginning with a slash
      */
     void act(String path, JsonNode body) throws NotDone {
-        HttpResponse<String> response = wire.send(json(authorized(uri(root + path)), body.toString()), wire.left());
+        HttpResponse<String> response =
+                wire.send(jsonPost(authorized(uri(root + path)), body.toString()), wire.timeLeft());
         int status = response.statusCode();
         if (status / 100 == 2) {
             return;
@@ -92,8 +91,8 @@ final class RedfishService implements AutoCloseable {
         if (status == UNAUTHORIZED) {
             throw loginRefused(response);
         }
-        boolean certainlyNot = status / 100 == 4 || status == UNAVAILABLE || ELSEWHERE.contains(status);
-        String what = "%s answered %d to %s%s".formatted(this, status, path, error(response.body()));
+        boolean certainlyNot = status / 100 == 4 || status == UNAVAILABLE || REDIRECTS.contains(status);
+        String what = "%s answered %d to %s%s".formatted(this, status, path, errorDetail(response.body()));
         throw certainlyNot ? NotDone.refused(what) : NotDone.unclear(what);
     }
 
@@ -101,34 +100,34 @@ final class RedfishService implements AutoCloseable {
         if (control.login() == RedfishLogin.BASIC) {
             Secret credentials = password.basicCredentials(control.user());
             wire.hide(credentials);
-            return plain(uri).header("Authorization", "Basic " + credentials.revealed());
+            return anonymous(uri).header("Authorization", "Basic " + credentials.revealed());
         }
         Session open = session;
         if (open == null) {
             open = logIn();
             session = open;
         }
-        return plain(uri).header("X-Auth-Token", open.token().revealed());
+        return anonymous(uri).header("X-Auth-Token", open.token().revealed());
     }
 
-    private static HttpRequest.Builder plain(URI uri) {
+    private static HttpRequest.Builder anonymous(URI uri) {
         return HttpRequest.newBuilder(uri).header("Accept", "application/json").header("OData-Version", "4.0");
     }
 
-    private static HttpRequest json(HttpRequest.Builder builder, String body) {
+    private static HttpRequest jsonPost(HttpRequest.Builder builder, String body) {
         return builder.header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body))
                 .build();
     }
 
     private Session logIn() throws NotDone {
-        String sessions = sessions();
+        String sessions = sessionsPath();
         URI uri = uri(root + sessions);
         String body = password.sessionRequest(control.user());
-        HttpResponse<String> response = wire.send(json(plain(uri), body), timeout);
-        if (ELSEWHERE.contains(response.statusCode())) {
-            uri = elsewhere(uri, response);
-            response = wire.send(json(plain(uri), body), timeout);
+        HttpResponse<String> response = wire.send(jsonPost(anonymous(uri), body), timeout);
+        if (REDIRECTS.contains(response.statusCode())) {
+            uri = redirectTarget(uri, response);
+            response = wire.send(jsonPost(anonymous(uri), body), timeout);
         }
         int status = response.statusCode();
         if (status == UNAUTHORIZED || status == FORBIDDEN) {
@@ -136,13 +135,13 @@ final class RedfishService implements AutoCloseable {
         }
         if (status / 100 != 2) {
             throw NotDone.refused("%s opened no session: it answered %d to %s%s"
-                    .formatted(this, status, sessions, error(response.body())));
+                    .formatted(this, status, sessions, errorDetail(response.body())));
         }
         String token = response.headers().firstValue("X-Auth-Token").orElse("");
         if (token.isEmpty()) {
             throw NotDone.refused("%s opened a session and gave no token for it".formatted(this));
         }
-        Session opened = new Session(Secret.token(token), place(uri, response));
+        Session opened = new Session(Secret.token(token), logoutUri(uri, response));
         wire.hide(opened.token());
         return opened;
     }
@@ -151,17 +150,14 @@ final class RedfishService implements AutoCloseable {
      * Reads the path for sessions from the service root, which needs no login (DSP0266, "Session login"). iDRAC 7 and 8
      * use a different path from other controllers.
      */
-    private String sessions() throws NotDone {
+    private String sessionsPath() throws NotDone {
         HttpResponse<String> response =
-                wire.send(plain(uri(root + SERVICE)).GET().build(), timeout);
-        String said = response.statusCode() == 200
-                ? tree(response.body())
-                        .path("Links")
-                        .path("Sessions")
-                        .path("@odata.id")
-                        .asText("")
-                : "";
-        return isWithin(said) ? said.replaceFirst("/+$", "") : SESSIONS;
+                wire.send(anonymous(uri(root + SERVICE)).GET().build(), timeout);
+        if (response.statusCode() != 200) {
+            return SESSIONS;
+        }
+        String link = tree(response.body()).at("/Links/Sessions/@odata.id").asText("");
+        return isWithin(link) ? link.replaceFirst("/+$", "") : SESSIONS;
     }
 
     /** Whether a link leads to a resource of the same service. */
@@ -170,19 +166,19 @@ final class RedfishService implements AutoCloseable {
     }
 
     /** Returns the logout URI. It must be a session of the same controller, because the token is sent there. */
-    private static Optional<URI> place(URI sessions, HttpResponse<String> response) {
+    private static Optional<URI> logoutUri(URI sessions, HttpResponse<String> response) {
         String below = sessions.getRawPath().replaceFirst("/+$", "") + "/";
         return Stream.concat(
                         response.headers().firstValue("Location").stream(),
                         Stream.of(tree(response.body()).path("@odata.id").asText("")))
-                .flatMap(said -> resolved(sessions, said).stream())
-                .filter(to -> isSamePlace(sessions, to) && to.getRawPath().startsWith(below))
+                .flatMap(link -> resolved(sessions, link).stream())
+                .filter(to -> isSameOrigin(sessions, to) && to.getRawPath().startsWith(below))
                 .findFirst();
     }
 
-    private static Optional<URI> resolved(URI uri, String said) {
+    private static Optional<URI> resolved(URI uri, String link) {
         try {
-            return Optional.of(uri.resolve(new URI(said)));
+            return Optional.of(uri.resolve(new URI(link)));
         } catch (URISyntaxException e) {
             return Optional.empty();
         }
@@ -192,9 +188,9 @@ final class RedfishService implements AutoCloseable {
     @Override
     public void close() {
         Session open = session;
-        if (open != null && open.place().isPresent()) {
+        if (open != null && open.logout().isPresent()) {
             session = null;
-            HttpRequest logout = plain(open.place().get())
+            HttpRequest logout = anonymous(open.logout().get())
                     .header("X-Auth-Token", open.token().revealed())
                     .timeout(LOGOUT)
                     .DELETE()
@@ -207,28 +203,29 @@ final class RedfishService implements AutoCloseable {
         try {
             return new URI(text);
         } catch (URISyntaxException e) {
-            throw NotDone.refused("%s has no such address: '%s'".formatted(this, wire.shown(text)));
+            throw NotDone.refused("%s has no such address: '%s'".formatted(this, wire.excerpt(text)));
         }
     }
 
     /** Allows a redirect within the controller only, to protect the password. Some redirect to add a trailing slash. */
-    private URI elsewhere(URI uri, HttpResponse<String> response) throws NotDone {
+    private URI redirectTarget(URI uri, HttpResponse<String> response) throws NotDone {
         String location = response.headers().firstValue("Location").orElse("");
-        Optional<URI> same = Optional.of(uri.resolve(uri(location)))
-                .filter(to -> !location.isEmpty())
-                .filter(to -> isSamePlace(uri, to));
-        return same.orElseThrow(() -> NotDone.refused("%s answered %d and leads to '%s', where no password is sent"
-                .formatted(this, response.statusCode(), wire.shown(location))));
+        URI target = uri.resolve(uri(location));
+        if (location.isEmpty() || !isSameOrigin(uri, target)) {
+            throw NotDone.refused("%s answered %d and leads to '%s', where no password is sent"
+                    .formatted(this, response.statusCode(), wire.excerpt(location)));
+        }
+        return target;
     }
 
-    private static boolean isSamePlace(URI uri, URI to) {
+    private static boolean isSameOrigin(URI uri, URI to) {
         return String.valueOf(to.getScheme()).equalsIgnoreCase(uri.getScheme())
                 && String.valueOf(to.getRawAuthority()).equalsIgnoreCase(uri.getRawAuthority());
     }
 
-    /** Prepares the controller's text for a message, see {@link RedfishWire#shown}. */
-    String shown(String text) {
-        return wire.shown(text);
+    /** Prepares the controller's text for a message, see {@link RedfishWire#excerpt}. */
+    String excerpt(String text) {
+        return wire.excerpt(text);
     }
 
     private JsonNode read(String path, HttpResponse<String> response) throws NotDone {
@@ -237,14 +234,14 @@ final class RedfishService implements AutoCloseable {
             throw loginRefused(response);
         }
         if (status != 200) {
-            throw NotDone.refused("%s answered %d to %s%s".formatted(this, status, path, error(response.body())));
+            throw NotDone.refused("%s answered %d to %s%s".formatted(this, status, path, errorDetail(response.body())));
         }
         JsonNode resource = tree(response.body());
         if (resource.isObject()) {
             return resource;
         }
         throw NotDone.refused("%s answered %s with something else than a Redfish resource: '%s'"
-                .formatted(this, path, wire.shown(response.body())));
+                .formatted(this, path, wire.excerpt(response.body())));
     }
 
     /** Quotes the controller's message: a valid login may still lack a privilege, a licence or a password change. */
@@ -253,14 +250,14 @@ final class RedfishService implements AutoCloseable {
                 ? "%s forbids this to '%s' (%d)%s"
                 : "%s refused the login of '%s' (%d)%s";
         return NotDone.loginRefused(
-                what.formatted(this, control.user(), response.statusCode(), error(response.body())));
+                what.formatted(this, control.user(), response.statusCode(), errorDetail(response.body())));
     }
 
     /** Extracts the error message from a Redfish error body or an HTML page. */
-    private String error(String body) {
+    private String errorDetail(String body) {
         JsonNode answer = tree(body);
-        String said = answer.isContainerNode() ? messages(answer) : text(body);
-        return said.isBlank() ? "" : ": " + wire.shown(said);
+        String message = answer.isContainerNode() ? messages(answer) : text(body);
+        return message.isBlank() ? "" : ": " + wire.excerpt(message);
     }
 
     private static String messages(JsonNode answer) {
@@ -283,11 +280,7 @@ final class RedfishService implements AutoCloseable {
 
     /** Returns a missing node for invalid JSON. Callers show the body, which helps more than the parser's error. */
     private static JsonNode tree(String text) {
-        try {
-            return JSON.readTree(text);
-        } catch (JsonProcessingException e) {
-            return MissingNode.getInstance();
-        }
+        return Json.parse(text).orElse(MissingNode.getInstance());
     }
 
     /** Names the controller in messages for the operator. */

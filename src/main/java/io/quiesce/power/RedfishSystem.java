@@ -1,12 +1,12 @@
 package io.quiesce.power;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
 import io.quiesce.command.Sends;
 import io.quiesce.inventory.PowerControl.Redfish;
+import io.quiesce.json.Json;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
@@ -58,11 +58,11 @@ final class RedfishSystem implements Control {
                 if (!request.isRead()) {
                     return act(service, request);
                 }
-                JsonNode system = service.get(path(service));
+                JsonNode system = service.get(systemPath(service));
                 return request == PowerRequest.STATE
                         ? state(service, system).answer()
                         : new Exited(
-                                0, Output.of(service.shown(system.path("UUID").asText("")) + "\n"), Output.EMPTY);
+                                0, Output.of(service.excerpt(system.path("UUID").asText("")) + "\n"), Output.EMPTY);
             }
         } catch (NotDone e) {
             return e.result();
@@ -71,11 +71,11 @@ final class RedfishSystem implements Control {
 
     private CommandResult act(RedfishService service, PowerRequest request) throws NotDone {
         String type = resetType(request);
-        String target = target(service, type);
+        String target = resetPath(service, type);
         if (!mayAct.getAsBoolean()) {
             throw NotDone.overtaken();
         }
-        service.act(target, JsonNodeFactory.instance.objectNode().put("ResetType", type));
+        service.act(target, Json.object().put("ResetType", type));
         return Word.ACCEPTED.answer();
     }
 
@@ -92,16 +92,16 @@ final class RedfishSystem implements Control {
      * Returns the path of the reset action, or throws if the system does not allow this type. Just trying the type
      * would prove nothing: the emulator of openstack/sushy-tools answers 204 to every type.
      */
-    private String target(RedfishService service, String type) throws NotDone {
+    private String resetPath(RedfishService service, String type) throws NotDone {
         try {
-            String path = path(service);
+            String path = systemPath(service);
             JsonNode reset = service.get(path).path("Actions").path("#ComputerSystem.Reset");
-            List<String> allowed = allowed(service, reset);
+            List<String> allowed = allowedResetTypes(service, reset);
             if (!allowed.isEmpty() && !allowed.contains(type)) {
                 throw NotDone.refused("%s does not know the reset '%s' for this system; it allows %s"
-                        .formatted(service, type, service.shown(String.join(", ", allowed))));
+                        .formatted(service, type, service.excerpt(String.join(", ", allowed))));
             }
-            return below(service, path, reset.path("target").asText(""));
+            return requireBelow(service, path, reset.path("target").asText(""));
         } catch (NotDone e) {
             throw e.beforeTheAct();
         }
@@ -111,11 +111,11 @@ final class RedfishSystem implements Control {
      * Returns the allowed reset types; empty if the controller lists none. They are listed in the action itself or, on
      * OpenBMC, AMI, Cray and Supermicro, in a separate resource (DSP0266, "Action info annotation").
      */
-    private static List<String> allowed(RedfishService service, JsonNode reset) throws NotDone {
-        List<String> beside = texts(reset.path("ResetType@Redfish.AllowableValues"));
+    private static List<String> allowedResetTypes(RedfishService service, JsonNode reset) throws NotDone {
+        List<String> inAction = texts(reset.path("ResetType@Redfish.AllowableValues"));
         String info = reset.path("@Redfish.ActionInfo").asText("");
-        if (!beside.isEmpty() || !RedfishService.isWithin(info)) {
-            return beside;
+        if (!inAction.isEmpty() || !RedfishService.isWithin(info)) {
+            return inAction;
         }
         for (JsonNode parameter : service.get(info).path("Parameters")) {
             if (parameter.path("Name").asText().equals("ResetType")) {
@@ -132,7 +132,7 @@ final class RedfishSystem implements Control {
     }
 
     /** Requires the action's path to lie below the system's path, so that no other system is reset. */
-    private static String below(RedfishService service, String system, String target) throws NotDone {
+    private static String requireBelow(RedfishService service, String system, String target) throws NotDone {
         String expected = system.replaceFirst("/+$", "") + "/";
         if (target.startsWith(expected) && !target.contains("..")) {
             return target;
@@ -141,10 +141,10 @@ final class RedfishSystem implements Control {
                 target.isEmpty()
                         ? "%s offers no reset of this system".formatted(service)
                         : "%s says that the reset of this system is at '%s', expected a path below %s"
-                                .formatted(service, service.shown(target), expected));
+                                .formatted(service, service.excerpt(target), expected));
     }
 
-    private String path(RedfishService service) throws NotDone {
+    private String systemPath(RedfishService service) throws NotDone {
         Optional<String> system = control.system();
         if (system.isPresent()) {
             return SYSTEMS + "/"
@@ -157,7 +157,7 @@ final class RedfishSystem implements Control {
             paths.add(member.path("@odata.id").asText());
         }
         if (paths.size() == 1 && !collection.has("Members@odata.nextLink")) {
-            return inSystems(service, paths.get(0));
+            return requireInSystems(service, paths.get(0));
         }
         if (!members.isArray() || paths.isEmpty()) {
             throw NotDone.refused("%s names no system".formatted(service));
@@ -165,18 +165,18 @@ final class RedfishSystem implements Control {
         throw NotDone.refused("%s has several systems (%s%s); the inventory must say which one is meant"
                 .formatted(
                         service,
-                        service.shown(String.join(
+                        service.excerpt(String.join(
                                 ", ", paths.stream().map(RedfishSystem::id).toList())),
                         collection.has("Members@odata.nextLink") ? ", …" : ""));
     }
 
     /** Requires the link to lead to a system of this controller, because the response from there is trusted. */
-    private static String inSystems(RedfishService service, String path) throws NotDone {
+    private static String requireInSystems(RedfishService service, String path) throws NotDone {
         if (path.startsWith(SYSTEMS + "/") && !path.contains("..")) {
             return path;
         }
         throw NotDone.refused("the only system is said to be at '%s', expected a path below %s"
-                .formatted(service.shown(path), SYSTEMS));
+                .formatted(service.excerpt(path), SYSTEMS));
     }
 
     private static String id(String path) {
@@ -197,7 +197,7 @@ final class RedfishSystem implements Control {
                         value.isMissingNode() || value.isNull()
                                 ? "%s says nothing about the power state of this system".formatted(service)
                                 : "%s says the power state is '%s', expected On, Off, PoweringOn or PoweringOff"
-                                        .formatted(service, service.shown(value.asText())));
+                                        .formatted(service, service.excerpt(value.asText())));
         };
     }
 }

@@ -29,7 +29,6 @@ import javax.net.ssl.SSLHandshakeException;
 final class RedfishWire {
 
     private static final int MOST_BYTES = 1 << 20;
-    private static final int LONGEST_SAYING = 200;
 
     private final URI controller;
     private final HttpClient client;
@@ -44,22 +43,22 @@ final class RedfishWire {
         this.limit = limit;
     }
 
-    /** Registers a secret for {@link #shown} to hide. */
+    /** Registers a secret for {@link #excerpt} to hide. */
     void hide(Secret secret) {
         secrets.add(secret);
     }
 
     /** Shortens the controller's text for a message. Hides secrets, because the controller may echo them. */
-    String shown(String text) {
+    String excerpt(String text) {
         String plain = text;
         for (Secret secret : secrets) {
             plain = secret.hiddenIn(plain);
         }
-        return Shown.of(plain, LONGEST_SAYING);
+        return Shown.of(plain);
     }
 
     /** How much of the time for all requests is left; zero or less when it is over. */
-    Duration left() {
+    Duration timeLeft() {
         return limit.minusNanos(System.nanoTime() - begin);
     }
 
@@ -68,7 +67,7 @@ final class RedfishWire {
         if (Thread.currentThread().isInterrupted()) {
             throw NotDone.notSent(Reason.CANCELLED, "%s was not asked: the run was told to stop".formatted(this));
         }
-        Duration wait = left().compareTo(atMost) < 0 ? left() : atMost;
+        Duration wait = timeLeft().compareTo(atMost) < 0 ? timeLeft() : atMost;
         if (wait.isNegative() || wait.isZero()) {
             throw NotDone.notSent(
                     Reason.UNREACHABLE,
@@ -127,13 +126,14 @@ final class RedfishWire {
         }
         Optional<CertificateException> untrusted = cause(failure, CertificateException.class);
         if (untrusted.isPresent()) {
-            return NotDone.refused("the certificate of %s is not trusted: %s".formatted(this, said(untrusted.get())));
+            return NotDone.refused(
+                    "the certificate of %s is not trusted: %s".formatted(this, message(untrusted.get())));
         }
         if (failure instanceof SSLException) {
-            String why = "there is no secure connection to %s: %s".formatted(this, said(failure));
+            String why = "there is no secure connection to %s: %s".formatted(this, message(failure));
             return failure instanceof SSLHandshakeException ? NotDone.refused(why) : NotDone.unclear(why);
         }
-        return NotDone.unclear("%s did not answer: %s".formatted(this, said(failure)));
+        return NotDone.unclear("%s did not answer: %s".formatted(this, message(failure)));
     }
 
     private static <T extends Throwable> Optional<T> cause(Throwable failure, Class<T> type) {
@@ -145,9 +145,9 @@ final class RedfishWire {
         return Optional.empty();
     }
 
-    private String said(Throwable failure) {
+    private String message(Throwable failure) {
         String message = failure.getMessage();
-        return message == null || message.isBlank() ? failure.getClass().getSimpleName() : shown(message);
+        return message == null || message.isBlank() ? failure.getClass().getSimpleName() : excerpt(message);
     }
 
     /** Names the controller in messages for the operator. */

@@ -1,10 +1,10 @@
 package io.quiesce.power;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SecretSource.SecretFile;
 import io.quiesce.inventory.SecretSource.SecretVariable;
+import io.quiesce.json.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +13,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
-import java.util.Optional;
 
 /** A password from the file or environment variable that the inventory names. Prints as {@code ****}. */
 final class Secret {
@@ -26,10 +25,12 @@ final class Secret {
 
     static Secret read(SecretSource source, Map<String, String> environment) throws NotDone {
         if (source instanceof SecretVariable variable) {
-            return new Secret(Optional.ofNullable(environment.get(variable.name()))
-                    .filter(value -> !value.isEmpty())
-                    .orElseThrow(() -> none("the variable %s, which should hold the password, is not set or is empty"
-                            .formatted(variable.name()))));
+            String value = environment.get(variable.name());
+            if (value == null || value.isEmpty()) {
+                throw noPassword("the variable %s, which should hold the password, is not set or is empty"
+                        .formatted(variable.name()));
+            }
+            return new Secret(value);
         }
         return new Secret(firstLine(((SecretFile) source).file()));
     }
@@ -40,7 +41,7 @@ final class Secret {
     }
 
     /** Treats a missing password as a refused login: no request is sent, and a retry would not help. */
-    private static NotDone none(String why) {
+    private static NotDone noPassword(String why) {
         return NotDone.notSent(Reason.LOGIN_REFUSED, why);
     }
 
@@ -48,17 +49,17 @@ final class Secret {
         try (BufferedReader lines = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
             String line = lines.readLine();
             if (line == null || line.isEmpty()) {
-                throw none("the first line of the password file %s is empty".formatted(file));
+                throw noPassword("the first line of the password file %s is empty".formatted(file));
             }
             if (line.indexOf('\0') >= 0) {
                 // an environment variable cannot hold NUL, and Java's exception would show the password
-                throw none("the first line of the password file %s holds a NUL character".formatted(file));
+                throw noPassword("the first line of the password file %s holds a NUL character".formatted(file));
             }
             return line;
         } catch (NoSuchFileException e) {
-            throw none("the password file %s is not there".formatted(file));
+            throw noPassword("the password file %s is not there".formatted(file));
         } catch (IOException e) {
-            throw none("the password file %s cannot be read (%s)"
+            throw noPassword("the password file %s cannot be read (%s)"
                     .formatted(file, e.getClass().getSimpleName()));
         }
     }
@@ -71,11 +72,7 @@ final class Secret {
 
     /** Returns the JSON body that opens a session (DSP0266, "Session login"). */
     String sessionRequest(String user) {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("UserName", user)
-                .put("Password", value)
-                .toString();
+        return Json.object().put("UserName", user).put("Password", value).toString();
     }
 
     /** Returns the clear text, for authentication only. Never put it into a message or a log. */

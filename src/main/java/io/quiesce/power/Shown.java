@@ -3,11 +3,12 @@ package io.quiesce.power;
 /** Formats a controller's output for a one-line message. */
 final class Shown {
 
+    private static final int LONGEST = 200;
+
     private Shown() {}
 
-    /** Joins the text into one line and cuts it after {@code longest} characters. */
-    static String of(String text, int longest) {
+    static String of(String text) {
         String line = text.strip().replaceAll("[\\p{Cntrl}\\s]+", " ");
-        return line.length() <= longest ? line : line.substring(0, longest) + "…";
+        return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "…";
     }
 }

@@ -25,10 +25,10 @@ import java.util.stream.Stream;
  */
 public record SystemUuid(String text) {
 
-    private static final Pattern SPELLED = Pattern.compile(
+    private static final Pattern UUID = Pattern.compile(
             "(?i)(?<![0-9a-f-])[0-9a-f]{8}(-?)[0-9a-f]{4}\\1[0-9a-f]{4}\\1[0-9a-f]{4}\\1[0-9a-f]{12}(?![0-9a-f-])");
 
-    private static final int HALF = 16;
+    private static final int BYTES = 16;
 
     /**
      * Placeholder UUIDs that board makers leave on many machines. The last three are real UUIDs that were copied;
@@ -48,16 +48,16 @@ public record SystemUuid(String text) {
                     "890e2d14-cacd-45d1-ae66-bc80e8bfeb0f",
                     "8e275844-178f-44a8-aceb-a7d7e5178c63",
                     "dc698397-fa54-4cf2-82c8-b1b5307a6a7f")
-            .map(spelled -> first(spelled.replace("-", "")))
+            .map(spelled -> canonical(spelled.replace("-", "")))
             .collect(Collectors.toUnmodifiableSet());
 
     public SystemUuid {
-        text = first(text);
+        text = canonical(text);
     }
 
     /** The first UUID in a text; empty where there is none, or one that many machines share. */
     public static Optional<SystemUuid> in(String text) {
-        Matcher spelled = SPELLED.matcher(text);
+        Matcher spelled = UUID.matcher(text);
         return spelled.find()
                 ? Optional.of(new SystemUuid(spelled.group().replace("-", "").toLowerCase(Locale.ROOT)))
                         .filter(uuid -> !uuid.isPlaceholder())
@@ -67,17 +67,17 @@ public record SystemUuid(String text) {
     /** One repeated byte is a placeholder too. In DSP0134, all zeros mean "not present" and all ones "not set". */
     private boolean isPlaceholder() {
         String pair = text.substring(0, 2);
-        return text.equals(pair.repeat(HALF)) || PLACEHOLDERS.contains(text);
+        return text.equals(pair.repeat(BYTES)) || PLACEHOLDERS.contains(text);
     }
 
-    private static String first(String digits) {
+    private static String canonical(String digits) {
         TreeSet<String> spellings = new TreeSet<>();
-        Deque<String> left = new ArrayDeque<>(Set.of(digits));
-        while (!left.isEmpty()) {
-            String spelling = left.pop();
+        Deque<String> untried = new ArrayDeque<>(Set.of(digits));
+        while (!untried.isEmpty()) {
+            String spelling = untried.pop();
             if (spellings.add(spelling)) {
-                left.push(reversed(spelling));
-                left.push(reversed(spelling.substring(0, 8))
+                untried.push(reversed(spelling));
+                untried.push(reversed(spelling.substring(0, 8))
                         + reversed(spelling.substring(8, 12))
                         + reversed(spelling.substring(12, 16))
                         + spelling.substring(16));

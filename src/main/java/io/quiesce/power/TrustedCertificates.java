@@ -52,7 +52,7 @@ final class TrustedCertificates extends X509ExtendedTrustManager {
         if (chain.length > 0 && trusted.contains(chain[0])) {
             return;
         }
-        usual(trusted).checkServerTrusted(chain, authType, engine);
+        standardCheck(trusted).checkServerTrusted(chain, authType, engine);
     }
 
     private Collection<? extends Certificate> read() throws CertificateException {
@@ -68,7 +68,7 @@ final class TrustedCertificates extends X509ExtendedTrustManager {
         }
     }
 
-    private static X509ExtendedTrustManager usual(Collection<? extends Certificate> trusted)
+    private static X509ExtendedTrustManager standardCheck(Collection<? extends Certificate> trusted)
             throws CertificateException {
         try {
             KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());

@@ -30,8 +30,8 @@ enum Word {
     }
 
     static Optional<Word> in(Output out) {
-        String said = out.text().strip();
-        return Arrays.stream(values()).filter(word -> word.text.equals(said)).findFirst();
+        String answer = out.text().strip();
+        return Arrays.stream(values()).filter(word -> word.text.equals(answer)).findFirst();
     }
 
     /** Returns the power state that this word names; empty for the answer to an act. */

@@ -107,7 +107,7 @@ class CertificateTest {
             PoweredRunner runner = new PoweredRunner(
                     new ScriptedCommandRunner(),
                     Nodes.with(control(controller.url(), Optional.empty())),
-                    new PowerControls(Map.of("BMC", "s3cret")));
+                    Nodes.controls(Map.of("BMC", "s3cret")));
 
             assertThat(new Power(runner).forceOff(Nodes.N1))
                     .isInstanceOfSatisfying(
@@ -181,7 +181,7 @@ class CertificateTest {
     }
 
     private static Supplier<PowerState> reading(URI url, Optional<Path> certificate) {
-        return Nodes.reading(new PowerControls(Map.of("BMC", "s3cret")), control(url, certificate));
+        return Nodes.reading(Nodes.controls(Map.of("BMC", "s3cret")), control(url, certificate));
     }
 
     private static Redfish control(URI url, Optional<Path> certificate) {

@@ -66,6 +66,6 @@ class MagicPacketTest {
         return new Power(new PoweredRunner(
                 new ScriptedCommandRunner(),
                 Nodes.with(new WakeOnLan(MAC, broadcast, card.getLocalPort())),
-                new PowerControls(Map.of())));
+                Nodes.controls(Map.of())));
     }
 }

@@ -11,6 +11,7 @@ import io.quiesce.openvstorage.OpenVStorage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -40,5 +41,16 @@ final class Nodes {
     static Supplier<PowerState> reading(PowerControls controls, PowerControl control) {
         PoweredRunner runner = new PoweredRunner(new ScriptedCommandRunner(), with(control), controls);
         return () -> new Power(runner).read(N1);
+    }
+
+    static PowerControls controls(Map<String, String> environment) {
+        return controls(environment, Duration.ofSeconds(5), Duration.ofSeconds(10));
+    }
+
+    static PowerControls controls(Map<String, String> environment, Duration connect, Duration request) {
+        ManagementHosts unused = (host, like, command) -> {
+            throw new AssertionError("no test of these controls has a management host");
+        };
+        return new PowerControls(environment, unused, connect, request, "ipmitool", () -> true);
     }
 }

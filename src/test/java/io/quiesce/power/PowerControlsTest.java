@@ -312,7 +312,7 @@ class PowerControlsTest {
 
     private Optional<SystemUuid> uuid(String system) {
         writePassword();
-        PowerControls controls = new PowerControls(Map.of(), PLENTY, PLENTY);
+        PowerControls controls = Nodes.controls(Map.of(), PLENTY, PLENTY);
         return new Power(new PoweredRunner(new ScriptedCommandRunner(), Nodes.with(redfish(system)), controls))
                 .uuid(Nodes.N1);
     }
@@ -343,7 +343,7 @@ class PowerControlsTest {
     }
 
     private static Supplier<PowerState> reading(Redfish control, Map<String, String> environment, Duration limit) {
-        return Nodes.reading(new PowerControls(environment, PLENTY, limit), control);
+        return Nodes.reading(Nodes.controls(environment, PLENTY, limit), control);
     }
 
     private static String why(PowerState state) {

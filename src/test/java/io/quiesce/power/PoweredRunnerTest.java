@@ -38,7 +38,7 @@ final class PoweredRunnerTest extends CommandRunnerContract {
     private final CommandRunner runner = with(Optional.empty());
 
     private CommandRunner with(Optional<PowerControl> power) {
-        return new PoweredRunner(shells, Nodes.with(power), new PowerControls(Map.of()));
+        return new PoweredRunner(shells, Nodes.with(power), Nodes.controls(Map.of()));
     }
 
     @Override

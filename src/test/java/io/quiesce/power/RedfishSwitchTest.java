@@ -174,12 +174,7 @@ class RedfishSwitchTest {
     @Test
     void aWrongPasswordIsARefusal() {
         controller.takesResets("1");
-        Redfish wrong = new Redfish(
-                controller.url(),
-                "admin",
-                new SecretSource.SecretVariable("WRONG"),
-                Optional.of("1"),
-                Optional.empty());
+        Redfish wrong = withPasswordIn("WRONG", RedfishLogin.BASIC);
 
         assertThat(new Power(runner(wrong, PLENTY)).on(N1))
                 .isInstanceOfSatisfying(
@@ -189,8 +184,7 @@ class RedfishSwitchTest {
 
     @Test
     void aMissingPasswordIsNotTried() {
-        Redfish none = new Redfish(
-                controller.url(), "admin", new SecretSource.SecretVariable("NONE"), Optional.of("1"), Optional.empty());
+        Redfish none = withPasswordIn("NONE", RedfishLogin.BASIC);
 
         assertThat(runner(none, PLENTY).run(N1, on()))
                 .isInstanceOfSatisfying(
@@ -420,13 +414,7 @@ class RedfishSwitchTest {
 
         @Test
         void areRefusedForAWrongPassword() {
-            Redfish wrong = new Redfish(
-                    controller.url(),
-                    "admin",
-                    new SecretSource.SecretVariable("WRONG"),
-                    Optional.of("1"),
-                    Optional.empty(),
-                    RedfishLogin.SESSION);
+            Redfish wrong = withPasswordIn("WRONG", RedfishLogin.SESSION);
 
             assertThat(new Power(runner(wrong, PLENTY)).on(N1))
                     .isInstanceOfSatisfying(
@@ -534,6 +522,11 @@ class RedfishSwitchTest {
         return new PoweredRunner(
                 new ScriptedCommandRunner(),
                 Nodes.with(control),
-                new PowerControls(Map.of("BMC", "s3cret", "WRONG", "wr0ng"), question, question));
+                Nodes.controls(Map.of("BMC", "s3cret", "WRONG", "wr0ng"), question, question));
+    }
+
+    private Redfish withPasswordIn(String variable, RedfishLogin login) {
+        SecretSource password = new SecretSource.SecretVariable(variable);
+        return new Redfish(controller.url(), "admin", password, Optional.of("1"), Optional.empty(), login);
     }
 }

@@ -1,9 +1,6 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.openvstorage.VirtualMachines;
-import io.quiesce.steps.ApprovedPlan;
-import io.quiesce.steps.Skipped;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -21,26 +18,18 @@ import org.springframework.stereotype.Component;
 @Component
 final class AskVirtualMachinesToStop implements Step {
 
-    private final ApprovedPlan plans;
-    private final Skipped skipped;
-    private final FanOut fanOut;
+    private final MachinesOfPlan machines;
 
-    AskVirtualMachinesToStop(ApprovedPlan plans, Skipped skipped, FanOut fanOut) {
-        this.plans = plans;
-        this.skipped = skipped;
-        this.fanOut = fanOut;
+    AskVirtualMachinesToStop(MachinesOfPlan machines) {
+        this.machines = machines;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
-        VirtualMachines machines = new VirtualMachines(assignment.runner());
-        return OnMachines.act(
-                "Ask virtual machines to stop",
-                "The virtual machines of these nodes are not asked to stop.",
-                plans.of(assignment.rootId(), SurveyedPlan.class).plan(),
-                skipped.of(assignment.rootId()),
+        return machines.stop(
                 assignment,
-                fanOut,
-                machines::askToStop);
+                VirtualMachines::askToStop,
+                name(),
+                "The virtual machines of these nodes are not asked to stop.");
     }
 }

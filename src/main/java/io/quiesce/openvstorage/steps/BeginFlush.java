@@ -25,8 +25,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class BeginFlush implements Step {
 
-    static final String STEP = "Begin flush";
-
     private final FlushPhase phase;
     private final Records records;
     private final Transcript transcript;
@@ -41,15 +39,15 @@ final class BeginFlush implements Step {
     public Outcome run(Assignment assignment) {
         String rootId = assignment.rootId();
         if (isAnew(records.of(rootId), transcript.lastDecisions(rootId, 1))) {
-            Outcome removed = phase.run(assignment, STEP, Volumes::end, (ended, leftOut) -> Outcome.done());
+            Outcome removed = phase.run(assignment, name(), Volumes::end, (ended, leftOut) -> Outcome.done());
             if (!(removed instanceof Outcome.Done)) {
                 return removed;
             }
         }
         records.change(rootId, record -> record.withFlushed(true));
-        return phase.run(assignment, STEP, Volumes::begin, (begun, leftOut) -> {
+        return phase.run(assignment, name(), Volumes::begin, (begun, leftOut) -> {
             List<Volume> stuck = begun.stuck(leftOut);
-            return stuck.isEmpty() ? Outcome.done() : phase.stuck(assignment, STEP, begun, stuck);
+            return stuck.isEmpty() ? Outcome.done() : phase.stuck(assignment, name(), begun, stuck);
         });
     }
 

@@ -29,9 +29,7 @@ final class Brokers {
 
     /** Returns the brokers in the order in which the masters are switched on. */
     List<Broker> look(RestartPlan plan, String rootId, CommandRunner runner) {
-        List<Target> masters = expected(plan.masters(), skipped.of(rootId)).stream()
-                .map(node -> new Target(plan.cluster(), node))
-                .toList();
+        List<Target> masters = NodeTargets.of(plan.cluster(), expected(plan.masters(), skipped.of(rootId)));
         return List.copyOf(fanOut.over(masters, new BrokerLook(runner)::look).values());
     }
 
@@ -39,9 +37,9 @@ final class Brokers {
      * Whether any of these masters is configured to use a RabbitMQ on other machines. The configuration cannot be read
      * until Arakoon has a master.
      */
-    boolean areElsewhere(List<Broker> seen, CommandRunner runner) {
+    boolean areElsewhere(List<Broker> brokers, CommandRunner runner) {
         HealthLook look = new HealthLook(runner, clock);
-        return fanOut.over(seen.stream().map(Broker::node).toList(), look::facts).values().stream()
+        return fanOut.over(brokers.stream().map(Broker::node).toList(), look::facts).values().stream()
                 .flatMap(reading -> reading.asOptional().stream())
                 .anyMatch(node -> node.isMaster() && !node.hasBroker());
     }

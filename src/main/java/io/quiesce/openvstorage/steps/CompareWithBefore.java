@@ -3,7 +3,6 @@ package io.quiesce.openvstorage.steps;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.Node;
 import io.quiesce.openvstorage.Comparison;
 import io.quiesce.openvstorage.Comparison.Before;
 import io.quiesce.openvstorage.Comparison.Difference;
@@ -71,13 +70,13 @@ final class CompareWithBefore implements Step {
         RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
         ShutdownRecord record = plan.shutdown().isEmpty() ? ShutdownRecord.EMPTY : records.of(plan.shutdown());
         if (record.services().isEmpty()) {
-            return said(assignment, List.of(), DifferencesView.WITHOUT_RECORD);
+            return report(assignment, List.of(), DifferencesView.WITHOUT_RECORD);
         }
         NodesNow now = NodesNow.look(targets(plan, record), assignment.runner(), fanOut, clock);
         List<Difference> differences = Comparison.of(before(plan, record), now.facts(), now.machines());
         Optional<Instant> shutdown =
                 record.stopped().stream().map(ShutdownRecord.Stopped::at).min(Comparator.naturalOrder());
-        return said(assignment, differences, DifferencesView.of(differences, shutdown));
+        return report(assignment, differences, DifferencesView.of(differences, shutdown));
     }
 
     private static Before before(RestartPlan plan, ShutdownRecord record) {
@@ -96,14 +95,12 @@ final class CompareWithBefore implements Step {
         List.of(plan.backends(), plan.masters(), plan.extras(), plan.leftAlone())
                 .forEach(names::addAll);
         plan.machines().forEach(machine -> names.add(machine.node()));
-        return inventory.require(plan.cluster()).nodes().stream()
-                .map(Node::name)
-                .filter(names::contains)
-                .map(node -> new Target(plan.cluster(), node))
+        return NodeTargets.all(inventory.require(plan.cluster())).stream()
+                .filter(target -> names.contains(target.node()))
                 .toList();
     }
 
-    private Outcome said(Assignment assignment, List<Difference> differences, DifferencesView view) {
+    private Outcome report(Assignment assignment, List<Difference> differences, DifferencesView view) {
         debts.keep(
                 assignment.rootId(),
                 Debt.Kind.DIFFERENT,

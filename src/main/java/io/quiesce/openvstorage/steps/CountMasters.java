@@ -45,11 +45,8 @@ final class CountMasters implements Step {
         Target server = new Target(plan.cluster(), plan.server());
         QuorumGuard.Verdict quorum = masters.without(server, assignment.runner());
         if (quorum instanceof QuorumGuard.Verdict.Refused refused) {
-            return Outcome.done(Map.of(
-                    "quorumStays",
-                    false,
-                    "keptOnline",
-                    keptOnline.because(assignment.rootId(), server.node(), refused.why())));
+            String reason = keptOnline.report(assignment.rootId(), server.node(), refused.why());
+            return Outcome.done(Map.of("quorumStays", false, "keptOnline", reason));
         }
         transcript.note(assignment.rootId(), QuorumGuard.sentence(quorum, server.node()));
         return Outcome.done(Map.of("quorumStays", true));

@@ -2,6 +2,7 @@ package io.quiesce.openvstorage.steps;
 
 import io.quiesce.runbooks.DecisionRefused;
 import io.quiesce.runbooks.DecisionRule;
+import io.quiesce.steps.RecordPerRun;
 import java.time.Clock;
 import java.time.Instant;
 import org.springframework.stereotype.Component;
@@ -10,11 +11,11 @@ import org.springframework.stereotype.Component;
 @Component
 final class DecideRabbitMqRule implements DecisionRule {
 
-    private final BrokerTries tries;
+    private final RecordPerRun<RabbitRecord> rabbitRecords;
     private final Clock clock;
 
-    DecideRabbitMqRule(BrokerTries tries, Clock clock) {
-        this.tries = tries;
+    DecideRabbitMqRule(RecordPerRun<RabbitRecord> rabbitRecords, Clock clock) {
+        this.rabbitRecords = rabbitRecords;
         this.clock = clock;
     }
 
@@ -26,9 +27,9 @@ final class DecideRabbitMqRule implements DecisionRule {
     @Override
     public void answered(String rootId, String choice, String person) {
         if (choice.equals("retry")) {
-            tries.change(rootId, record -> record.afresh(Instant.now(clock)));
+            rabbitRecords.change(rootId, record -> record.afresh(Instant.now(clock)));
         }
-        if (choice.equals("force_boot") && tries.of(rootId).force().isEmpty()) {
+        if (choice.equals("force_boot") && rabbitRecords.of(rootId).force().isEmpty()) {
             throw new DecisionRefused(
                     "No boot can be forced: either a broker runs, which the others are to join, or it is"
                             + " not known of any master that its broker does not run.");

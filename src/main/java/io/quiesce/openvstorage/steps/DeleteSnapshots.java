@@ -18,8 +18,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class DeleteSnapshots implements Step {
 
-    static final String STEP = "Delete snapshots";
-
     private final FlushPhase phase;
     private final Records records;
     private final Transcript transcript;
@@ -32,17 +30,14 @@ final class DeleteSnapshots implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        return phase.run(assignment, STEP, Volumes::end, (ended, leftOut) -> {
+        return phase.run(assignment, name(), Volumes::end, (ended, leftOut) -> {
             List<Volume> left = ended.left(leftOut);
             if (!left.isEmpty()) {
-                return phase.undeleted(assignment, STEP, ended, left);
+                return phase.undeleted(assignment, name(), ended, left);
             }
             // silent nodes that people left out
-            ended.notRead()
-                    .forEach((target, why) -> transcript.note(
-                            assignment.rootId(),
-                            "%s: snapshots named %s may be left: %s"
-                                    .formatted(target.node(), Snapshots.of(assignment.rootId()), why)));
+            FlushSentences.snapshotsOnSilentNodes(ended, LeftoverNames.snapshot(assignment.rootId()))
+                    .forEach(text -> transcript.note(assignment.rootId(), text));
             records.change(assignment.rootId(), record -> record.withFlushed(false));
             return Outcome.done();
         });

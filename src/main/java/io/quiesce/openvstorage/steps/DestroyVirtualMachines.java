@@ -1,10 +1,7 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.openvstorage.VirtualMachines;
-import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.ConfirmedForce;
-import io.quiesce.steps.Skipped;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -22,29 +19,18 @@ import org.springframework.stereotype.Component;
 @Component
 final class DestroyVirtualMachines implements Step {
 
-    private final ApprovedPlan plans;
     private final ConfirmedForce force;
-    private final Skipped skipped;
-    private final FanOut fanOut;
+    private final MachinesOfPlan machines;
 
-    DestroyVirtualMachines(ApprovedPlan plans, ConfirmedForce force, Skipped skipped, FanOut fanOut) {
-        this.plans = plans;
+    DestroyVirtualMachines(ConfirmedForce force, MachinesOfPlan machines) {
         this.force = force;
-        this.skipped = skipped;
-        this.fanOut = fanOut;
+        this.machines = machines;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
         force.mustBeConfirmed(assignment, "destroy");
-        VirtualMachines machines = new VirtualMachines(assignment.runner());
-        return OnMachines.act(
-                "Destroy virtual machines",
-                "The virtual machines of these nodes are not destroyed.",
-                plans.of(assignment.rootId(), SurveyedPlan.class).plan(),
-                skipped.of(assignment.rootId()),
-                assignment,
-                fanOut,
-                machines::destroy);
+        return machines.stop(
+                assignment, VirtualMachines::destroy, name(), "The virtual machines of these nodes are not destroyed.");
     }
 }

@@ -26,14 +26,18 @@ record DifferencesView(String headline, List<Row> rows) {
     static DifferencesView of(List<Difference> all, Optional<Instant> shutdown) {
         List<Difference> differences =
                 all.stream().filter(difference -> !difference.isMore()).toList();
-        int count = differences.size();
-        String what = count == 0
-                ? all.isEmpty() ? "Nothing differs" : "Nothing is missing"
-                : Naming.counted(count, "thing") + " " + Naming.verb(count, "differs", "differ");
+
         String when = shutdown.map(moment -> " of " + Drains.moment(moment)).orElse("");
         return new DifferencesView(
-                what + " from before the shutdown" + when + ".",
+                summary(differences.size(), all) + " from before the shutdown" + when + ".",
                 differences.stream().limit(MOST_ROWS).map(DifferencesView::row).toList());
+    }
+
+    private static String summary(int missing, List<Difference> all) {
+        if (missing > 0) {
+            return Naming.counted(missing, "thing") + " " + Naming.verb(missing, "differs", "differ");
+        }
+        return all.isEmpty() ? "Nothing differs" : "Nothing is missing";
     }
 
     private static Row row(Difference difference) {

@@ -56,23 +56,21 @@ final class EnvironmentLook {
             Optional<Reading<RabbitState>> rabbit) {}
 
     Survey survey(Cluster cluster, CommandRunner runner) {
-        List<Target> targets = cluster.nodes().stream()
-                .map(node -> new Target(cluster.name(), node.name()))
-                .toList();
-        Map<Target, Visit> visits = fanOut.over(targets, target -> visit(cluster, target, runner));
+
+        Map<Target, Visit> visits = fanOut.over(NodeTargets.all(cluster), target -> visit(cluster, target, runner));
         return new Survey(
                 cluster,
-                every(visits, visit -> Optional.of(visit.node().map(Quick::facts))),
-                every(visits, Visit::volumes),
-                every(visits, Visit::machines),
-                every(visits, Visit::arakoon),
-                every(visits, Visit::rabbit),
-                quick(visits, Quick::daemons),
-                quick(visits, Quick::disks),
-                off(visits, runner));
+                readings(visits, visit -> Optional.of(visit.node().map(Quick::facts))),
+                readings(visits, Visit::volumes),
+                readings(visits, Visit::machines),
+                readings(visits, Visit::arakoon),
+                readings(visits, Visit::rabbit),
+                quickParts(visits, Quick::daemons),
+                quickParts(visits, Quick::disks),
+                provedOff(visits, runner));
     }
 
-    private static <T> Map<Target, T> quick(Map<Target, Visit> visits, Function<Quick, T> part) {
+    private static <T> Map<Target, T> quickParts(Map<Target, Visit> visits, Function<Quick, T> part) {
         Map<Target, T> parts = new TreeMap<>();
         visits.forEach(
                 (target, visit) -> visit.node().asOptional().ifPresent(quick -> parts.put(target, part.apply(quick))));
@@ -80,49 +78,42 @@ final class EnvironmentLook {
     }
 
     /** Only a power control proves that a silent node is off; a closed port alone may be a host that hangs. */
-    private Set<Target> off(Map<Target, Visit> visits, CommandRunner runner) {
+    private Set<Target> provedOff(Map<Target, Visit> visits, CommandRunner runner) {
         Set<Target> silent = visits.entrySet().stream()
                 .filter(visit -> visit.getValue().node() instanceof Reading.NotRead<Quick> failed
                         && Sighting.mayBeOff(failed.result()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
-        return silent.isEmpty()
-                ? Set.of()
-                : stillThere.ask(silent, runner).entrySet().stream()
-                        .filter(seen -> seen.getValue().isProvedOff())
-                        .map(Map.Entry::getKey)
-                        .collect(Collectors.toSet());
+        if (silent.isEmpty()) {
+            return Set.of();
+        }
+        return stillThere.ask(silent, runner).entrySet().stream()
+                .filter(sighting -> sighting.getValue().isProvedOff())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     private Visit visit(Cluster cluster, Target target, CommandRunner runner) {
         Reading<Quick> node = new HealthLook(runner, clock).configured(target, cluster.vpools());
-        Optional<NodeFacts> facts = node.asOptional().map(Quick::facts);
-        if (facts.isEmpty()) {
+        if (!(node instanceof Reading.Read<Quick> read)) {
             return new Visit(node, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         }
-        List<Access> pools =
-                Flush.asks(Map.of(target, facts.get()), cluster.vpools()).getOrDefault(target, List.of());
-        boolean master = facts.get()
-                .role()
-                .filter(role -> role.equals(OpenVStorage.MASTER))
-                .isPresent();
-        boolean backend = facts.get()
-                .role()
-                .filter(role -> role.equals(OpenVStorage.BACKEND))
-                .isPresent();
+        NodeFacts facts = read.value().facts();
+        List<Access> pools = Flush.asks(Map.of(target, facts), cluster.vpools()).getOrDefault(target, List.of());
+        boolean isBackend = facts.role().equals(Optional.of(OpenVStorage.BACKEND));
         return new Visit(
                 node,
-                when(!backend, () -> new VirtualMachines(runner).list(target)),
-                when(!pools.isEmpty(), () -> new Volumes(runner).list(target, pools)),
-                when(master, () -> new Arakoon(runner).members(target, facts.get())),
-                when(facts.get().hasBroker(), () -> new RabbitMq(runner).status(target)));
+                readIf(!isBackend, () -> new VirtualMachines(runner).list(target)),
+                readIf(!pools.isEmpty(), () -> new Volumes(runner).list(target, pools)),
+                readIf(facts.isMaster(), () -> new Arakoon(runner).members(target, facts)),
+                readIf(facts.hasBroker(), () -> new RabbitMq(runner).status(target)));
     }
 
-    private static <T> Optional<Reading<T>> when(boolean wanted, Supplier<Reading<T>> look) {
+    private static <T> Optional<Reading<T>> readIf(boolean wanted, Supplier<Reading<T>> look) {
         return wanted ? Optional.of(Reading.readable(look)) : Optional.empty();
     }
 
-    private static <T> Map<Target, Reading<T>> every(
+    private static <T> Map<Target, Reading<T>> readings(
             Map<Target, Visit> visits, Function<Visit, Optional<Reading<T>>> part) {
         Map<Target, Reading<T>> readings = new TreeMap<>();
         visits.forEach((target, visit) -> part.apply(visit).ifPresent(reading -> readings.put(target, reading)));

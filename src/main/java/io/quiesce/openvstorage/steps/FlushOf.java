@@ -6,12 +6,9 @@ import io.quiesce.command.Target;
 import io.quiesce.openvstorage.Flush;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.Volume;
-import io.quiesce.openvstorage.VolumeState;
 import io.quiesce.openvstorage.Volumes.Access;
 import io.quiesce.openvstorage.Volumes.Seen;
-import io.quiesce.plan.Naming;
 import io.quiesce.steps.Drains;
-import io.quiesce.steps.Failures;
 import io.quiesce.work.Failure;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,9 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 
-/** One phase of a flush on all nodes that serve a vPool, at the same time. */
+/** Asks the nodes of a plan about their volumes, and compares the answers with the plan. */
 final class FlushOf {
 
     private FlushOf() {}
@@ -45,73 +41,23 @@ final class FlushOf {
     /** Returns the vPools to query on each node. */
     private static Map<Target, List<Access>> pools(ShutdownPlan plan) {
         Map<Target, List<Access>> pools = new TreeMap<>();
-        plan.pools().forEach(pool -> pools.computeIfAbsent(
-                        new Target(plan.cluster(), pool.node()), target -> new ArrayList<>())
-                .add(pool.access()));
+        for (ShutdownPlan.Pool pool : plan.pools()) {
+            Target target = new Target(plan.cluster(), pool.node());
+            pools.computeIfAbsent(target, any -> new ArrayList<>()).add(pool.access());
+        }
         return pools;
     }
 
     /** Returns a failure if a node could not be read or no node could list a vPool. Ignores those left out. */
     static Optional<Failure> silence(String step, Flush.Sample sample, Set<String> leftOut) {
-        Map<Target, String> why = new TreeMap<>(sample.notRead());
-        why.keySet().removeIf(target -> leftOut.contains(target.node()));
-        if (!why.isEmpty()) {
-            return Optional.of(Failures.onNodes(
-                    step, why, "The volumes that only these nodes own are not flushed, whatever they hold."));
+        Map<Target, String> unread = new TreeMap<>(sample.notRead());
+        unread.keySet().removeIf(target -> leftOut.contains(target.node()));
+        if (!unread.isEmpty()) {
+            return Optional.of(FlushSentences.silentNodes(step, unread));
         }
         Set<String> silent = new TreeSet<>(sample.silentPools());
         silent.removeAll(leftOut);
-        if (!silent.isEmpty()) {
-            return Optional.of(new Failure(
-                    step,
-                    "",
-                    "",
-                    "",
-                    "No node could list the volumes of " + String.join(", ", silent) + ".",
-                    "Nothing of these vPools is flushed, whatever they hold.",
-                    List.copyOf(silent)));
-        }
-        return Optional.empty();
-    }
-
-    /** Returns the failure for volumes that will not be flushed by waiting. */
-    static Failure stuck(String step, ShutdownPlan plan, Flush.Sample sample, List<Volume> volumes) {
-        String text = listed(plan, sample, volumes);
-        return new Failure(
-                step,
-                "",
-                "",
-                "",
-                Naming.counted(volumes.size(), "volume") + " cannot be flushed as things stand: " + text + ".",
-                "These volumes are not flushed. What was written to them last stays on the node that owned them.",
-                volumes.stream().map(Volume::key).toList());
-    }
-
-    /** Returns the failure for volumes whose snapshot is not known to be deleted. */
-    static Failure undeleted(String step, ShutdownPlan plan, Flush.Sample sample, List<Volume> volumes) {
-        return new Failure(
-                step,
-                "",
-                "",
-                "",
-                "The snapshot of this run could not be deleted on %s: %s."
-                        .formatted(Naming.counted(volumes.size(), "volume"), listed(plan, sample, volumes)),
-                "The snapshot may stay on these volumes until somebody deletes it.",
-                volumes.stream().map(Volume::key).toList());
-    }
-
-    private static String listed(ShutdownPlan plan, Flush.Sample sample, List<Volume> volumes) {
-        return volumes.stream()
-                .limit(20)
-                .map(volume -> called(plan, volume) + " on " + node(sample, volume) + ": "
-                        + volume.state().word()
-                        + volume.why().map(why -> " (" + why + ")").orElse(""))
-                .collect(Collectors.joining("; "));
-    }
-
-    private static String called(ShutdownPlan plan, Volume volume) {
-        String disk = plan.disks().get(volume.key());
-        return disk == null ? volume.key() : "%s, %s,".formatted(disk, volume.key());
+        return silent.isEmpty() ? Optional.empty() : Optional.of(FlushSentences.silentPools(step, silent));
     }
 
     /**
@@ -129,7 +75,8 @@ final class FlushOf {
         List<Drains.Row> rows = new ArrayList<>();
         for (Volume volume : sample.left(leftOut)) {
             if (!unknown.containsKey(volume.key())) {
-                rows.add(row(plan, volume.key(), node(sample, volume), plain(volume.state()), volume.waitingBytes()));
+                String state = FlushSentences.stateText(volume.state());
+                rows.add(row(plan, volume.key(), FlushSentences.owner(sample, volume), state, volume.waitingBytes()));
             }
         }
         rows.addAll(unknown.values());
@@ -162,31 +109,5 @@ final class FlushOf {
         }
         volumes.keySet().removeAll(sample.holders().keySet());
         return volumes;
-    }
-
-    /** Describes the progress of the nodes that answer. The sentence is added to the failure about silent nodes. */
-    static String others(Flush.Sample sample, Set<String> leftOut) {
-        long left = sample.left(leftOut).stream()
-                .filter(volume -> sample.holders().containsKey(volume.key()))
-                .count();
-        return left == 0
-                ? "All volumes of the nodes that answer are in the backend."
-                : "The nodes that answer go on with their flush: %s %s not in the backend yet."
-                        .formatted(Naming.counted(left, "volume"), Naming.verb(left, "is", "are"));
-    }
-
-    /** Words the state for the operator who waits for the flush. */
-    private static String plain(VolumeState state) {
-        return switch (state) {
-            case BEGUN, PENDING -> "on its way to the backend";
-            case RETRY -> "waits for an earlier snapshot";
-            case PRESENT, MISSING -> "no snapshot yet";
-            default -> state.word();
-        };
-    }
-
-    private static String node(Flush.Sample sample, Volume volume) {
-        Target holder = sample.holders().get(volume.key());
-        return holder == null ? volume.owner().orElse("unknown owner") : holder.node();
     }
 }

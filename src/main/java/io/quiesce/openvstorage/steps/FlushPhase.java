@@ -53,13 +53,13 @@ final class FlushPhase {
         }
     }
 
-    Answers ask(Assignment assignment, Question question) {
+    Answers ask(Assignment assignment, Question request) {
         String rootId = assignment.rootId();
         ShutdownPlan plan = plans.of(rootId, SurveyedPlan.class).plan();
         Volumes volumes = new Volumes(assignment.runner());
         Set<String> silent = ConcurrentHashMap.newKeySet();
         Flush.Sample sample = FlushOf.over(plan, fanOut, (target, pools) -> {
-            Reading<Seen> reading = question.ask(volumes, target, pools, Snapshots.of(rootId));
+            Reading<Seen> reading = request.ask(volumes, target, pools, LeftoverNames.snapshot(rootId));
             if (reading instanceof Reading.NotRead<Seen> failed && failed.isSilence()) {
                 silent.add(target.node());
             }
@@ -75,31 +75,29 @@ final class FlushPhase {
      * @param then receives the answers and the names that people left out; not called if a node or vPool was silent
      */
     Outcome run(
-            Assignment assignment,
-            String step,
-            Question question,
-            BiFunction<Flush.Sample, Set<String>, Outcome> then) {
-        Answers answers = ask(assignment, question);
+            Assignment assignment, String step, Question request, BiFunction<Flush.Sample, Set<String>, Outcome> then) {
+        Answers answers = ask(assignment, request);
         Optional<Failure> silence = answers.silence(step);
         return silence.isPresent()
-                ? failed(assignment, silence.get(), true)
+                ? Outcome.disturbed(remember(assignment, silence.get()))
                 : then.apply(answers.sample(), answers.leftOut());
     }
 
     /** Fails the step because of volumes that waiting will not flush. A person then decides. */
     Outcome stuck(Assignment assignment, String step, Flush.Sample sample, List<Volume> volumes) {
         ShutdownPlan plan = plans.of(assignment.rootId(), SurveyedPlan.class).plan();
-        return failed(assignment, FlushOf.stuck(step, plan, sample, volumes), false);
+        return Outcome.failed(remember(assignment, FlushSentences.stuck(step, plan, sample, volumes)));
     }
 
     /** Fails the step because snapshots are left. Another try may delete them. */
     Outcome undeleted(Assignment assignment, String step, Flush.Sample sample, List<Volume> volumes) {
         ShutdownPlan plan = plans.of(assignment.rootId(), SurveyedPlan.class).plan();
-        return failed(assignment, FlushOf.undeleted(step, plan, sample, volumes), true);
+        return Outcome.disturbed(remember(assignment, FlushSentences.undeleted(step, plan, sample, volumes)));
     }
 
-    Outcome failed(Assignment assignment, Failure failure, boolean mayPass) {
+    /** Records the failed objects. They are left out if a person skips the failure. */
+    Failure remember(Assignment assignment, Failure failure) {
         records.change(assignment.rootId(), record -> record.withFailed(failure.objects()));
-        return mayPass ? Outcome.disturbed(failure) : Outcome.failed(failure);
+        return failure;
     }
 }

@@ -9,6 +9,7 @@ import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.ConfirmedForce;
 import io.quiesce.steps.Failures;
+import io.quiesce.steps.RecordPerRun;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -34,12 +35,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class ForceBootRabbitMq implements Step {
 
-    private static final String STEP = "Force boot of RabbitMQ";
-
     private final ApprovedPlan plans;
     private final ConfirmedForce force;
     private final Brokers brokers;
-    private final BrokerTries tries;
+    private final RecordPerRun<RabbitRecord> rabbitRecords;
     private final Transcript transcript;
     private final Clock clock;
 
@@ -47,13 +46,13 @@ final class ForceBootRabbitMq implements Step {
             ApprovedPlan plans,
             ConfirmedForce force,
             Brokers brokers,
-            BrokerTries tries,
+            RecordPerRun<RabbitRecord> rabbitRecords,
             Transcript transcript,
             Clock clock) {
         this.plans = plans;
         this.force = force;
         this.brokers = brokers;
-        this.tries = tries;
+        this.rabbitRecords = rabbitRecords;
         this.transcript = transcript;
         this.clock = clock;
     }
@@ -62,34 +61,35 @@ final class ForceBootRabbitMq implements Step {
     public Outcome run(Assignment assignment) {
         force.mustBeConfirmed(assignment, "force_boot");
         RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
-        String shown = tries.of(assignment.rootId()).force();
-        Optional<Target> meant = BrokerStart.forced(brokers.look(plan, assignment.rootId(), assignment.runner()))
-                .filter(target -> target.node().equals(shown));
-        if (meant.isEmpty()) {
+        String confirmedNode = rabbitRecords.of(assignment.rootId()).force();
+        Optional<Target> target = BrokerStart.forced(brokers.look(plan, assignment.rootId(), assignment.runner()))
+                .filter(candidate -> candidate.node().equals(confirmedNode));
+        if (target.isEmpty()) {
             transcript.note(
                     assignment.rootId(),
-                    shown + ": no boot of RabbitMQ was forced, since things are not as they were shown any more");
+                    confirmedNode
+                            + ": no boot of RabbitMQ was forced, since things are not as they were shown any more");
             return Outcome.done();
         }
-        Reading<ForcedBoot.Outcome> reading = new ForcedBoot(assignment.runner()).force(meant.get());
+        Reading<ForcedBoot.Outcome> reading = new ForcedBoot(assignment.runner()).force(target.get());
         return reading instanceof Reading.NotRead<ForcedBoot.Outcome> failed
-                ? Outcome.disturbed(failure(meant.get(), failed.why()))
-                : told(assignment, meant.get(), reading.asOptional().orElseThrow());
+                ? Outcome.disturbed(failure(target.get(), failed.why()))
+                : recordOutcome(assignment, target.get(), reading.asOptional().orElseThrow());
     }
 
-    private Outcome told(Assignment assignment, Target target, ForcedBoot.Outcome outcome) {
+    private Outcome recordOutcome(Assignment assignment, Target target, ForcedBoot.Outcome outcome) {
         if (outcome instanceof ForcedBoot.Outcome.Refused refused) {
             return Outcome.failed(failure(target, refused.why()));
         }
         String text = outcome instanceof ForcedBoot.Outcome.Forced forced
-                ? "the boot of RabbitMQ was forced; " + start(forced.start())
+                ? "the boot of RabbitMQ was forced; " + startSentence(forced.start())
                 : "no boot of RabbitMQ was forced, since it runs";
         transcript.note(assignment.rootId(), target.node() + ": " + text);
-        tries.change(assignment.rootId(), record -> record.afresh(Instant.now(clock)));
+        rabbitRecords.change(assignment.rootId(), record -> record.afresh(Instant.now(clock)));
         return Outcome.done();
     }
 
-    private static String start(Reading<Repairing.Outcome> reading) {
+    private static String startSentence(Reading<Repairing.Outcome> reading) {
         if (reading instanceof Reading.NotRead<Repairing.Outcome> failed) {
             return "whether its start worked is not known: " + failed.why();
         }
@@ -99,8 +99,8 @@ final class ForceBootRabbitMq implements Step {
                 : "it was started";
     }
 
-    private static Failure failure(Target target, String why) {
+    private Failure failure(Target target, String why) {
         return Failures.onNodes(
-                STEP, Map.of(target, why), "RabbitMQ stays as it is; the run goes on, and its check will say so.");
+                name(), Map.of(target, why), "RabbitMQ stays as it is; the run goes on, and its check will say so.");
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.steps.Excerpt;
 import io.quiesce.transcript.Transcript;
 import org.springframework.stereotype.Component;
 
@@ -16,8 +17,8 @@ final class KeptOnline {
     }
 
     /** Notes the reason in the transcript and returns it, shortened to fit a process variable. */
-    String because(String rootId, String server, String why) {
+    String report(String rootId, String server, String why) {
         transcript.note(rootId, server + " was not stopped: " + why);
-        return why.length() <= LONGEST ? why : why.substring(0, LONGEST - 1) + "…";
+        return Excerpt.of(why, LONGEST);
     }
 }

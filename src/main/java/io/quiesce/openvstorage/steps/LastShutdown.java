@@ -8,11 +8,11 @@ import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Drains;
 import io.quiesce.transcript.Debts;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.camunda.bpm.engine.HistoryService;
 import org.camunda.bpm.engine.history.HistoricProcessInstance;
 import org.springframework.beans.factory.ObjectProvider;
@@ -40,39 +40,42 @@ final class LastShutdown {
     Optional<PastShutdown> of(String cluster) {
         Instant broughtBack =
                 lastRestart(cluster).map(run -> run.getEndTime().toInstant()).orElse(Instant.EPOCH);
-        return records.toUndo(cluster, broughtBack)
-                .map(kept -> new PastShutdown(
-                        kept.run(),
-                        started(kept.run())
-                                .map(run -> run.getStartTime().toInstant())
-                                .orElse(kept.at()),
-                        started(kept.run()).map(LastShutdown::person).orElse(""),
-                        kept.record().roles(),
-                        kept.record().stopped().stream()
-                                .map(ShutdownRecord.Stopped::node)
-                                .toList(),
-                        kept.record().machines().stream()
-                                .map(machine -> new Machine(machine.node(), machine.name()))
-                                .toList(),
-                        kept.record().known(),
-                        unflushed(kept.run())));
+        return records.toUndo(cluster, broughtBack).map(this::pastShutdown);
+    }
+
+    private PastShutdown pastShutdown(Records.Kept dated) {
+        Optional<HistoricProcessInstance> run = historyOf(dated.run());
+        ShutdownRecord record = dated.record();
+        return new PastShutdown(
+                dated.run(),
+                run.isPresent() ? run.get().getStartTime().toInstant() : dated.at(),
+                run.map(LastShutdown::person).orElse(""),
+                record.roles(),
+                record.stoppedNodes(),
+                record.machines().stream()
+                        .map(machine -> new Machine(machine.node(), machine.name()))
+                        .toList(),
+                record.known(),
+                unflushed(dated.run()));
     }
 
     /** Returns the volumes that the run did not flush, including those that a person left out at the start. */
     private List<String> unflushed(String rootId) {
         Optional<ShutdownPlan> plan = plans.made(rootId, SurveyedPlan.class).map(SurveyedPlan::plan);
         Map<String, String> disks = plan.map(ShutdownPlan::disks).orElse(Map.of());
-        Stream<String> owed = debts.of(List.of(rootId)).getOrDefault(rootId, List.of()).stream()
-                .filter(debt -> debt.kind() == Debt.Kind.UNFLUSHED)
-                .flatMap(debt -> debt.things().stream())
+        List<String> unflushed = new ArrayList<>();
+        plan.ifPresent(made -> unflushed.addAll(made.disksLeftOut()));
+        for (Debt debt : debts.of(List.of(rootId)).getOrDefault(rootId, List.of())) {
+            if (debt.kind() == Debt.Kind.UNFLUSHED) {
                 // debts stored by earlier releases hold only the volume key, without the disk name
-                .map(volume -> disks.getOrDefault(volume, volume));
-        return Stream.concat(plan.stream().flatMap(made -> made.disksLeftOut().stream()), owed)
-                .toList();
+                debt.things().forEach(volume -> unflushed.add(disks.getOrDefault(volume, volume)));
+            }
+        }
+        return unflushed;
     }
 
     /** Describes the last restart that brought the environment back; empty if none began after this shutdown. */
-    Optional<String> usedBy(String cluster, PastShutdown before) {
+    Optional<String> undoneBy(String cluster, PastShutdown before) {
         return lastRestart(cluster)
                 .filter(run -> run.getStartTime().toInstant().isAfter(before.at()))
                 .map(run -> "a restart of %s that ended at %s"
@@ -82,17 +85,19 @@ final class LastShutdown {
     /** The last run that brought the environment back. */
     Optional<HistoricProcessInstance> lastRestart(String cluster) {
         return BACK.stream()
-                .flatMap(end -> history
-                        .getObject()
-                        .createHistoricProcessInstanceQuery()
-                        .processInstanceBusinessKey(cluster)
-                        .variableValueEquals("outcome", end)
-                        .list()
-                        .stream())
+                .flatMap(end -> runsThatEndedAt(end, cluster).stream())
                 .max(Comparator.comparing(HistoricProcessInstance::getEndTime));
     }
 
-    private Optional<HistoricProcessInstance> started(String rootId) {
+    private List<HistoricProcessInstance> runsThatEndedAt(String end, String cluster) {
+        return history.getObject()
+                .createHistoricProcessInstanceQuery()
+                .processInstanceBusinessKey(cluster)
+                .variableValueEquals("outcome", end)
+                .list();
+    }
+
+    private Optional<HistoricProcessInstance> historyOf(String rootId) {
         return Optional.ofNullable(history.getObject()
                 .createHistoricProcessInstanceQuery()
                 .processInstanceId(rootId)
@@ -101,16 +106,5 @@ final class LastShutdown {
 
     private static String person(HistoricProcessInstance run) {
         return run.getStartUserId() == null ? "" : run.getStartUserId();
-    }
-
-    /** Describes the shutdown for the text of a plan. */
-    static String words(PastShutdown before) {
-        String what = before.isOfServers() && !before.isBrokenOffEarly()
-                ? "the stop of %s, ".formatted(String.join(", ", before.stopped()))
-                : "the shutdown of ";
-        return what
-                + Drains.moment(before.at())
-                + (before.person().isEmpty() ? "" : " by " + before.person())
-                + (before.isBrokenOffEarly() ? ", which was broken off" : "");
     }
 }

@@ -5,6 +5,7 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.VPool;
 import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.Flush;
 import io.quiesce.openvstorage.ShutdownPlan;
@@ -12,6 +13,7 @@ import io.quiesce.openvstorage.VPoolProbe;
 import io.quiesce.openvstorage.Volume;
 import io.quiesce.openvstorage.Volumes;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.steps.RecordPerRun;
 import io.quiesce.steps.StackSupport;
 import io.quiesce.work.Assignment;
 import java.util.ArrayList;
@@ -26,16 +28,21 @@ final class LeftOnVolumes {
 
     private final ApprovedPlan plans;
     private final Records records;
-    private final Checks checks;
+    private final RecordPerRun<HealthRecord> healthRecords;
     private final Leases leases;
     private final Inventory inventory;
     private final FanOut fanOut;
 
     LeftOnVolumes(
-            ApprovedPlan plans, Records records, Checks checks, Leases leases, Inventory inventory, FanOut fanOut) {
+            ApprovedPlan plans,
+            Records records,
+            RecordPerRun<HealthRecord> healthRecords,
+            Leases leases,
+            Inventory inventory,
+            FanOut fanOut) {
         this.plans = plans;
         this.records = records;
-        this.checks = checks;
+        this.healthRecords = healthRecords;
         this.leases = leases;
         this.inventory = inventory;
         this.fanOut = fanOut;
@@ -44,12 +51,12 @@ final class LeftOnVolumes {
     StackSupport.Remains remove(Assignment assignment) {
         List<String> done = new ArrayList<>();
         List<String> left = new ArrayList<>();
-        snapshots(assignment, done, left);
-        probeFiles(assignment, done, left);
+        removeSnapshots(assignment, done, left);
+        removeProbeFiles(assignment, done, left);
         return new StackSupport.Remains(done, left);
     }
 
-    private void snapshots(Assignment assignment, List<String> done, List<String> left) {
+    private void removeSnapshots(Assignment assignment, List<String> done, List<String> left) {
         String rootId = assignment.rootId();
         if (!records.of(rootId).flushed()) {
             return;
@@ -58,60 +65,67 @@ final class LeftOnVolumes {
         if (plan.isEmpty()) {
             return;
         }
+        String snapshot = LeftoverNames.snapshot(rootId);
         Volumes volumes = new Volumes(assignment.runner());
-        Flush.Sample ended =
-                FlushOf.over(plan.get(), fanOut, (target, pools) -> volumes.end(target, pools, Snapshots.of(rootId)));
+        Flush.Sample ended = FlushOf.over(plan.get(), fanOut, (target, pools) -> volumes.end(target, pools, snapshot));
 
-        List<String> notRead = new ArrayList<>();
-        ended.notRead()
-                .forEach((target, why) -> notRead.add(
-                        target.node() + ": snapshots named " + Snapshots.of(rootId) + " may be left: " + why));
+        List<String> doubts = new ArrayList<>(FlushSentences.snapshotsOnSilentNodes(ended, snapshot));
         for (Volume volume : ended.left(Set.copyOf(plan.get().leftOut()))) {
-            notRead.add(volume.key() + ": a snapshot named " + Snapshots.of(rootId) + " may be left: "
+            doubts.add(volume.key() + ": a snapshot named " + snapshot + " may be left: "
                     + volume.state().word());
         }
-        if (notRead.isEmpty()) {
+        if (doubts.isEmpty()) {
             records.change(rootId, record -> record.withFlushed(false));
             done.add("no snapshot of this run is left");
         }
-        left.addAll(notRead);
+        left.addAll(doubts);
     }
 
-    private void probeFiles(Assignment assignment, List<String> done, List<String> left) {
+    private void removeProbeFiles(Assignment assignment, List<String> done, List<String> left) {
         String rootId = assignment.rootId();
-        List<String> places = checks.of(rootId).probed();
+        List<String> places = healthRecords.of(rootId).probed();
         if (places.isEmpty()) {
             return;
         }
         String clusterName = leases.ofRun(rootId).cluster();
-        Optional<Cluster> known = inventory.cluster(clusterName);
-        if (known.isEmpty()) {
+        Optional<Cluster> cluster = inventory.cluster(clusterName);
+        if (cluster.isEmpty()) {
             places.forEach(place -> left.add(
                     "%s: files of a probe may be left: the inventory has no cluster %s".formatted(place, clusterName)));
             return;
         }
-        Cluster cluster = known.get();
-        VPoolProbe probe = new VPoolProbe(assignment.runner());
         List<String> notGone = new ArrayList<>();
         for (String place : places) {
-            Target target = new Target(cluster.name(), place.substring(0, place.indexOf('/')));
-            String name = place.substring(place.indexOf('/') + 1);
-            cluster.vpools().stream().filter(vpool -> vpool.name().equals(name)).forEach(vpool -> {
-                Reading<List<String>> files =
-                        Reading.readable(() -> probe.remove(target, vpool, ProbeFiles.run(rootId)));
-                if (files instanceof Reading.NotRead<List<String>> failed) {
-                    notGone.add(place);
-                    left.add(place + ": files of a probe may be left: " + failed.why());
-                }
-                files.asOptional().filter(some -> !some.isEmpty()).ifPresent(some -> {
-                    notGone.add(place);
-                    left.add(target.node() + ": files of a probe are left: " + String.join(", ", some));
-                });
+            removeProbeFilesAt(place, cluster.get(), assignment).ifPresent(problem -> {
+                notGone.add(place);
+                left.add(problem);
             });
         }
-        checks.change(rootId, record -> record.withProbed(notGone));
+        healthRecords.change(rootId, record -> record.withProbed(notGone));
         if (notGone.isEmpty()) {
             done.add("no file of a probe is left on a vPool");
         }
+    }
+
+    /** Cleans one {@code node/vpool}. Returns a sentence if files may remain there. */
+    private static Optional<String> removeProbeFilesAt(String place, Cluster cluster, Assignment assignment) {
+        Target target = new Target(cluster.name(), place.substring(0, place.indexOf('/')));
+        String name = place.substring(place.indexOf('/') + 1);
+        Optional<VPool> vpool = cluster.vpools().stream()
+                .filter(pool -> pool.name().equals(name))
+                .findFirst();
+        if (vpool.isEmpty()) {
+            return Optional.empty();
+        }
+        VPoolProbe probe = new VPoolProbe(assignment.runner());
+        String mark = LeftoverNames.runMark(assignment.rootId());
+        Reading<List<String>> reading = Reading.readable(() -> probe.remove(target, vpool.get(), mark));
+        if (reading instanceof Reading.NotRead<?> failed) {
+            return Optional.of(place + ": files of a probe may be left: " + failed.why());
+        }
+        List<String> files = reading.asOptional().orElseThrow();
+        return files.isEmpty()
+                ? Optional.empty()
+                : Optional.of(target.node() + ": files of a probe are left: " + String.join(", ", files));
     }
 }

@@ -4,11 +4,11 @@ import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.Naming;
 import io.quiesce.steps.LeaveOut;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** States the consequences of leaving nodes or vPools out of a shutdown. Pure. */
 final class LeftOutOfPlan {
@@ -25,29 +25,32 @@ final class LeftOutOfPlan {
      * @param vpools the names of the cluster's vPools
      */
     static List<Finding> findings(ShutdownPlan whole, List<Finding> found, Set<String> vpools, Set<String> leftOut) {
-        Stream<Finding> costs = new TreeSet<>(leftOut)
-                .stream().flatMap(name -> vpools.contains(name) ? ofVPool(whole, name) : ofNode(whole, name));
-        return Stream.concat(found.stream().filter(finding -> !leftOut.contains(finding.subject())), costs)
-                .sorted()
-                .toList();
+        List<Finding> findings = new ArrayList<>(found);
+        findings.removeIf(finding -> leftOut.contains(finding.subject()));
+        for (String name : new TreeSet<>(leftOut)) {
+            if (vpools.contains(name)) {
+                findings.add(costOfVPool(whole, name));
+            } else {
+                costOfNode(whole, name).ifPresent(findings::add);
+            }
+        }
+        return findings.stream().sorted().toList();
     }
 
-    private static Stream<Finding> ofVPool(ShutdownPlan whole, String vpool) {
+    private static Finding costOfVPool(ShutdownPlan whole, String vpool) {
         long volumes = whole.pools().stream()
                 .filter(pool -> pool.vpool().equals(vpool))
                 .flatMap(pool -> pool.volumes().stream())
-                .collect(Collectors.toSet())
-                .size();
-        return Stream.of(Finding.needsConsent(
-                        vpool,
-                        ("This vPool is left out: its %s %s not flushed, and the nodes go off all the same. What was written there last"
-                                        + " is only on these nodes. If one of them does not come back, that data is lost."
-                                        + APPROVER)
-                                .formatted(Naming.counted(volumes, "volume"), Naming.verb(volumes, "is", "are")))
-                .ofKind(LeaveOut.NOT_FLUSHED));
+                .distinct()
+                .count();
+        String text =
+                ("This vPool is left out: its %s %s not flushed, and the nodes go off all the same. What was written there last"
+                                + " is only on these nodes. If one of them does not come back, that data is lost.")
+                        .formatted(Naming.counted(volumes, "volume"), Naming.verb(volumes, "is", "are"));
+        return Finding.needsConsent(vpool, text + APPROVER).ofKind(LeaveOut.NOT_FLUSHED);
     }
 
-    private static Stream<Finding> ofNode(ShutdownPlan whole, String node) {
+    private static Optional<Finding> costOfNode(ShutdownPlan whole, String node) {
         long machines = whole.machines().stream()
                 .filter(machine -> machine.node().equals(node))
                 .count();
@@ -56,7 +59,7 @@ final class LeftOutOfPlan {
                 .mapToLong(pool -> pool.volumes().size())
                 .sum();
         if (machines + volumes == 0) {
-            return Stream.empty();
+            return Optional.empty();
         }
         String text = "%s there %s not stopped, and %s %s not flushed. They lose their storage when the masters go off."
                 .formatted(
@@ -64,7 +67,7 @@ final class LeftOutOfPlan {
                         Naming.verb(machines, "is", "are"),
                         Naming.counted(volumes, "volume"),
                         Naming.verb(volumes, "is", "are"));
-        return Stream.of(
+        return Optional.of(
                 volumes == 0
                         ? Finding.needsConsent(node, text).ofKind("left out")
                         : Finding.needsConsent(node, text + APPROVER).ofKind(LeaveOut.NOT_FLUSHED));

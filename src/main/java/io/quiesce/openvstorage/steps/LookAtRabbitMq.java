@@ -7,6 +7,7 @@ import io.quiesce.openvstorage.BrokerStart.Next;
 import io.quiesce.openvstorage.Repair;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.steps.RecordPerRun;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -39,7 +39,7 @@ final class LookAtRabbitMq implements Step {
 
     private final ApprovedPlan plans;
     private final Brokers brokers;
-    private final BrokerTries tries;
+    private final RecordPerRun<RabbitRecord> rabbitRecords;
     private final RabbitSettings settings;
     private final Transcript transcript;
     private final Clock clock;
@@ -47,13 +47,13 @@ final class LookAtRabbitMq implements Step {
     LookAtRabbitMq(
             ApprovedPlan plans,
             Brokers brokers,
-            BrokerTries tries,
+            RecordPerRun<RabbitRecord> rabbitRecords,
             RabbitSettings settings,
             Transcript transcript,
             Clock clock) {
         this.plans = plans;
         this.brokers = brokers;
-        this.tries = tries;
+        this.rabbitRecords = rabbitRecords;
         this.settings = settings;
         this.transcript = transcript;
         this.clock = clock;
@@ -63,28 +63,27 @@ final class LookAtRabbitMq implements Step {
     public Outcome run(Assignment assignment) {
         String rootId = assignment.rootId();
         RestartPlan plan = plans.of(rootId, SurveyedRestart.class).plan();
-        tries.change(rootId, record -> record.begunAt(Instant.now(clock)));
-        List<Broker> seen = brokers.look(plan, rootId, assignment.runner());
+        rabbitRecords.change(rootId, record -> record.begunAt(Instant.now(clock)));
+        List<Broker> states = brokers.look(plan, rootId, assignment.runner());
         Instant now = Instant.now(clock);
-        RabbitRecord record = tries.of(rootId);
+        RabbitRecord record = rabbitRecords.of(rootId);
         Duration quiet = record.quiet(now);
-        Next next = BrokerStart.next(seen, record.tried(), quiet, settings.patience());
+        Next next = BrokerStart.next(states, record.tried(), quiet, settings.patience());
         // read the configuration only before starting a broker or asking a person: it is slow while masters boot
         if ((next instanceof Next.Begin || next instanceof Next.Ask)
-                && brokers.areElsewhere(seen, assignment.runner())) {
+                && brokers.areElsewhere(states, assignment.runner())) {
             transcript.note(rootId, "RabbitMQ runs on other machines, so none is started on the masters");
             next = new Next.AllRun();
         }
         List<Repair> due = next instanceof Next.Begin begin ? begin.repairs() : List.of();
-        Optional<Target> forced = BrokerStart.forced(seen);
-        tries.change(
-                rootId, before -> before.looked(due, forced.map(Target::node).orElse("")));
+        String forced = BrokerStart.forced(states).map(Target::node).orElse("");
+        rabbitRecords.change(rootId, before -> before.looked(due, forced));
         return Outcome.done(
                 Map.of(
                         "rabbitRuns", next instanceof Next.AllRun,
                         "rabbitStartable", next instanceof Next.Begin,
                         "worthWaiting", next instanceof Next.Wait,
                         "nextLook", LookAtServices.pause(quiet).toString()),
-                Map.of("rabbit", RabbitView.of(plan, seen, record.tried(), next, now)));
+                Map.of("rabbit", RabbitView.of(plan, states, record.tried(), next, now)));
     }
 }

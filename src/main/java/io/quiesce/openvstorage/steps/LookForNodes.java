@@ -78,9 +78,8 @@ final class LookForNodes implements Step {
     public Outcome run(Assignment assignment) {
         String group = assignment.input("group");
         RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
-        List<Target> targets =
-                RestartSelection.of(plan, group, assignment.inputs().getOrDefault("position", ""));
-        Map<Target, NodesView.Row> missing = missing(targets, group, Set.copyOf(plan.known()), assignment);
+        List<Target> targets = RestartSelection.of(plan, assignment);
+        Map<Target, NodesView.Row> missing = missingNodes(targets, group, Set.copyOf(plan.known()), assignment);
         Duration waited = Duration.between(Instant.parse(assignment.input("waitingSince")), Instant.now(clock));
         return Outcome.done(
                 Map.of("nodesUp", missing.isEmpty(), "nextLook", pause(waited).toString()),
@@ -93,14 +92,14 @@ final class LookForNodes implements Step {
                                 List.copyOf(missing.values()))));
     }
 
-    private Map<Target, NodesView.Row> missing(
-            List<Target> targets, String group, Set<String> known, Assignment assignment) {
+    private Map<Target, NodesView.Row> missingNodes(
+            List<Target> targets, String group, Set<String> oldProblems, Assignment assignment) {
         Map<Target, NodesView.Row> missing = new TreeMap<>();
         if (targets.isEmpty()) {
             return missing;
         }
-        Map<Target, Sighting> seen = stillThere.ask(targets, assignment.runner());
-        seen.forEach((target, sighting) -> {
+        Map<Target, Sighting> sightings = stillThere.ask(targets, assignment.runner());
+        sightings.forEach((target, sighting) -> {
             if (sighting.answers()) {
                 controllers.cameUp(assignment.rootId(), target, assignment.runner());
             } else {
@@ -111,12 +110,9 @@ final class LookForNodes implements Step {
                 targets.stream().filter(target -> !missing.containsKey(target)).collect(Collectors.toSet());
         if (!up.isEmpty() && !group.equals("extras")) {
             HealthLook look = new HealthLook(assignment.runner(), clock);
-            fanOut.over(
-                            up,
-                            target ->
-                                    stage(group, target, Reading.readable(() -> look.quick(target, List.of())), known))
-                    .forEach((target, lacks) ->
-                            lacks.ifPresent(text -> missing.put(target, row(target, "up, but " + text, true))));
+            fanOut.over(up, target -> obstacle(group, target, look, oldProblems))
+                    .forEach((target, obstacle) ->
+                            obstacle.ifPresent(text -> missing.put(target, row(target, "up, but " + text, true))));
         }
         return missing;
     }
@@ -125,12 +121,15 @@ final class LookForNodes implements Step {
         return new NodesView.Row("node " + target.node(), target.node(), state, answers);
     }
 
-    private static Optional<String> stage(String group, Target target, Reading<Quick> reading, Set<String> known) {
+    private static Optional<String> obstacle(String group, Target target, HealthLook look, Set<String> oldProblems) {
+        Reading<Quick> reading = Reading.readable(() -> look.quick(target, List.of()));
         if (reading instanceof NotRead<Quick> failed) {
             return Optional.of("it could not be looked at: " + failed.why());
         }
         Quick quick = reading.asOptional().orElseThrow();
-        return group.equals("masters") ? FirstStage.master(quick) : FirstStage.backend(target.node(), quick, known);
+        return group.equals("masters")
+                ? FirstStage.master(quick)
+                : FirstStage.backend(target.node(), quick, oldProblems);
     }
 
     /** A tenth of the time waited so far, within bounds. */

@@ -10,7 +10,9 @@ import io.quiesce.openvstorage.VirtualMachine;
 import io.quiesce.openvstorage.VirtualMachines;
 import io.quiesce.openvstorage.VirtualMachines.Listed;
 import io.quiesce.steps.Drains;
+import io.quiesce.steps.Failures;
 import io.quiesce.steps.Sighting;
+import io.quiesce.work.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,9 +44,9 @@ record Machines(Map<Target, List<VirtualMachine>> running, Map<Target, Reading.N
                 failed.put(target, notRead);
             }
             reading.asOptional().ifPresent(listed -> {
-                List<VirtualMachine> left = VirtualMachines.notStopped(listed.machines());
-                if (!left.isEmpty()) {
-                    running.put(target, left);
+                List<VirtualMachine> notStopped = VirtualMachines.notStopped(listed.machines());
+                if (!notStopped.isEmpty()) {
+                    running.put(target, notStopped);
                 }
             });
         });
@@ -62,13 +64,13 @@ record Machines(Map<Target, List<VirtualMachine>> running, Map<Target, Reading.N
 
     /** Why a node could not be read. */
     Map<Target, String> notRead() {
-        Map<Target, String> why = new TreeMap<>();
-        failed.forEach((target, notRead) -> why.put(target, notRead.why()));
-        return why;
+        Map<Target, String> reasons = new TreeMap<>();
+        failed.forEach((target, notRead) -> reasons.put(target, notRead.why()));
+        return reasons;
     }
 
     /** The nodes that did not answer at all. */
-    Set<String> silent() {
+    Set<String> silentNodes() {
         return failed.entrySet().stream()
                 .filter(node -> node.getValue().isSilence())
                 .map(node -> node.getKey().node())
@@ -81,19 +83,19 @@ record Machines(Map<Target, List<VirtualMachine>> running, Map<Target, Reading.N
      * @param off the nodes asked to power off, which are ignored: their libvirt stops answering before they do
      */
     Map<Target, String> notKnown(Set<String> off) {
-        Map<Target, String> why = new TreeMap<>();
+        Map<Target, String> reasons = new TreeMap<>();
         failed.forEach((target, notRead) -> {
             if (!off.contains(target.node()) && !Sighting.mayBeOff(notRead.result())) {
-                why.put(target, notRead.why());
+                reasons.put(target, notRead.why());
             }
         });
-        return why;
+        return reasons;
     }
 
     /** Returns the drain rows. For an unreadable node, lists the machines that ran there when the plan was made. */
     List<Drains.Row> rows(ShutdownPlan plan) {
         List<Drains.Row> rows = new ArrayList<>();
-        running.forEach((target, list) -> list.forEach(machine -> rows.add(
+        running.forEach((target, onNode) -> onNode.forEach(machine -> rows.add(
                 new Drains.Row(machine.name(), target.node(), machine.state().word(), ""))));
         plan.machines().stream()
                 .filter(machine -> failed.containsKey(new Target(plan.cluster(), machine.node())))
@@ -101,13 +103,14 @@ record Machines(Map<Target, List<VirtualMachine>> running, Map<Target, Reading.N
         return rows;
     }
 
-    int count() {
-        return running.values().stream().mapToInt(List::size).sum();
+    /** Returns the failure about the nodes that could not be read. */
+    Failure failure(String step, String whatSkipMeans) {
+        return Failures.onNodes(step, notRead(), whatSkipMeans).withSilent(silentNodes());
     }
 
     List<ShutdownPlan.Machine> asPlanned() {
         List<ShutdownPlan.Machine> machines = new ArrayList<>();
-        running.forEach((target, list) -> list.forEach(machine -> machines.add(new ShutdownPlan.Machine(
+        running.forEach((target, onNode) -> onNode.forEach(machine -> machines.add(new ShutdownPlan.Machine(
                 target.node(), machine.name(), machine.state().word(), machine.autostart()))));
         return machines;
     }

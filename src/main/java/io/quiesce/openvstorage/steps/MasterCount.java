@@ -14,7 +14,6 @@ import io.quiesce.openvstorage.NodeFacts;
 import io.quiesce.openvstorage.QuorumGuard;
 import io.quiesce.openvstorage.Survey;
 import java.time.Clock;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -35,7 +34,7 @@ final class MasterCount {
     }
 
     /** Decides from the readings of a fresh survey. */
-    QuorumGuard.Verdict without(Target server, Survey survey) {
+    static QuorumGuard.Verdict without(Target server, Survey survey) {
         return QuorumGuard.decide(
                 ArakoonHealth.count(survey.cluster(), survey.nodes(), survey.arakoon()), server.node());
     }
@@ -43,21 +42,19 @@ final class MasterCount {
     /** Decides by asking every node now. */
     QuorumGuard.Verdict without(Target server, CommandRunner runner) {
         Cluster cluster = inventory.require(server.cluster());
-        List<Target> targets = cluster.nodes().stream()
-                .map(node -> new Target(cluster.name(), node.name()))
-                .toList();
+
         Map<Target, Reading<NodeFacts>> nodes = new TreeMap<>();
         Map<Target, Reading<Map<String, MemberState>>> masters = new TreeMap<>();
-        fanOut.over(targets, target -> count(target, runner)).forEach((target, count) -> {
-            nodes.put(target, count.node());
-            count.masters().ifPresent(reading -> masters.put(target, reading));
+        fanOut.over(NodeTargets.all(cluster), target -> read(target, runner)).forEach((target, readings) -> {
+            nodes.put(target, readings.node());
+            readings.masters().ifPresent(reading -> masters.put(target, reading));
         });
         return QuorumGuard.decide(ArakoonHealth.count(cluster, nodes, masters), server.node());
     }
 
     private record Count(Reading<NodeFacts> node, Optional<Reading<Map<String, MemberState>>> masters) {}
 
-    private Count count(Target target, CommandRunner runner) {
+    private Count read(Target target, CommandRunner runner) {
         Reading<NodeFacts> node = new HealthLook(runner, clock).facts(target);
         return new Count(
                 node,

@@ -10,7 +10,6 @@ import io.quiesce.openvstorage.KnownNames;
 import io.quiesce.openvstorage.KnownNames.Person;
 import io.quiesce.openvstorage.NodeFacts;
 import io.quiesce.openvstorage.OpenVStorage;
-import io.quiesce.openvstorage.VirtualMachine;
 import io.quiesce.openvstorage.VirtualMachines;
 import io.quiesce.openvstorage.VirtualMachines.Listed;
 import io.quiesce.work.Assignment;
@@ -59,17 +58,19 @@ final class NamesForMask {
 
     private Set<String> machineNames(Cluster cluster, Map<Target, NodeFacts> facts, Assignment assignment) {
         Set<String> names = new TreeSet<>(shutdowns.machines(cluster.name()));
-        List<Target> mayRunSome = facts.entrySet().stream()
+        List<Target> hypervisors = facts.entrySet().stream()
                 .filter(node -> !node.getValue().role().equals(Optional.of(OpenVStorage.BACKEND)))
                 .map(Map.Entry::getKey)
                 .toList();
-        if (!mayRunSome.isEmpty()) {
+        if (!hypervisors.isEmpty()) {
             VirtualMachines libvirt = new VirtualMachines(assignment.runner());
-            fanOut.over(mayRunSome, target -> Reading.readable(() -> libvirt.list(target)))
-                    .values()
-                    .forEach(reading -> reading.asOptional().map(Listed::machines).orElse(List.of()).stream()
-                            .map(VirtualMachine::name)
-                            .forEach(names::add));
+            Map<Target, Reading<Listed>> listings =
+                    fanOut.over(hypervisors, target -> Reading.readable(() -> libvirt.list(target)));
+            for (Reading<Listed> listing : listings.values()) {
+                if (listing instanceof Reading.Read<Listed> read) {
+                    read.value().machines().forEach(machine -> names.add(machine.name()));
+                }
+            }
         }
         return names;
     }

@@ -40,15 +40,10 @@ record NodesNow(Map<Target, Reading<NodeFacts>> facts, Map<Target, Reading<Liste
 
     private static Visit visit(Target target, CommandRunner runner, Clock clock) {
         Reading<NodeFacts> facts = Reading.readable(() -> new NodeLook(runner, clock).look(target, List.of()));
-        boolean mayRunSome = facts.asOptional()
-                .filter(node -> node.role()
-                        .filter(role -> role.equals(OpenVStorage.BACKEND))
-                        .isEmpty())
-                .isPresent();
-        return new Visit(
-                facts,
-                mayRunSome
-                        ? Optional.of(Reading.readable(() -> new VirtualMachines(runner).list(target)))
-                        : Optional.empty());
+        if (facts instanceof Reading.Read<NodeFacts> read
+                && !read.value().role().equals(Optional.of(OpenVStorage.BACKEND))) {
+            return new Visit(facts, Optional.of(Reading.readable(() -> new VirtualMachines(runner).list(target))));
+        }
+        return new Visit(facts, Optional.empty());
     }
 }

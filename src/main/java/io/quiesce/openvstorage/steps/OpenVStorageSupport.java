@@ -11,11 +11,11 @@ import io.quiesce.steps.StartSetting;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
@@ -75,9 +75,7 @@ public final class OpenVStorageSupport implements StackSupport {
 
     @Override
     public Set<String> stopped(String rootId) {
-        return records.getObject().of(rootId).stopped().stream()
-                .map(ShutdownRecord.Stopped::node)
-                .collect(Collectors.toSet());
+        return new HashSet<>(records.getObject().of(rootId).stoppedNodes());
     }
 
     @Override

@@ -31,19 +31,18 @@ record OwedAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> notFlushe
     }
 
     /**
-     * @param off whether any node was asked to power off; unflushed data is safe while its node stays on
+     * @param isAnyNodeOff whether any node was asked to power off; unflushed data is safe while its node stays on
      * @param flush the last sample of the flush; empty if there was none
      * @param rest the unflushed volumes stored with that sample, with their sizes; may be incomplete
      */
-    List<Debt> all(boolean off, Optional<Sample> flush, List<Drains.Row> rest) {
+    List<Debt> all(boolean isAnyNodeOff, Optional<Sample> flush, List<Drains.Row> rest) {
         List<Debt> debts = new ArrayList<>();
-        if (off) {
+        if (isAnyNodeOff) {
             unflushed(flush, rest).ifPresent(debts::add);
         }
-        Debt.of(Kind.NODES_ON, staysOn()).ifPresent(debts::add);
+        Debt.of(Kind.NODES_ON, nodesLeftOn()).ifPresent(debts::add);
         Stream<String> snapshots = record.flushed() ? volumes() : notDeleted.stream();
-        Debt.of(Kind.SNAPSHOTS, snapshots.map(volume -> called(volume, "")).toList())
-                .ifPresent(debts::add);
+        Debt.of(Kind.SNAPSHOTS, snapshots.map(this::label).toList()).ifPresent(debts::add);
         return debts;
     }
 
@@ -64,14 +63,19 @@ record OwedAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> notFlushe
                         Kind.UNFLUSHED,
                         named.size() + (int) Math.max(0, unnamed),
                         named.stream()
-                                .map(volume -> called(volume, sizes.getOrDefault(volume, "")))
+                                .map(volume -> labelWithSize(volume, sizes))
                                 .toList()));
     }
 
-    /** Names a volume for people, such as {@code web01.raw of web01 (vpool1/1f2e), 700 MiB}. */
-    private String called(String volume, String size) {
+    /** Names a volume for people, such as {@code web01.raw of web01 (vpool1/1f2e)}. */
+    private String label(String volume) {
         String disk = plan.disks().get(volume);
-        return (disk == null ? volume : "%s (%s)".formatted(disk, volume)) + (size.isEmpty() ? "" : ", " + size);
+        return disk == null ? volume : "%s (%s)".formatted(disk, volume);
+    }
+
+    private String labelWithSize(String volume, Map<String, String> sizes) {
+        String size = sizes.get(volume);
+        return size == null || size.isEmpty() ? label(volume) : label(volume) + ", " + size;
     }
 
     private Stream<String> volumes() {
@@ -86,7 +90,7 @@ record OwedAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> notFlushe
     }
 
     /** A run that was abandoned before the power-off has recorded no roles. Its nodes stay on without being a debt. */
-    private List<String> staysOn() {
+    private List<String> nodesLeftOn() {
         return record.roles().isEmpty()
                 ? List.of()
                 : Stream.of(plan.extras(), plan.masters(), plan.backends())

@@ -2,15 +2,18 @@ package io.quiesce.openvstorage.steps;
 
 import io.quiesce.command.FanOut;
 import io.quiesce.command.NodePresence;
+import io.quiesce.command.Target;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.VirtualMachine;
 import io.quiesce.plan.Debt;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Drains;
+import io.quiesce.steps.RecordPerRun;
 import io.quiesce.steps.Skipped;
 import io.quiesce.transcript.Sample;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
+import io.quiesce.work.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +28,7 @@ final class OwedByShutdown {
 
     private final ApprovedPlan plans;
     private final Records records;
-    private final Checks checks;
+    private final RecordPerRun<HealthRecord> healthRecords;
     private final Transcript transcript;
     private final Skipped skipped;
     private final Drains drains;
@@ -34,14 +37,14 @@ final class OwedByShutdown {
     OwedByShutdown(
             ApprovedPlan plans,
             Records records,
-            Checks checks,
+            RecordPerRun<HealthRecord> healthRecords,
             Transcript transcript,
             Skipped skipped,
             Drains drains,
             FanOut fanOut) {
         this.plans = plans;
         this.records = records;
-        this.checks = checks;
+        this.healthRecords = healthRecords;
         this.transcript = transcript;
         this.skipped = skipped;
         this.drains = drains;
@@ -50,21 +53,21 @@ final class OwedByShutdown {
 
     List<Debt> of(String rootId) {
         List<Debt> debts = new ArrayList<>();
-        plan(rootId).ifPresent(plan -> {
-            List<Sample> samples = transcript.samples(rootId, SampleFlush.DRAIN);
-            Optional<Sample> last = samples.isEmpty() ? Optional.empty() : Optional.of(samples.get(samples.size() - 1));
-            debts.addAll(new OwedAtEnd(
-                            plan,
-                            records.of(rootId),
-                            skipped.of(rootId, Set.of(BeginFlush.STEP, SampleFlush.STEP)),
-                            skipped.of(rootId, Set.of(DeleteSnapshots.STEP)))
-                    .all(
-                            !transcript.askedToGoOff(rootId).isEmpty(),
-                            last,
-                            last.map(drains::read).orElse(List.of())));
-        });
-        Debt.of(Debt.Kind.PROBE_FILES, checks.of(rootId).probed()).ifPresent(debts::add);
+        plan(rootId).ifPresent(plan -> debts.addAll(debtsOfPlan(rootId, plan)));
+        Debt.of(Debt.Kind.PROBE_FILES, healthRecords.of(rootId).probed()).ifPresent(debts::add);
         return debts;
+    }
+
+    private List<Debt> debtsOfPlan(String rootId, ShutdownPlan plan) {
+        List<Sample> samples = transcript.samples(rootId, SampleFlush.DRAIN);
+        Optional<Sample> last = samples.isEmpty() ? Optional.empty() : Optional.of(samples.get(samples.size() - 1));
+        OwedAtEnd owed = new OwedAtEnd(
+                plan,
+                records.of(rootId),
+                skipped.of(rootId, Set.of(Step.nameOf(BeginFlush.class), Step.nameOf(SampleFlush.class))),
+                skipped.of(rootId, Set.of(Step.nameOf(DeleteSnapshots.class))));
+        boolean isAnyNodeOff = !transcript.askedToGoOff(rootId).isEmpty();
+        return owed.all(isAnyNodeOff, last, last.map(drains::read).orElse(List.of()));
     }
 
     /** Returns the recorded virtual machines that run on no node now. Omits those of nodes in an unknown state. */
@@ -80,8 +83,7 @@ final class OwedByShutdown {
                 .flatMap(List::stream)
                 .map(VirtualMachine::name)
                 .collect(Collectors.toSet());
-        Set<String> silent =
-                now.notRead().keySet().stream().map(target -> target.node()).collect(Collectors.toSet());
+        Set<String> silent = now.notRead().keySet().stream().map(Target::node).collect(Collectors.toSet());
         nodes.forEach((node, presence) -> {
             if (presence == NodePresence.UNKNOWN) {
                 silent.add(node);

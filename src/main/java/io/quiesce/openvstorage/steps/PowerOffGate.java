@@ -9,7 +9,6 @@ import io.quiesce.steps.Skipped;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -55,15 +54,11 @@ final class PowerOffGate {
             return Optional.empty();
         }
         Set<String> nodes = going.stream().map(Target::node).collect(Collectors.toCollection(TreeSet::new));
-        return plans.of(assignment.rootId()) instanceof SurveyedPlan surveyed
-                ? owed(assignment, surveyed.plan(), nodes).map(Owed::failure)
-                : Optional.of(new Failure(
-                        "Shut down hosts",
-                        String.join(", ", nodes),
-                        "",
-                        "",
-                        "Nothing tells whether the volumes of these nodes are flushed. Let 'Survey environment' make the plan.",
-                        "The nodes stay on.",
-                        List.copyOf(nodes)));
+        if (plans.of(assignment.rootId()) instanceof SurveyedPlan surveyed) {
+            return owed(assignment, surveyed.plan(), nodes).map(Owed::failure);
+        }
+        String text =
+                "Nothing tells whether the volumes of these nodes are flushed. Let 'Survey environment' make the plan.";
+        return Optional.of(Failure.of("Shut down hosts", text).onNodes(nodes).skippedBy(PowerOffSentences.ALL_STAY_ON));
     }
 }

@@ -63,15 +63,15 @@ final class PowerOffLook {
                 volumes,
                 machines.running(),
                 machines.notKnown(off),
-                earlier(debts.before(going), assignment.runner()),
+                sightings(debts.before(going), assignment.runner()),
                 plan.ofOneServer() ? quorumLost(plan, assignment.runner()) : Optional.empty());
     }
 
     /** Ignores silent nodes once the power-off has begun. The step that powers such a node off handles its silence. */
     private Flush.Sample volumes(ShutdownPlan plan, Set<String> off, Assignment assignment) {
         Volumes volumes = new Volumes(assignment.runner());
-        String name = Snapshots.of(assignment.rootId());
-        Set<String> gone = plan.pools().stream()
+        String snapshot = LeftoverNames.snapshot(assignment.rootId());
+        Set<String> volumesOfOffNodes = plan.pools().stream()
                 .filter(pool -> off.contains(pool.node()))
                 .flatMap(pool -> pool.volumes().stream())
                 .limit(MOST_EXCEPTED)
@@ -80,21 +80,19 @@ final class PowerOffLook {
             if (off.contains(target.node())) {
                 return NOTHING;
             }
-            Reading<Seen> seen = volumes.leftovers(target, pools, name, gone);
+            Reading<Seen> seen = volumes.leftovers(target, pools, snapshot, volumesOfOffNodes);
             boolean isSilent = seen instanceof Reading.NotRead<Seen> failed && Sighting.mayBeOff(failed.result());
             return isSilent && !off.isEmpty() ? NOTHING : seen;
         });
     }
 
-    private Map<Target, Sighting> earlier(List<Target> earlier, CommandRunner runner) {
+    private Map<Target, Sighting> sightings(List<Target> earlier, CommandRunner runner) {
         return earlier.isEmpty() ? Map.of() : stillThere.ask(earlier, runner);
     }
 
     /** Counts the masters again. Since the count in the diagram, the run may have waited hours for a decision. */
     private Optional<String> quorumLost(ShutdownPlan plan, CommandRunner runner) {
-        return masters.without(new Target(plan.cluster(), plan.server()), runner)
-                        instanceof QuorumGuard.Verdict.Refused refused
-                ? Optional.of(refused.why())
-                : Optional.empty();
+        QuorumGuard.Verdict quorum = masters.without(new Target(plan.cluster(), plan.server()), runner);
+        return quorum instanceof QuorumGuard.Verdict.Refused refused ? Optional.of(refused.why()) : Optional.empty();
     }
 }

@@ -47,8 +47,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class PowerOffNodes implements Step {
 
-    private static final String STEP = "Power off nodes";
-
     private final ApprovedPlan plans;
     private final Records records;
     private final PowerOffGate gate;
@@ -77,13 +75,9 @@ final class PowerOffNodes implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         ShutdownPlan plan = plans.of(assignment.rootId(), SurveyedPlan.class).plan();
-        ShutdownRecord record = records.of(assignment.rootId());
         Map<Target, String> machineIds = new TreeMap<>();
-        for (NodeEntry node : Selection.of(
-                plan, assignment.input("group"), assignment.inputs().getOrDefault("position", ""))) {
-            if (!record.isStopped(node.node())) {
-                machineIds.put(new Target(plan.cluster(), node.node()), node.machineId());
-            }
+        for (NodeEntry node : Selection.stillOn(plan, records.of(assignment.rootId()), assignment)) {
+            machineIds.put(new Target(plan.cluster(), node.node()), node.machineId());
         }
         if (machineIds.isEmpty()) {
             return Outcome.done();
@@ -100,8 +94,12 @@ final class PowerOffNodes implements Step {
             records.change(assignment.rootId(), before -> before.withFailed(List.copyOf(going)));
             return Outcome.disturbed(owed.get().failure());
         }
+        return powerOff(assignment, machineIds);
+    }
+
+    private Outcome powerOff(Assignment assignment, Map<Target, String> machineIds) {
         controllers.beforeChange(assignment.rootId(), machineIds.keySet(), assignment.runner());
-        Optional<Failure> refused = request.send(assignment, STEP, machineIds, PowerOffDebts.SKIPPING);
+        Optional<Failure> refused = request.send(assignment, name(), machineIds, PowerOffSentences.THESE_STAY_ON);
         refused.ifPresent(
                 failure -> records.change(assignment.rootId(), before -> before.withFailed(failure.objects())));
         return refused.map(Outcome::disturbed).orElseGet(Outcome::done);

@@ -10,6 +10,7 @@ import io.quiesce.steps.Drains;
 import io.quiesce.steps.Excerpt;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,14 +42,9 @@ record RabbitView(
         return new RabbitView(
                 "RabbitMQ runs on %d of %d masters".formatted(running, brokers.size()),
                 Drains.moment(at),
-                order(plan),
+                orderSentence(plan),
                 next instanceof Next.Ask ask ? ask.why() : "",
-                forced.map(target -> "It would go to %s, the first in the order whose broker does not run."
-                                .formatted(target.node()))
-                        .orElse(
-                                running > 0
-                                        ? "Not possible while a broker runs: the others are to join it."
-                                        : "Not possible: it is not known of any master that its broker does not run."),
+                forceSentence(forced, running),
                 forced
                         .map(target -> new Forced("RabbitMQ boots without waiting for the others", target.node()))
                         .stream()
@@ -56,7 +52,17 @@ record RabbitView(
                 rows(brokers, tried));
     }
 
-    private static String order(RestartPlan plan) {
+    private static String forceSentence(Optional<Target> forced, long running) {
+        if (forced.isPresent()) {
+            return "It would go to %s, the first in the order whose broker does not run."
+                    .formatted(forced.get().node());
+        }
+        return running > 0
+                ? "Not possible while a broker runs: the others are to join it."
+                : "Not possible: it is not known of any master that its broker does not run.";
+    }
+
+    private static String orderSentence(RestartPlan plan) {
         return plan.shutdown().isEmpty()
                 ? "There is no record of who went down last; the order is that of the inventory."
                 : "By the record of the shutdown %s went down last: its broker needs no other to boot."
@@ -64,20 +70,24 @@ record RabbitView(
     }
 
     private static List<Row> rows(List<Broker> brokers, List<Repair> tried) {
+        List<Target> triedNodes = tried.stream().map(Repair::target).toList();
         List<Row> rows = new ArrayList<>();
         for (Broker broker : brokers) {
             rows.add(new Row(
                     String.valueOf(rows.size() + 1),
                     broker.node().node(),
                     Excerpt.of(broker.said(), LONGEST_STATE),
-                    tried(tried.stream()
-                            .filter(repair -> repair.target().equals(broker.node()))
-                            .count())));
+                    timesText(Collections.frequency(triedNodes, broker.node()))));
         }
         return rows;
     }
 
-    private static String tried(long times) {
-        return times == 0 ? "no" : times == 1 ? "once" : times == 2 ? "twice" : times + " times";
+    private static String timesText(int times) {
+        return switch (times) {
+            case 0 -> "no";
+            case 1 -> "once";
+            case 2 -> "twice";
+            default -> times + " times";
+        };
     }
 }

@@ -13,12 +13,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Starts and checks the virtual machines that ran before the shutdown, and no others. Nodes are handled in parallel,
@@ -39,24 +37,23 @@ record RanBefore(Map<Target, List<String>> byNode, Set<Target> nodes) {
                         new Target(plan.cluster(), machine.node()), target -> new ArrayList<>())
                 .add(machine.name()));
         Set<Target> nodes = new TreeSet<>(byNode.keySet());
-        Stream.of(plan.backends(), plan.masters(), plan.extras(), plan.leftAlone())
-                .flatMap(List::stream)
-                .forEach(node -> nodes.add(new Target(plan.cluster(), node)));
+        List.of(plan.backends(), plan.masters(), plan.extras(), plan.leftAlone())
+                .forEach(group -> nodes.addAll(NodeTargets.of(plan.cluster(), group)));
         return new RanBefore(byNode, nodes);
     }
 
-    boolean none() {
+    boolean isEmpty() {
         return byNode.isEmpty();
     }
 
     /** Starts each machine that does not run. Returns the problems by node. */
     Map<Target, String> start(VirtualMachines machines, FanOut fanOut) {
-        return everywhere(machines, fanOut, here -> start(machines, here));
+        return onEachNode(machines, fanOut, expected -> start(machines, expected));
     }
 
     /** Checks that each machine runs. Returns the problems by node. */
     Map<Target, String> notRunning(VirtualMachines machines, FanOut fanOut) {
-        return everywhere(machines, fanOut, RanBefore::notRunning);
+        return onEachNode(machines, fanOut, RanBefore::notRunning);
     }
 
     /**
@@ -65,28 +62,36 @@ record RanBefore(Map<Target, List<String>> byNode, Set<Target> nodes) {
      * @param names their names, without the machines that have moved
      * @param now all machines of the node by name
      */
-    private record Here(Target node, List<String> names, Map<String, VirtualMachine> now) {}
+    private record ExpectedMachines(Target node, List<String> names, Map<String, VirtualMachine> now) {}
 
-    private Map<Target, String> everywhere(VirtualMachines machines, FanOut fanOut, Function<Here, List<String>> work) {
-        Map<Target, Reading<Listed>> seen = fanOut.over(nodes, target -> Reading.readable(() -> machines.list(target)));
-        Set<String> active = new HashSet<>();
-        seen.values().stream()
-                .flatMap(reading -> reading.asOptional().stream())
-                .flatMap(listed -> VirtualMachines.notStopped(listed.machines()).stream())
-                .forEach(machine -> active.add(machine.uuid()));
-        active.remove("");
-        Map<Target, String> why = new TreeMap<>();
-        fanOut.over(byNode.keySet(), target -> on(target, Objects.requireNonNull(seen.get(target)), active, work))
+    private Map<Target, String> onEachNode(
+            VirtualMachines machines, FanOut fanOut, Function<ExpectedMachines, List<String>> work) {
+        Map<Target, Reading<Listed>> listings =
+                fanOut.over(nodes, target -> Reading.readable(() -> machines.list(target)));
+        Set<String> activeUuids = new HashSet<>();
+        for (Reading<Listed> listing : listings.values()) {
+            if (listing instanceof Reading.Read<Listed> read) {
+                VirtualMachines.notStopped(read.value().machines()).forEach(machine -> activeUuids.add(machine.uuid()));
+            }
+        }
+        activeUuids.remove(""); // machines whose UUID is unknown are not one machine
+        Map<Target, String> problemsByNode = new TreeMap<>();
+        fanOut.over(
+                        byNode.keySet(),
+                        target -> onNode(target, Objects.requireNonNull(listings.get(target)), activeUuids, work))
                 .forEach((target, problems) -> {
                     if (!problems.isEmpty()) {
-                        why.put(target, String.join("; ", problems));
+                        problemsByNode.put(target, String.join("; ", problems));
                     }
                 });
-        return why;
+        return problemsByNode;
     }
 
-    private List<String> on(
-            Target target, Reading<Listed> reading, Set<String> active, Function<Here, List<String>> work) {
+    private List<String> onNode(
+            Target target,
+            Reading<Listed> reading,
+            Set<String> activeUuids,
+            Function<ExpectedMachines, List<String>> work) {
         if (reading instanceof Reading.NotRead<Listed> failed) {
             return List.of(failed.why());
         }
@@ -97,34 +102,36 @@ record RanBefore(Map<Target, List<String>> byNode, Set<Target> nodes) {
         Map<String, VirtualMachine> now = new TreeMap<>();
         listed.machines().forEach(machine -> now.put(machine.name(), machine));
         List<String> names = new ArrayList<>(byNode.getOrDefault(target, List.of()));
-        names.removeIf(name -> Optional.ofNullable(now.get(name))
-                .filter(machine -> machine.stopped() && active.contains(machine.uuid()))
-                .isPresent());
-        return work.apply(new Here(target, names, now));
+        for (VirtualMachine machine : now.values()) {
+            if (machine.stopped() && activeUuids.contains(machine.uuid())) {
+                names.removeIf(machine.name()::equals);
+            }
+        }
+        return work.apply(new ExpectedMachines(target, names, now));
     }
 
     /** Gives up on the node after a start that gets no answer. The next start would hang as well. */
-    private static List<String> start(VirtualMachines machines, Here here) {
+    private static List<String> start(VirtualMachines machines, ExpectedMachines expected) {
         List<String> problems = new ArrayList<>();
-        for (String name : here.names()) {
-            VirtualMachine machine = here.now().get(name);
+        for (String name : expected.names()) {
+            VirtualMachine machine = expected.now().get(name);
             if (machine != null && machine.state().runs()) {
                 continue;
             }
-            Reading<MachineStart> start = Reading.readable(() -> machines.start(here.node(), name));
+            Reading<MachineStart> start = Reading.readable(() -> machines.start(expected.node(), name));
             if (start instanceof Reading.NotRead<MachineStart> failed) {
                 problems.add(name + ": " + failed.why() + "; no other was tried after it");
                 return problems;
             }
-            start.asOptional().flatMap(MachineStart::whyNot).ifPresent(why -> problems.add(name + " " + why));
+            start.asOptional().orElseThrow().whyNot().ifPresent(why -> problems.add(name + " " + why));
         }
         return problems;
     }
 
-    private static List<String> notRunning(Here here) {
+    private static List<String> notRunning(ExpectedMachines expected) {
         List<String> problems = new ArrayList<>();
-        for (String name : here.names()) {
-            VirtualMachine machine = here.now().get(name);
+        for (String name : expected.names()) {
+            VirtualMachine machine = expected.now().get(name);
             if (machine == null) {
                 problems.add(name + " is not there any more");
             } else if (!machine.state().runs()) {

@@ -1,9 +1,5 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.command.FanOut;
-import io.quiesce.steps.ApprovedPlan;
-import io.quiesce.steps.Failures;
-import io.quiesce.steps.Skipped;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -20,31 +16,20 @@ import org.springframework.stereotype.Component;
 @Component
 final class RecordRunningVirtualMachines implements Step {
 
-    private final ApprovedPlan plans;
+    private final MachinesOfPlan machinesOfPlan;
     private final Records records;
-    private final Skipped skipped;
-    private final FanOut fanOut;
 
-    RecordRunningVirtualMachines(ApprovedPlan plans, Records records, Skipped skipped, FanOut fanOut) {
-        this.plans = plans;
+    RecordRunningVirtualMachines(MachinesOfPlan machinesOfPlan, Records records) {
+        this.machinesOfPlan = machinesOfPlan;
         this.records = records;
-        this.skipped = skipped;
-        this.fanOut = fanOut;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
-        Machines machines = Machines.read(
-                plans.of(assignment.rootId(), SurveyedPlan.class).plan(),
-                skipped.of(assignment.rootId())::contains,
-                assignment.runner(),
-                fanOut);
+        Machines machines = machinesOfPlan.read(assignment);
         if (!machines.notRead().isEmpty()) {
-            return Outcome.disturbed(Failures.onNodes(
-                            "Record what runs",
-                            machines.notRead(),
-                            "The virtual machines of these nodes are neither recorded nor stopped.")
-                    .withSilent(machines.silent()));
+            return Outcome.disturbed(
+                    machines.failure(name(), "The virtual machines of these nodes are neither recorded nor stopped."));
         }
         records.change(assignment.rootId(), record -> record.withMachines(machines.asPlanned()));
         return Outcome.done();

@@ -7,12 +7,12 @@ import io.quiesce.steps.RecordPerRun;
 import io.quiesce.transcript.RunRecords;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** The shutdown records of runs, as {@link ShutdownRecord}. */
@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 final class Records {
 
     /** How many records are read. A cluster has few shutdowns, and rejected ones record no roles. */
-    private static final int LOOKED_AT = 50;
+    private static final int MOST_READ = 50;
 
     /** A machine or node that has been off for longer than this may be off on purpose. */
     private static final Duration BROKEN_OFF_WITHIN = Duration.ofDays(1);
@@ -60,14 +60,14 @@ final class Records {
      * @param broughtBack when the last restart ended
      */
     Optional<Kept> toUndo(String cluster, Instant broughtBack) {
-        List<Kept> all = latest(cluster);
-        return stoppedSince(all, broughtBack).or(() -> lastShutdown(all, broughtBack));
+        List<Kept> latestFirst = latest(cluster);
+        return stoppedSince(latestFirst, broughtBack).or(() -> lastShutdown(latestFirst, broughtBack));
     }
 
     /** Returns the names of the virtual machines that recent runs found running. */
     Set<String> machines(String cluster) {
         return latest(cluster).stream()
-                .flatMap(kept -> kept.record().machines().stream())
+                .flatMap(dated -> dated.record().machines().stream())
                 .map(ShutdownPlan.Machine::name)
                 .collect(Collectors.toSet());
     }
@@ -82,68 +82,71 @@ final class Records {
     }
 
     private List<Kept> latest(String cluster) {
-        return rows.latest(RunRecords.Kind.SHUTDOWN, cluster, LOOKED_AT).stream()
+        return rows.latest(RunRecords.Kind.SHUTDOWN, cluster, MOST_READ).stream()
                 .map(row -> new Kept(row.rootId(), row.madeAt(), records.read(row.body())))
                 .toList();
     }
 
-    /** @param all the latest first */
-    static Set<String> readForRestart(List<Kept> all) {
-        Stream<Kept> since = all.stream()
-                .takeWhile(kept -> kept.record().roles().isEmpty())
-                .filter(kept -> kept.record().isOfOneServer() || kept.record().isBrokenOffEarly());
-        Stream<Kept> shutdowns = lastShutdown(all, Instant.EPOCH).stream().flatMap(last -> all.stream()
-                .filter(kept -> !kept.at().isAfter(last.at()) && !isLongBefore(kept, last)));
-        return Stream.concat(since, shutdowns).map(Kept::run).collect(Collectors.toSet());
+    static Set<String> readForRestart(List<Kept> latestFirst) {
+        Set<String> runs = new HashSet<>();
+        latestFirst.stream()
+                .takeWhile(dated -> dated.record().roles().isEmpty())
+                .filter(dated ->
+                        dated.record().isOfOneServer() || dated.record().isBrokenOffEarly())
+                .forEach(dated -> runs.add(dated.run()));
+        Optional<Kept> last = lastShutdown(latestFirst, Instant.EPOCH);
+        for (Kept dated : latestFirst) {
+            if (last.isPresent() && !dated.at().isAfter(last.get().at()) && !isLongBefore(dated, last.get())) {
+                runs.add(dated.run());
+            }
+        }
+        return runs;
     }
 
     /** Whether the record is too old to belong to the last shutdown. */
-    private static boolean isLongBefore(Kept kept, Kept last) {
-        return kept.at().isBefore(last.at().minus(BROKEN_OFF_WITHIN));
+    private static boolean isLongBefore(Kept dated, Kept last) {
+        return dated.at().isBefore(last.at().minus(BROKEN_OFF_WITHIN));
     }
 
     /**
      * Merges the stops since the last shutdown or restart. These are single servers, and the virtual machines of runs
      * that were abandoned before any power-off. Includes the last shutdown if it was abandoned shortly before.
-     *
-     * @param all the latest first
      */
-    static Optional<Kept> stoppedSince(List<Kept> all, Instant broughtBack) {
-        Kept since = null;
-        for (Kept kept : all) {
-            ShutdownRecord record = kept.record();
-            if (!kept.at().isAfter(broughtBack)) {
+    static Optional<Kept> stoppedSince(List<Kept> latestFirst, Instant broughtBack) {
+        Kept merged = null;
+        for (Kept dated : latestFirst) {
+            ShutdownRecord record = dated.record();
+            if (!dated.at().isAfter(broughtBack)) {
                 break;
             }
-            boolean isShortBefore = since == null || !isLongBefore(kept, since);
+            boolean isShortBefore = merged == null || !isLongBefore(dated, merged);
             if (!record.roles().isEmpty()) {
-                return since == null || record.isWhole() || !isShortBefore
-                        ? Optional.ofNullable(since)
-                        : Optional.of(
-                                lastShutdown(all, broughtBack).orElse(kept).with(since));
+                if (merged != null && isShortBefore && !record.isWhole()) {
+                    merged =
+                            lastShutdown(latestFirst, broughtBack).orElse(dated).with(merged);
+                }
+                break;
             }
             if (record.isOfOneServer() || record.isBrokenOffEarly() && isShortBefore) {
-                since = since == null ? kept : kept.with(since);
+                merged = merged == null ? dated : dated.with(merged);
             }
         }
-        return Optional.ofNullable(since);
+        return Optional.ofNullable(merged);
     }
 
     /**
      * Returns the last run that got as far as powering off the environment. Adds the machines and nodes that abandoned
      * runs had stopped shortly before.
-     *
-     * @param all the latest first
      */
-    static Optional<Kept> lastShutdown(List<Kept> all, Instant broughtBack) {
+    static Optional<Kept> lastShutdown(List<Kept> latestFirst, Instant broughtBack) {
         Kept last = null;
-        for (Kept kept : all) {
-            ShutdownRecord record = kept.record();
+        for (Kept dated : latestFirst) {
+            ShutdownRecord record = dated.record();
             if (last == null) {
-                last = record.roles().isEmpty() ? null : kept;
+                last = record.roles().isEmpty() ? null : dated;
             } else if (record.isWhole()
-                    || isLongBefore(kept, last)
-                    || last.at().isAfter(broughtBack) && !kept.at().isAfter(broughtBack)) {
+                    || isLongBefore(dated, last)
+                    || last.at().isAfter(broughtBack) && !dated.at().isAfter(broughtBack)) {
                 break;
             } else if (!record.isOfOneServer()) {
                 last = new Kept(last.run(), last.at(), last.record().withStoppedBefore(record));

@@ -6,16 +6,17 @@ import io.quiesce.command.Target;
 import io.quiesce.openvstorage.Repair;
 import io.quiesce.openvstorage.Repairing;
 import io.quiesce.openvstorage.Repairs;
+import io.quiesce.steps.RecordPerRun;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /** Repairs the nodes in parallel, and the services of one node in sequence. */
@@ -29,41 +30,43 @@ import org.springframework.stereotype.Component;
 @Component
 final class RepairServices implements Step {
 
-    private final Checks checks;
+    private final RecordPerRun<HealthRecord> healthRecords;
     private final Transcript transcript;
     private final FanOut fanOut;
 
-    RepairServices(Checks checks, Transcript transcript, FanOut fanOut) {
-        this.checks = checks;
+    RepairServices(RecordPerRun<HealthRecord> healthRecords, Transcript transcript, FanOut fanOut) {
+        this.healthRecords = healthRecords;
         this.transcript = transcript;
         this.fanOut = fanOut;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
-        HealthRecord record = checks.of(assignment.rootId());
+        HealthRecord record = healthRecords.of(assignment.rootId());
         List<Repair> batch = Repairs.next(record.problems(), record.tries()).batch();
         if (batch.isEmpty()) {
             return Outcome.done();
         }
-        Map<Target, List<Repair>> byNode = new TreeMap<>();
-        batch.forEach(repair -> byNode.computeIfAbsent(repair.target(), target -> new ArrayList<>())
-                .add(repair));
+        Map<Target, List<Repair>> byNode =
+                batch.stream().collect(Collectors.groupingBy(Repair::target, TreeMap::new, Collectors.toList()));
         Repairing repairing = new Repairing(assignment.runner());
-        fanOut.over(byNode.keySet(), target -> {
-                    List<String> said = new ArrayList<>();
-                    for (Repair repair : byNode.getOrDefault(target, List.of())) {
-                        said.add(sentence(repair, Reading.readable(() -> repairing.repair(repair))));
-                    }
-                    return said;
-                })
+        fanOut.over(byNode.keySet(), target -> repairInTurn(byNode.getOrDefault(target, List.of()), repairing))
                 .values()
-                .forEach(said -> said.forEach(text -> transcript.note(assignment.rootId(), text)));
-        checks.change(assignment.rootId(), before -> before.withTried(batch));
+                .forEach(notes -> notes.forEach(note -> transcript.note(assignment.rootId(), note)));
+        healthRecords.change(assignment.rootId(), before -> before.withTried(batch));
         return Outcome.done();
     }
 
-    static String sentence(Repair repair, Reading<Repairing.Outcome> reading) {
+    private static List<String> repairInTurn(List<Repair> repairs, Repairing repairing) {
+        return repairs.stream().map(repair -> repair(repair, repairing)).toList();
+    }
+
+    /** Does the repair, and returns a note about its result. */
+    static String repair(Repair repair, Repairing repairing) {
+        return sentence(repair, Reading.readable(() -> repairing.repair(repair)));
+    }
+
+    private static String sentence(Repair repair, Reading<Repairing.Outcome> reading) {
         String what = "%s: %s %s"
                 .formatted(repair.target().node(), repair.verb().name().toLowerCase(Locale.ROOT), repair.service());
         if (reading instanceof Reading.NotRead<Repairing.Outcome> failed) {

@@ -35,35 +35,37 @@ final class ReportedCommands {
      * @param nodes the names of all nodes of the cluster
      */
     List<Ran> of(String rootId, List<Problem> problems, Set<String> nodes) {
-        List<Problem> real =
-                problems.stream().filter(p -> p.severity() != Severity.NOTICE).toList();
-        Set<String> where = new TreeSet<>();
-        real.forEach(p -> where.addAll(nodes.contains(p.where()) ? Set.of(p.where()) : nodes));
+        List<Problem> serious = problems.stream()
+                .filter(problem -> problem.severity() != Severity.NOTICE)
+                .toList();
+        Set<String> affectedNodes = new TreeSet<>();
+        serious.forEach(
+                problem -> affectedNodes.addAll(nodes.contains(problem.where()) ? Set.of(problem.where()) : nodes));
         return chosen(
-                sent.acts(rootId, REPAIR, where, MOST_READ),
-                sent.ofLastWork(rootId, LOOK, where, MOST_READ),
-                real,
+                sent.acts(rootId, REPAIR, affectedNodes, MOST_READ),
+                sent.ofLastWork(rootId, LOOK, affectedNodes, MOST_READ),
+                serious,
                 nodes);
     }
 
     /** Prefers repairs to looks if there are too many. Keeps only the latest of a command repeated on one node. */
     static List<Ran> chosen(
             Collection<Sent> repairs, Collection<Sent> looks, Collection<Problem> problems, Set<String> nodes) {
-        Set<List<String>> known = new HashSet<>();
+        Set<List<String>> distinctLines = new HashSet<>();
         List<Sent> all = new ArrayList<>(repairs);
         all.addAll(looks);
         return all.stream()
-                .filter(s -> !toldOf(s, problems, nodes).isEmpty())
-                .filter(s -> known.add(List.of(s.node(), s.line())))
+                .filter(command -> !problemsShownBy(command, problems, nodes).isEmpty())
+                .filter(command -> distinctLines.add(List.of(command.node(), command.line())))
                 .limit(MOST)
                 .sorted(Comparator.comparingLong(Sent::no))
-                .map(s -> ran(s).about(toldOf(s, problems, nodes)))
+                .map(command -> ran(command).about(problemsShownBy(command, problems, nodes)))
                 .toList();
     }
 
-    private static List<Problem> toldOf(Sent sent, Collection<Problem> problems, Set<String> nodes) {
+    private static List<Problem> problemsShownBy(Sent sent, Collection<Problem> problems, Set<String> nodes) {
         Ran ran = ran(sent);
-        return problems.stream().filter(p -> ran.tellsOf(p, nodes)).toList();
+        return problems.stream().filter(problem -> ran.tellsOf(problem, nodes)).toList();
     }
 
     private static Ran ran(Sent sent) {

@@ -1,6 +1,7 @@
 package io.quiesce.openvstorage.steps;
 
 import io.quiesce.runbooks.DecisionRule;
+import io.quiesce.steps.RecordPerRun;
 import java.time.Clock;
 import java.time.Instant;
 import org.springframework.stereotype.Component;
@@ -9,11 +10,11 @@ import org.springframework.stereotype.Component;
 @Component
 final class ResolveServicesRule implements DecisionRule {
 
-    private final Checks checks;
+    private final RecordPerRun<HealthRecord> healthRecords;
     private final Clock clock;
 
-    ResolveServicesRule(Checks checks, Clock clock) {
-        this.checks = checks;
+    ResolveServicesRule(RecordPerRun<HealthRecord> healthRecords, Clock clock) {
+        this.healthRecords = healthRecords;
         this.clock = clock;
     }
 
@@ -25,7 +26,7 @@ final class ResolveServicesRule implements DecisionRule {
     @Override
     public void answered(String rootId, String choice, String person) {
         if (choice.equals("retry") || choice.equals(RestartVolumes.CHOICE)) {
-            checks.change(rootId, record -> record.afresh(Instant.now(clock)));
+            healthRecords.change(rootId, record -> record.afresh(Instant.now(clock)));
         }
     }
 }

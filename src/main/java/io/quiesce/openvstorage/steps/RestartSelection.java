@@ -2,6 +2,7 @@ package io.quiesce.openvstorage.steps;
 
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.RestartPlan;
+import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.InputKind;
 import io.quiesce.work.StepRefused;
@@ -22,8 +23,7 @@ import java.util.List;
             @Described.Input(
                     name = "position",
                     label = "Place in the order",
-                    text = "Of masters, which are taken one at a time: the place in the order of the plan, from "
-                            + "0.",
+                    text = "Of masters, which are taken one at a time: the place in the order of the plan, from 0.",
                     kind = InputKind.NUMBER,
                     variable = true)
         })
@@ -32,6 +32,10 @@ final class RestartSelection {
     private static final String SKIPPING = "No node is switched on.";
 
     private RestartSelection() {}
+
+    static List<Target> of(RestartPlan plan, Assignment assignment) {
+        return of(plan, assignment.input("group"), assignment.inputs().getOrDefault("position", ""));
+    }
 
     /**
      * @param group {@code backends}, {@code masters} or {@code extras}
@@ -49,6 +53,6 @@ final class RestartSelection {
                         throw Selection.refused(
                                 "The group is '%s', expected backends, masters or extras.".formatted(group), SKIPPING);
                 };
-        return nodes.stream().map(node -> new Target(plan.cluster(), node)).toList();
+        return NodeTargets.of(plan.cluster(), nodes);
     }
 }

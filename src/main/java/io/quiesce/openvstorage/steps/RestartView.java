@@ -9,16 +9,15 @@ import io.quiesce.openvstorage.PastShutdown;
 import io.quiesce.openvstorage.RestartFindings.State;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.openvstorage.RestartPlan.Machine;
-import io.quiesce.openvstorage.steps.PlanView.PlannedStep;
+import io.quiesce.openvstorage.steps.PlanTable.PlanTableRow;
 import io.quiesce.plan.Naming;
+import io.quiesce.steps.Drains;
 import io.quiesce.steps.ShownFinding;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** The restart plan, worded and shortened for the form. */
 record RestartView(
@@ -27,11 +26,9 @@ record RestartView(
         String startedBy,
         String drainLimit,
         String from,
-        List<PlannedStep> steps,
+        List<PlanTableRow> steps,
         List<ShownFinding> findings,
         List<Machine> vms) {
-
-    private static final int MOST_ROWS = 200;
 
     static RestartView of(
             Lease lease,
@@ -40,83 +37,74 @@ record RestartView(
             Optional<PastShutdown> before,
             Map<String, State> states) {
         RestartPlan plan = surveyed.plan();
+        Optional<PastShutdown> ofServers = before.filter(PastShutdown::isOfServers);
         return new RestartView(
-                before.filter(PastShutdown::isOfServers)
-                        .map(record -> "start %s again"
-                                .formatted(
-                                        record.isBrokenOffEarly()
-                                                ? "the virtual machines"
-                                                : String.join(", ", record.stopped())))
-                        .orElse("restart " + plan.cluster()),
+                ofServers.map(RestartView::titleAfter).orElse("restart " + plan.cluster()),
                 lease.reason(),
                 lease.person(),
                 Durations.text(Duration.parse(lease.setting("drainLimit"))),
-                before.map(record -> "Back to what it was before " + LastShutdown.words(record))
+                before.map(record -> "Back to what it was before " + description(record))
                         .orElse("No record of a shutdown: from the inventory alone"),
-                steps(
-                        cluster,
-                        plan,
-                        states,
-                        before.filter(PastShutdown::isOfServers).isPresent()),
-                surveyed.findings().stream()
-                        .limit(MOST_ROWS)
+                steps(cluster, plan, states, ofServers.isPresent()),
+                PlanTable.shortened(surveyed.findings()).stream()
                         .map(ShownFinding::of)
                         .toList(),
-                plan.machines().stream().limit(MOST_ROWS).toList());
+                PlanTable.shortened(plan.machines()));
+    }
+
+    private static String titleAfter(PastShutdown stop) {
+        return "start %s again"
+                .formatted(stop.isBrokenOffEarly() ? "the virtual machines" : String.join(", ", stop.stopped()));
+    }
+
+    /** Describes the shutdown for the text of a plan. */
+    private static String description(PastShutdown before) {
+        String what = before.isOfServers() && !before.isBrokenOffEarly()
+                ? "the stop of %s, ".formatted(String.join(", ", before.stopped()))
+                : "the shutdown of ";
+        return what
+                + Drains.moment(before.at())
+                + (before.person().isEmpty() ? "" : " by " + before.person())
+                + (before.isBrokenOffEarly() ? ", which was broken off" : "");
     }
 
     /** @param isShort whether to omit the nodes that are already on, as most are after a single-server stop */
-    private static List<PlannedStep> steps(
+    private static List<PlanTableRow> steps(
             Cluster cluster, RestartPlan plan, Map<String, State> states, boolean isShort) {
-        Predicate<String> isLeftOut = node -> isShort
-                && Optional.ofNullable(states.get(node))
-                        .filter(state -> state.presence() == NodePresence.UP)
-                        .isPresent();
-        List<PlannedStep> steps = new ArrayList<>();
-        int order = 1;
-        for (String node : without(plan.backends(), isLeftOut)) {
-            steps.add(new PlannedStep(order, node, "backend", on(cluster, node, states) + "its disks are mounted"));
-        }
-        for (String node : without(plan.masters(), isLeftOut)) {
-            order++;
-            steps.add(new PlannedStep(order, node, "master", on(cluster, node, states) + "an Arakoon process runs"));
-        }
-        order++;
-        for (String node : plan.masters()) {
-            steps.add(new PlannedStep(order, node, "master", "start RabbitMQ if it does not run"));
-        }
-        order++;
-        for (String node : without(plan.extras(), isLeftOut)) {
-            steps.add(new PlannedStep(order, node, "extra", on(cluster, node, states) + "it answers"));
-        }
-        order++;
-        steps.add(new PlannedStep(
-                order, "all", "", "wait for the backend, check services and vPools, start what is down"));
-        order++;
+        PlanTable table = new PlanTable();
+        SwitchOnRows switchOn = new SwitchOnRows(table, cluster, states, isShort);
+        switchOn.add(plan.backends(), "backend", "its disks are mounted");
+        plan.masters().forEach(node -> switchOn.add(List.of(node), "master", "an Arakoon process runs"));
+        table.nextNumber();
+        plan.masters().forEach(node -> table.add(node, "master", "start RabbitMQ if it does not run"));
+        switchOn.add(plan.extras(), "extra", "it answers");
+        table.nextNumber();
+        table.add("all", null, "wait for the backend, check services and vPools, start what is down");
+        table.nextNumber();
         Map<String, Integer> machines = new TreeMap<>();
         plan.machines().forEach(machine -> machines.merge(machine.node(), 1, Integer::sum));
-        for (Map.Entry<String, Integer> entry : machines.entrySet()) {
-            steps.add(new PlannedStep(
-                    order, entry.getKey(), "", "start " + Naming.counted(entry.getValue(), "virtual machine")));
-        }
-        List<Integer> orders = steps.stream().map(PlannedStep::order).distinct().toList();
-        return steps.stream()
-                .limit(MOST_ROWS)
-                .map(step -> new PlannedStep(orders.indexOf(step.order()) + 1, step.node(), step.role(), step.what()))
-                .toList();
+        machines.forEach((node, count) -> table.add(node, null, "start " + Naming.counted(count, "virtual machine")));
+        return table.rows();
     }
 
-    private static List<String> without(List<String> nodes, Predicate<String> leftOut) {
-        return nodes.stream().filter(leftOut.negate()).toList();
-    }
+    private record SwitchOnRows(PlanTable table, Cluster cluster, Map<String, State> states, boolean isShort) {
 
-    private static String on(Cluster cluster, String node, Map<String, State> states) {
-        State state = states.get(node);
-        if (state != null && state.presence() == NodePresence.UP) {
-            return "is on already; wait until ";
+        void add(List<String> nodes, String role, String goal) {
+            table.nextNumber();
+            for (String node : nodes) {
+                State state = states.get(node);
+                if (state == null || state.presence() != NodePresence.UP) {
+                    table.add(node, role, action(node) + " and wait until " + goal);
+                } else if (!isShort) {
+                    table.add(node, role, "is on already; wait until " + goal);
+                }
+            }
         }
-        return cluster.node(node).filter(Node::canBeSwitchedOn).isPresent()
-                ? "switch on and wait until "
-                : "ask a person to switch it on and wait until ";
+
+        private String action(String node) {
+            return cluster.node(node).filter(Node::canBeSwitchedOn).isPresent()
+                    ? "switch on"
+                    : "ask a person to switch it on";
+        }
     }
 }

@@ -25,12 +25,12 @@ import io.quiesce.work.Step;
 import io.quiesce.work.StepRefused;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /**
@@ -55,16 +55,21 @@ final class RestartVolumes implements Step {
     private final Transcript transcript;
     private final Leases leases;
     private final Inventory inventory;
-    private final AsBefore asBefore;
+    private final AsBefore priorProblems;
     private final FanOut fanOut;
     private final Clock clock;
 
     RestartVolumes(
-            Transcript transcript, Leases leases, Inventory inventory, AsBefore asBefore, FanOut fanOut, Clock clock) {
+            Transcript transcript,
+            Leases leases,
+            Inventory inventory,
+            AsBefore priorProblems,
+            FanOut fanOut,
+            Clock clock) {
         this.transcript = transcript;
         this.leases = leases;
         this.inventory = inventory;
-        this.asBefore = asBefore;
+        this.priorProblems = priorProblems;
         this.fanOut = fanOut;
         this.clock = clock;
     }
@@ -73,66 +78,64 @@ final class RestartVolumes implements Step {
     public Outcome run(Assignment assignment) {
         String rootId = assignment.rootId();
         mustBeChosen(assignment);
-        Lease lease = leases.ofRun(rootId);
+        restart(leases.ofRun(rootId), assignment).forEach(note -> transcript.note(rootId, note));
+        return Outcome.done();
+    }
+
+    /** Tries one node after the other until each vPool is done. Returns notes about the results. */
+    private List<String> restart(Lease lease, Assignment assignment) {
         Cluster cluster = inventory.require(lease.cluster());
         Volumes volumes = new Volumes(assignment.runner());
-        Set<String> open = new TreeSet<>();
-        cluster.vpools().forEach(vpool -> open.add(vpool.name()));
-        List<String> said = new ArrayList<>();
-        asks(cluster, assignment).forEach((target, served) -> {
+        Set<String> toDo = new TreeSet<>();
+        cluster.vpools().forEach(vpool -> toDo.add(vpool.name()));
+        List<String> notes = new ArrayList<>();
+        poolsByNode(cluster, assignment).forEach((target, served) -> {
             List<Access> pools =
-                    served.stream().filter(pool -> open.contains(pool.vpool())).toList();
+                    served.stream().filter(pool -> toDo.contains(pool.vpool())).toList();
             if (pools.isEmpty()) {
                 return;
             }
             Reading<Seen> reading =
-                    Reading.readable(() -> volumes.restart(target, pools, ids(asBefore.of(lease), pools)));
-            reading.asOptional().ifPresent(seen -> {
-                open.removeAll(seen.listed());
-                said.addAll(told(seen));
-            });
-            if (reading instanceof Reading.NotRead<Seen> failed) {
-                said.add(target.node() + ": whether volumes were restarted is not known: " + failed.why());
+                    Reading.readable(() -> volumes.restart(target, pools, ids(priorProblems.of(lease), pools)));
+            if (reading instanceof Reading.Read<Seen> read) {
+                toDo.removeAll(read.value().listed());
+                notes.addAll(told(read.value()));
+            } else if (reading instanceof Reading.NotRead<Seen> failed) {
+                notes.add(target.node() + ": whether volumes were restarted is not known: " + failed.why());
             }
         });
-        open.forEach(vpool -> said.add(vpool + ": no node could restart its volumes"));
-        said.forEach(text -> transcript.note(rootId, text));
-        return Outcome.done();
+        toDo.forEach(vpool -> notes.add(vpool + ": no node could restart its volumes"));
+        return notes;
     }
 
     private void mustBeChosen(Assignment assignment) {
         boolean chosen = transcript.lastDecisions(assignment.rootId(), 1).stream()
                 .anyMatch(decision -> decision.choice().equals(CHOICE));
         if (!chosen) {
-            throw new StepRefused(new Failure(
-                    assignment.step(),
-                    "",
-                    "",
-                    "",
-                    "Nobody has just chosen '%s'.".formatted(CHOICE),
-                    "The volumes stay as they are.",
-                    List.of()));
+            throw new StepRefused(Failure.of(assignment.step(), "Nobody has just chosen '%s'.".formatted(CHOICE))
+                    .skippedBy("The volumes stay as they are."));
         }
     }
 
-    private Map<Target, List<Access>> asks(Cluster cluster, Assignment assignment) {
+    private Map<Target, List<Access>> poolsByNode(Cluster cluster, Assignment assignment) {
         HealthLook look = new HealthLook(assignment.runner(), clock);
-        List<Target> targets = cluster.nodes().stream()
-                .map(node -> new Target(cluster.name(), node.name()))
-                .toList();
+
         Map<Target, NodeFacts> nodes = new TreeMap<>();
-        fanOut.over(targets, look::facts)
+        fanOut.over(NodeTargets.all(cluster), look::facts)
                 .forEach((target, reading) -> reading.asOptional().ifPresent(facts -> nodes.put(target, facts)));
         return Flush.asks(nodes, cluster.vpools());
     }
 
     /** Returns the ids of the volumes in these vPools that already did not run before the shutdown. */
-    static Set<String> ids(Set<String> known, List<Access> pools) {
-        return pools.stream()
-                .flatMap(pool -> known.stream()
-                        .filter(key -> key.startsWith(pool.vpool() + "/"))
-                        .map(key -> key.substring(pool.vpool().length() + 1)))
-                .collect(Collectors.toSet());
+    static Set<String> ids(Set<String> oldProblems, List<Access> pools) {
+        Set<String> ids = new HashSet<>();
+        for (Access pool : pools) {
+            String prefix = pool.vpool() + "/";
+            oldProblems.stream()
+                    .filter(key -> key.startsWith(prefix))
+                    .forEach(key -> ids.add(key.substring(prefix.length())));
+        }
+        return ids;
     }
 
     /** Describes the results of the restart, in one sentence per vPool and result. */
@@ -146,13 +149,13 @@ final class RestartVolumes implements Step {
             ids.computeIfAbsent(volume.vpool() + ": volumes " + what + ": ", key -> new ArrayList<>())
                     .add(volume.id());
         }
-        List<String> said = new ArrayList<>();
-        ids.forEach((what, volumes) -> said.add(what + Naming.some(volumes, NAMED)));
+        List<String> notes = new ArrayList<>();
+        ids.forEach((what, volumes) -> notes.add(what + Naming.some(volumes, NAMED)));
         seen.listed().stream()
                 .filter(vpool -> seen.volumes().stream()
                         .noneMatch(volume -> volume.vpool().equals(vpool)))
                 .sorted()
-                .forEach(vpool -> said.add(vpool + ": no volume was stopped"));
-        return said;
+                .forEach(vpool -> notes.add(vpool + ": no volume was stopped"));
+        return notes;
     }
 }

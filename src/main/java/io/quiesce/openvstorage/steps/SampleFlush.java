@@ -29,7 +29,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class SampleFlush implements Step {
 
-    static final String STEP = "Sample flush";
     static final String DRAIN = "flush";
 
     private final FlushPhase phase;
@@ -44,13 +43,13 @@ final class SampleFlush implements Step {
     public Outcome run(Assignment assignment) {
         FlushPhase.Answers answers = phase.ask(assignment, Volumes::pollAndBegin);
         List<Drains.Row> rows = FlushOf.rows(answers.plan(), answers.sample(), answers.leftOut());
-        Optional<Failure> silence = answers.silence(STEP);
+        Optional<Failure> silence = answers.silence(name());
         if (silence.isEmpty()) {
             return drains.sampled(assignment, DRAIN, "volumes", rows);
         }
         // lets the run page keep showing the progress of the other nodes
         drains.keep(assignment, DRAIN, "volumes", rows);
-        String others = FlushOf.others(answers.sample(), answers.leftOut());
-        return phase.failed(assignment, silence.get().adding(others), true);
+        String others = FlushSentences.progressOfOthers(answers.sample(), answers.leftOut());
+        return Outcome.disturbed(phase.remember(assignment, silence.get().adding(others)));
     }
 }

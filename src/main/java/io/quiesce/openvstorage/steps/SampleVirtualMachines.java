@@ -1,11 +1,8 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Drains;
-import io.quiesce.steps.Failures;
-import io.quiesce.steps.Skipped;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -23,35 +20,29 @@ import org.springframework.stereotype.Component;
 @Component
 final class SampleVirtualMachines implements Step {
 
-    static final String DRAIN = "virtual-machines";
-
+    private static final String DRAIN = "virtual-machines";
     private static final String UNIT = "virtual machines";
 
     private final ApprovedPlan plans;
+    private final MachinesOfPlan machinesOfPlan;
     private final Drains drains;
-    private final Skipped skipped;
-    private final FanOut fanOut;
 
-    SampleVirtualMachines(ApprovedPlan plans, Drains drains, Skipped skipped, FanOut fanOut) {
+    SampleVirtualMachines(ApprovedPlan plans, MachinesOfPlan machinesOfPlan, Drains drains) {
         this.plans = plans;
+        this.machinesOfPlan = machinesOfPlan;
         this.drains = drains;
-        this.skipped = skipped;
-        this.fanOut = fanOut;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
         ShutdownPlan plan = plans.of(assignment.rootId(), SurveyedPlan.class).plan();
-        Machines machines = Machines.read(plan, skipped.of(assignment.rootId())::contains, assignment.runner(), fanOut);
+        Machines machines = machinesOfPlan.read(plan, assignment);
         List<Drains.Row> rows = machines.rows(plan);
         if (!machines.notRead().isEmpty()) {
             // lets the run page keep showing the progress of the other nodes
             drains.keep(assignment, DRAIN, UNIT, rows);
-            return Outcome.disturbed(Failures.onNodes(
-                            "Sample virtual machines",
-                            machines.notRead(),
-                            "The run goes on without knowing whether virtual machines still run on these nodes.")
-                    .withSilent(machines.silent()));
+            return Outcome.disturbed(machines.failure(
+                    name(), "The run goes on without knowing whether virtual machines still run on these nodes."));
         }
         return drains.sampled(assignment, DRAIN, UNIT, rows);
     }

@@ -6,11 +6,11 @@ import io.quiesce.work.Described;
 import io.quiesce.work.Failure;
 import io.quiesce.work.StepRefused;
 import java.util.List;
+import java.util.Objects;
 import org.camunda.bpm.engine.delegate.BpmnError;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -38,20 +38,13 @@ final class SelectNodes implements JavaDelegate {
         String rootId = ((ExecutionEntity) execution).getRootProcessInstanceId();
         try {
             ShutdownRecord record = records.of(rootId);
-            List<NodeEntry> left = Selection.of(
-                            plans.of(rootId, SurveyedPlan.class).plan(),
-                            text(execution.getVariable("group")),
-                            text(execution.getVariable("position")))
-                    .stream()
-                    .filter(node -> !record.isStopped(node.node()))
-                    .toList();
-            execution.setVariable("nodesLeft", !left.isEmpty());
+            List<NodeEntry> selected = Selection.of(
+                    plans.of(rootId, SurveyedPlan.class).plan(),
+                    Objects.toString(execution.getVariable("group"), ""),
+                    Objects.toString(execution.getVariable("position"), ""));
+            execution.setVariable("nodesLeft", selected.stream().anyMatch(node -> !record.isStopped(node.node())));
         } catch (StepRefused refused) {
             throw new BpmnError(Failure.CODE, String.valueOf(refused.getMessage()));
         }
-    }
-
-    private static String text(@Nullable Object value) {
-        return value == null ? "" : value.toString();
     }
 }

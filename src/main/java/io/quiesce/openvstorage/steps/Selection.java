@@ -2,9 +2,11 @@ package io.quiesce.openvstorage.steps;
 
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.ShutdownPlan.NodeEntry;
+import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Failure;
 import io.quiesce.work.InputKind;
+import io.quiesce.work.Step;
 import io.quiesce.work.StepRefused;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,8 +29,7 @@ import java.util.stream.Stream;
             @Described.Input(
                     name = "position",
                     label = "Place in the order",
-                    text = "Of masters, which are taken one at a time: the place in the order of the plan, from "
-                            + "0.",
+                    text = "Of masters, which are taken one at a time: the place in the order of the plan, from 0.",
                     kind = InputKind.NUMBER,
                     variable = true)
         })
@@ -37,6 +38,13 @@ final class Selection {
     private static final String SKIPPING = "No node is powered off.";
 
     private Selection() {}
+
+    /** Returns the selected nodes that the run has not seen down yet. */
+    static List<NodeEntry> stillOn(ShutdownPlan plan, ShutdownRecord record, Assignment assignment) {
+        return of(plan, assignment.input("group"), assignment.inputs().getOrDefault("position", "")).stream()
+                .filter(node -> !record.isStopped(node.node()))
+                .toList();
+    }
 
     /**
      * @param group {@code extras}, {@code masters} or {@code backend}
@@ -90,7 +98,7 @@ final class Selection {
     }
 
     static StepRefused refused(String text, String skipping) {
-        return new StepRefused(
-                new Failure("Select nodes", "", "", "", "No node was selected. " + text, skipping, List.of()));
+        return new StepRefused(Failure.of(Step.nameOf(SelectNodes.class), "No node was selected. " + text)
+                .skippedBy(skipping));
     }
 }

@@ -9,6 +9,7 @@ import io.quiesce.steps.Excerpt;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The problems that a health check found, worded and shortened for the form. */
 record ServicesView(String headline, String at, List<Row> rows, String logs) {
@@ -28,9 +29,11 @@ record ServicesView(String headline, String at, List<Row> rows, String logs) {
     }
 
     static String headline(List<Problem> problems) {
-        long services = count(problems, Severity.FAULT, true);
-        long others = count(problems, Severity.FAULT, false);
-        long unknown = count(problems, Severity.UNKNOWN, true) + count(problems, Severity.UNKNOWN, false);
+        long services = withSeverity(problems, Severity.FAULT)
+                .filter(problem -> problem.subject().kind() == Subject.Kind.SERVICE)
+                .count();
+        long others = withSeverity(problems, Severity.FAULT).count() - services;
+        long unknown = withSeverity(problems, Severity.UNKNOWN).count();
         List<String> parts = new ArrayList<>();
         if (services > 0) {
             parts.add(Naming.counted(services, "service") + Naming.verb(services, " is down", " are down"));
@@ -44,11 +47,8 @@ record ServicesView(String headline, String at, List<Row> rows, String logs) {
         return parts.isEmpty() ? "services and vPools are healthy" : String.join(", ", parts);
     }
 
-    private static long count(List<Problem> problems, Severity severity, boolean services) {
-        return problems.stream()
-                .filter(problem -> problem.severity() == severity)
-                .filter(problem -> services == (problem.subject().kind() == Subject.Kind.SERVICE))
-                .count();
+    private static Stream<Problem> withSeverity(List<Problem> problems, Severity severity) {
+        return problems.stream().filter(problem -> problem.severity() == severity);
     }
 
     private static Row row(Problem problem) {

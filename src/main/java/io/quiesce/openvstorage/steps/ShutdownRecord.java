@@ -81,7 +81,7 @@ record ShutdownRecord(
     /** Adds the nodes that the earlier run took down and this run did not see up, with the facts recorded then. */
     private ShutdownRecord withNodesOf(ShutdownRecord earlier) {
         List<Stopped> down = earlier.stopped.stream()
-                .filter(one -> earlier.roles.containsKey(one.node()) && !roles.containsKey(one.node()))
+                .filter(stop -> earlier.roles.containsKey(stop.node()) && !roles.containsKey(stop.node()))
                 .toList();
         if (down.isEmpty()) {
             return this;
@@ -89,8 +89,8 @@ record ShutdownRecord(
         Map<String, String> allRoles = new TreeMap<>(roles);
         Map<String, List<String>> allServices = new TreeMap<>(services);
         List<String> allKnown = new ArrayList<>(known);
-        for (Stopped one : down) {
-            String node = one.node();
+        for (Stopped stop : down) {
+            String node = stop.node();
             allRoles.put(node, earlier.roles.getOrDefault(node, ""));
             allServices.put(node, earlier.services.getOrDefault(node, List.of()));
             allKnown.removeIf(key -> key.startsWith(node + "/"));
@@ -104,7 +104,7 @@ record ShutdownRecord(
     /** Adds the stops of a later run: a single server, or the machines of an abandoned run. */
     ShutdownRecord withStoppedLater(ShutdownRecord later) {
         List<Stopped> order = new ArrayList<>(stopped);
-        later.stopped.stream().filter(one -> !isStopped(one.node())).forEach(order::add);
+        later.stopped.stream().filter(stop -> !isStopped(stop.node())).forEach(order::add);
         return new ShutdownRecord(later.machines, roles, services, known, flushed, failed, leftOut, order)
                 .withMachines(later.notRunningElsewhere(machines));
     }
@@ -161,6 +161,10 @@ record ShutdownRecord(
     }
 
     boolean isStopped(String node) {
-        return stopped.stream().anyMatch(one -> one.node().equals(node));
+        return stoppedNodes().contains(node);
+    }
+
+    List<String> stoppedNodes() {
+        return stopped.stream().map(Stopped::node).toList();
     }
 }

@@ -1,12 +1,12 @@
 package io.quiesce.openvstorage.steps;
 
 import io.quiesce.command.FanOut;
-import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.Repair;
 import io.quiesce.openvstorage.Repairing;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.steps.RecordPerRun;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -32,14 +32,19 @@ import org.springframework.stereotype.Component;
 final class StartRabbitMq implements Step {
 
     private final ApprovedPlan plans;
-    private final BrokerTries tries;
+    private final RecordPerRun<RabbitRecord> rabbitRecords;
     private final Transcript transcript;
     private final FanOut fanOut;
     private final Clock clock;
 
-    StartRabbitMq(ApprovedPlan plans, BrokerTries tries, Transcript transcript, FanOut fanOut, Clock clock) {
+    StartRabbitMq(
+            ApprovedPlan plans,
+            RecordPerRun<RabbitRecord> rabbitRecords,
+            Transcript transcript,
+            FanOut fanOut,
+            Clock clock) {
         this.plans = plans;
-        this.tries = tries;
+        this.rabbitRecords = rabbitRecords;
         this.transcript = transcript;
         this.fanOut = fanOut;
         this.clock = clock;
@@ -49,7 +54,7 @@ final class StartRabbitMq implements Step {
     public Outcome run(Assignment assignment) {
         RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
         Map<Target, Repair> due = new LinkedHashMap<>();
-        tries.of(assignment.rootId()).due().stream()
+        rabbitRecords.of(assignment.rootId()).due().stream()
                 .filter(repair -> repair.target().cluster().equals(plan.cluster())
                         && plan.masters().contains(repair.target().node()))
                 .forEach(repair -> due.put(repair.target(), repair));
@@ -57,13 +62,11 @@ final class StartRabbitMq implements Step {
             return Outcome.done();
         }
         Repairing repairing = new Repairing(assignment.runner());
-        fanOut.over(due.keySet(), target -> {
-                    Repair repair = Objects.requireNonNull(due.get(target));
-                    return RepairServices.sentence(repair, Reading.readable(() -> repairing.repair(repair)));
-                })
+        fanOut.over(due.keySet(), target -> RepairServices.repair(Objects.requireNonNull(due.get(target)), repairing))
                 .values()
                 .forEach(text -> transcript.note(assignment.rootId(), text));
-        tries.change(assignment.rootId(), record -> record.withTried(List.copyOf(due.values()), Instant.now(clock)));
+        rabbitRecords.change(
+                assignment.rootId(), record -> record.withTried(List.copyOf(due.values()), Instant.now(clock)));
         return Outcome.done();
     }
 }

@@ -35,12 +35,12 @@ final class StartVirtualMachines implements Step {
     public Outcome run(Assignment assignment) {
         RanBefore machines = RanBefore.of(
                 plans.of(assignment.rootId(), SurveyedRestart.class).plan());
-        if (machines.none()) {
+        if (machines.isEmpty()) {
             return Outcome.done();
         }
         Map<Target, String> problems = machines.start(new VirtualMachines(assignment.runner()), fanOut);
         return problems.isEmpty()
                 ? Outcome.done()
-                : Outcome.disturbed(Failures.onNodes("Start virtual machines", problems, RanBefore.SKIPPING));
+                : Outcome.disturbed(Failures.onNodes(name(), problems, RanBefore.SKIPPING));
     }
 }

@@ -1,9 +1,7 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.Node;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.PastShutdown;
@@ -72,17 +70,12 @@ final class SurveyBeforeRestart implements PlanSurvey {
         Cluster cluster = inventory.require(lease.cluster());
         Map<String, State> states = new TreeMap<>();
         stillThere
-                .ask(
-                        cluster.nodes().stream()
-                                .map(Node::name)
-                                .map(node -> new Target(cluster.name(), node))
-                                .toList(),
-                        assignment.runner())
+                .ask(NodeTargets.all(cluster), assignment.runner())
                 .forEach((target, seen) -> states.put(target.node(), new State(seen.presence(), seen.state())));
         Optional<PastShutdown> before = lastShutdown.of(cluster.name());
         RestartPlan plan = RestartPlan.of(cluster, before);
-        List<Finding> findings = new ArrayList<>(RestartFindings.of(
-                cluster, plan, before, before.flatMap(record -> lastShutdown.usedBy(cluster.name(), record)), states));
+        Optional<String> undoneBy = before.flatMap(shutdown -> lastShutdown.undoneBy(cluster.name(), shutdown));
+        List<Finding> findings = new ArrayList<>(RestartFindings.of(cluster, plan, before, undoneBy, states));
         findings.addAll(controllers.beforeRestart(cluster.name(), assignment.runner()));
         SurveyedRestart surveyed =
                 new SurveyedRestart(plan, findings.stream().sorted().toList());

@@ -42,7 +42,7 @@ final class SurveyEnvironment implements PlanSurvey {
     private final EnvironmentLook look;
     private final ApprovedPlan plans;
     private final EngineHost engineHost;
-    private final SurveyedMachines machines;
+    private final SurveyedMachines hostFindings;
 
     SurveyEnvironment(
             Leases leases,
@@ -50,13 +50,13 @@ final class SurveyEnvironment implements PlanSurvey {
             EnvironmentLook look,
             ApprovedPlan plans,
             EngineHost engineHost,
-            SurveyedMachines machines) {
+            SurveyedMachines hostFindings) {
         this.leases = leases;
         this.inventory = inventory;
         this.look = look;
         this.plans = plans;
         this.engineHost = engineHost;
-        this.machines = machines;
+        this.hostFindings = hostFindings;
     }
 
     @Override
@@ -71,20 +71,15 @@ final class SurveyEnvironment implements PlanSurvey {
         Survey survey = look.survey(cluster, assignment.runner());
         ShutdownPlan whole =
                 ShutdownPlan.of(survey, lease.setting("powerOffBackend").equals("true"));
-        List<Finding> findings = machines.with(
-                SurveyFindings.of(survey, engineHost.ids()), assignment.rootId(), survey, assignment.runner());
+        List<Finding> findings = hostFindings.addTo(SurveyFindings.of(survey, engineHost.ids()), survey, assignment);
         Set<String> vpools = cluster.vpools().stream().map(VPool::name).collect(Collectors.toSet());
         Set<String> leftOut = new TreeSet<>(LeaveOut.of(lease).names());
         leftOut.removeIf(name -> !vpools.contains(name) && cluster.node(name).isEmpty());
         SurveyedPlan plan = SurveyedPlan.of(
                 whole.without(leftOut), LeftOutOfPlan.findings(whole, findings, vpools, leftOut), survey);
         Shown shown = plans.keep(assignment.rootId(), plan, this, PlanView.of(lease, plan));
+        int masterCount = plan.plan().masters().size();
         return Outcome.done(
-                Map.of(
-                        "planHash",
-                        shown.hash(),
-                        "masterCount",
-                        plan.plan().masters().size()),
-                Map.of("planView", shown.view()));
+                Map.of("planHash", shown.hash(), "masterCount", masterCount), Map.of("planView", shown.view()));
     }
 }

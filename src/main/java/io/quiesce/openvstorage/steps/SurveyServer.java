@@ -43,29 +43,26 @@ final class SurveyServer implements PlanSurvey {
     private final Leases leases;
     private final Inventory inventory;
     private final EnvironmentLook look;
-    private final MasterCount masters;
     private final ApprovedPlan plans;
     private final EngineHost engineHost;
     private final KeptOnline keptOnline;
-    private final SurveyedMachines machines;
+    private final SurveyedMachines hostFindings;
 
     SurveyServer(
             Leases leases,
             Inventory inventory,
             EnvironmentLook look,
-            MasterCount masters,
             ApprovedPlan plans,
             EngineHost engineHost,
             KeptOnline keptOnline,
-            SurveyedMachines machines) {
+            SurveyedMachines hostFindings) {
         this.leases = leases;
         this.inventory = inventory;
         this.look = look;
-        this.masters = masters;
         this.plans = plans;
         this.engineHost = engineHost;
         this.keptOnline = keptOnline;
-        this.machines = machines;
+        this.hostFindings = hostFindings;
     }
 
     @Override
@@ -79,28 +76,26 @@ final class SurveyServer implements PlanSurvey {
         Cluster cluster = inventory.require(lease.cluster());
         Target server = new Target(cluster.name(), lease.setting("node"));
         Survey survey = look.survey(cluster, assignment.runner());
-        QuorumGuard.Verdict quorum = masters.without(server, survey);
-        List<Finding> findings = machines.with(
+        QuorumGuard.Verdict quorum = MasterCount.without(server, survey);
+        List<Finding> findings = hostFindings.addTo(
                 ServerFindings.of(survey, server, lease.setting("vms").equals("stop"), quorum, engineHost.ids()),
-                assignment.rootId(),
                 survey,
-                assignment.runner());
+                assignment);
         SurveyedPlan plan = SurveyedPlan.of(ShutdownPlan.ofServer(survey, server), findings, survey);
         Shown shown = plans.keep(assignment.rootId(), plan, this, PlanView.of(lease, plan));
-        String why = findings.stream()
+        String obstacles = obstacles(findings, server);
+        String reason = obstacles.isEmpty() ? "" : keptOnline.report(assignment.rootId(), server.node(), obstacles);
+        return Outcome.done(
+                Map.of("planHash", shown.hash(), "mayBeStopped", obstacles.isEmpty(), "keptOnline", reason),
+                Map.of("planView", shown.view()));
+    }
+
+    private static String obstacles(List<Finding> findings, Target server) {
+        return findings.stream()
                 .filter(finding -> finding.severity() == Severity.BLOCKS)
                 .map(finding -> finding.subject().equals(server.node())
                         ? finding.text()
                         : finding.subject() + ": " + finding.text())
                 .collect(Collectors.joining(" "));
-        return Outcome.done(
-                Map.of(
-                        "planHash",
-                        shown.hash(),
-                        "mayBeStopped",
-                        why.isEmpty(),
-                        "keptOnline",
-                        why.isEmpty() ? "" : keptOnline.because(assignment.rootId(), server.node(), why)),
-                Map.of("planView", shown.view()));
     }
 }

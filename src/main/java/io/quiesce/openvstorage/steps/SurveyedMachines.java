@@ -1,12 +1,12 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.command.CommandRunner;
 import io.quiesce.lease.Machines.Machine;
 import io.quiesce.openvstorage.Survey;
 import io.quiesce.plan.Finding;
 import io.quiesce.steps.HostTools;
 import io.quiesce.steps.OwnControllers;
 import io.quiesce.steps.SameMachines;
+import io.quiesce.work.Assignment;
 import java.util.ArrayList;
 import java.util.List;
 import org.springframework.stereotype.Component;
@@ -25,15 +25,15 @@ final class SurveyedMachines {
         this.tools = tools;
     }
 
-    List<Finding> with(List<Finding> findings, String rootId, Survey survey, CommandRunner runner) {
-        List<Machine> seen = new ArrayList<>();
+    List<Finding> addTo(List<Finding> findings, Survey survey, Assignment assignment) {
+        List<Machine> identities = new ArrayList<>();
         survey.facts()
-                .forEach((target, facts) ->
-                        seen.add(new Machine(target.node(), facts.machineId().orElse(""), facts.hostname())));
+                .forEach((target, facts) -> identities.add(
+                        new Machine(target.node(), facts.machineId().orElse(""), facts.hostname())));
         List<Finding> all = new ArrayList<>(findings);
-        all.addAll(machines.look(rootId, survey.cluster().name(), seen));
-        all.addAll(controllers.beforeShutdown(survey.cluster().name(), runner));
-        all.addAll(tools.lacking(survey.facts().keySet(), runner));
+        all.addAll(machines.look(assignment.rootId(), survey.cluster().name(), identities));
+        all.addAll(controllers.beforeShutdown(survey.cluster().name(), assignment.runner()));
+        all.addAll(tools.lacking(survey.facts().keySet(), assignment.runner()));
         return all.stream().sorted().toList();
     }
 }

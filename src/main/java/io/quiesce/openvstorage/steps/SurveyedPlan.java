@@ -51,16 +51,15 @@ record SurveyedPlan(
     static SurveyedPlan of(ShutdownPlan plan, List<Finding> findings, Survey survey) {
         Map<String, List<String>> services = new TreeMap<>();
         Map<String, String> roles = new TreeMap<>();
-        survey.facts()
-                .forEach((target, facts) -> services.put(
-                        target.node(),
-                        facts.services().stream()
-                                .filter(Service::running)
-                                .map(Service::name)
-                                .sorted()
-                                .toList()));
-        survey.facts()
-                .forEach((target, facts) -> facts.role().ifPresent(role -> roles.put(target.node(), role.word())));
+        survey.facts().forEach((target, facts) -> {
+            List<String> running = facts.services().stream()
+                    .filter(Service::running)
+                    .map(Service::name)
+                    .sorted()
+                    .toList();
+            services.put(target.node(), running);
+            facts.role().ifPresent(role -> roles.put(target.node(), role.word()));
+        });
         return new SurveyedPlan(plan, findings, services, roles, List.copyOf(survey.known()));
     }
 }

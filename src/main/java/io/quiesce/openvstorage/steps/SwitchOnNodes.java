@@ -1,6 +1,7 @@
 package io.quiesce.openvstorage.steps;
 
 import io.quiesce.command.Target;
+import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Excerpt;
 import io.quiesce.steps.SwitchOnRequest;
@@ -13,7 +14,6 @@ import io.quiesce.work.Step;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
@@ -57,26 +57,23 @@ final class SwitchOnNodes implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        List<Target> targets = RestartSelection.of(
-                plans.of(assignment.rootId(), SurveyedRestart.class).plan(),
-                assignment.input("group"),
-                assignment.inputs().getOrDefault("position", ""));
-        Map<Target, Progress> asked = request.send(assignment, targets);
-        StringBuilder said = new StringBuilder();
-        asked.forEach((target, answer) -> {
+        RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
+        Map<Target, Progress> answers = request.send(assignment, RestartSelection.of(plan, assignment));
+        StringBuilder notes = new StringBuilder();
+        answers.forEach((target, answer) -> {
             if (!answer.said().isEmpty()) {
                 String text = target.node() + ": " + answer.said();
                 transcript.note(assignment.rootId(), text);
-                said.append(text).append(".\n");
+                notes.append(text).append(".\n");
             }
         });
-        boolean underWay = asked.values().stream().allMatch(Progress::underWay);
+        boolean underWay = answers.values().stream().allMatch(Progress::underWay);
         return Outcome.done(Map.of(
                 "answerLimit",
                 (underWay ? settings.answerWithin() : Duration.ZERO).toString(),
                 "waitingSince",
                 Instant.now(clock).toString(),
                 "controlsSaid",
-                Excerpt.of(said.toString().strip(), LONGEST)));
+                Excerpt.of(notes.toString().strip(), LONGEST)));
     }
 }

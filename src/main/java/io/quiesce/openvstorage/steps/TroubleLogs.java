@@ -9,6 +9,7 @@ import io.quiesce.openvstorage.NodeFacts;
 import io.quiesce.openvstorage.Problem;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
@@ -44,22 +45,19 @@ final class TroubleLogs {
         StringBuilder text = new StringBuilder();
         if (!troubles.isEmpty()) {
             Logs logs = new Logs(runner);
-            fanOut.over(troubles.keySet(), target -> lines(logs, target, troubles))
+            fanOut.over(troubles.keySet(), target -> lines(logs, target, Objects.requireNonNull(troubles.get(target))))
                     .values()
                     .forEach(text::append);
         }
         return text.toString().strip();
     }
 
-    private static String lines(Logs logs, Target target, Map<Target, Trouble> troubles) {
+    private static String lines(Logs logs, Target target, Trouble trouble) {
         StringBuilder text = new StringBuilder();
-        Trouble trouble = troubles.get(target);
-        if (trouble != null) {
-            logs.lastLines(target, trouble.facts(), trouble.services(), LINES)
-                    .asOptional()
-                    .ifPresent(all -> all.forEach(
-                            (service, lines) -> text.append("%s %s\n%s\n\n".formatted(target.node(), service, lines))));
-        }
+        logs.lastLines(target, trouble.facts(), trouble.services(), LINES)
+                .asOptional()
+                .orElse(Map.of())
+                .forEach((service, lines) -> text.append("%s %s\n%s\n\n".formatted(target.node(), service, lines)));
         return text.toString();
     }
 }

@@ -52,39 +52,36 @@ final class WaitForBackend implements Step {
         if (plan.backends().isEmpty()) {
             return Outcome.done();
         }
-        Map<String, String> notYet = notYet(plan, assignment);
+        Map<String, String> obstacles = obstaclesByNode(plan, assignment);
         Duration waited = Duration.between(assignment.since(), Instant.now(clock));
-        if (notYet.isEmpty()) {
+        if (obstacles.isEmpty()) {
             return Outcome.done();
         }
         if (waited.compareTo(LIMIT) < 0) {
             return Outcome.again(LookForNodes.pause(waited));
         }
-        notYet.forEach((node, what) -> transcript.note(assignment.rootId(), node + ": " + what));
+        obstacles.forEach((node, what) -> transcript.note(assignment.rootId(), node + ": " + what));
         return Outcome.done();
     }
 
-    private Map<String, String> notYet(RestartPlan plan, Assignment assignment) {
+    private Map<String, String> obstaclesByNode(RestartPlan plan, Assignment assignment) {
         NodeLook look = new NodeLook(assignment.runner(), clock);
-        Set<String> known = Set.copyOf(plan.known());
-        Map<String, String> notYet = new TreeMap<>();
-        fanOut.over(
-                        plan.backends().stream()
-                                .map(node -> new Target(plan.cluster(), node))
-                                .toList(),
-                        target -> Reading.readable(() -> look.look(target, List.of())))
+        Set<String> oldProblems = Set.copyOf(plan.known());
+        Map<String, String> obstacles = new TreeMap<>();
+        List<Target> backends = NodeTargets.of(plan.cluster(), plan.backends());
+        fanOut.over(backends, target -> Reading.readable(() -> look.look(target, List.of())))
                 .forEach((target, reading) -> {
                     if (reading instanceof Reading.NotRead<?> failed) {
-                        notYet.put(target.node(), "not looked at: " + failed.why());
+                        obstacles.put(target.node(), "not looked at: " + failed.why());
                         return;
                     }
                     List<String> down = FirstStage.notYet(reading.asOptional().orElseThrow()).stream()
-                            .filter(service -> !known.contains(target.node() + "/" + service))
+                            .filter(service -> !oldProblems.contains(target.node() + "/" + service))
                             .toList();
                     if (!down.isEmpty()) {
-                        notYet.put(target.node(), "not running yet: " + String.join(", ", down));
+                        obstacles.put(target.node(), "not running yet: " + String.join(", ", down));
                     }
                 });
-        return notYet;
+        return obstacles;
     }
 }

@@ -35,7 +35,7 @@ final class WaitForVirtualMachines implements Step {
     public Outcome run(Assignment assignment) {
         RanBefore machines = RanBefore.of(
                 plans.of(assignment.rootId(), SurveyedRestart.class).plan());
-        if (machines.none()) {
+        if (machines.isEmpty()) {
             return Outcome.done();
         }
         if (assignment.round() == 0) {
@@ -44,6 +44,6 @@ final class WaitForVirtualMachines implements Step {
         Map<Target, String> problems = machines.notRunning(new VirtualMachines(assignment.runner()), fanOut);
         return problems.isEmpty()
                 ? Outcome.done()
-                : Outcome.disturbed(Failures.onNodes("Wait for virtual machines", problems, RanBefore.SKIPPING));
+                : Outcome.disturbed(Failures.onNodes(name(), problems, RanBefore.SKIPPING));
     }
 }

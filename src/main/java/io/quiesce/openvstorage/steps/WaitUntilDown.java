@@ -2,7 +2,6 @@ package io.quiesce.openvstorage.steps;
 
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.ShutdownPlan;
-import io.quiesce.openvstorage.ShutdownPlan.NodeEntry;
 import io.quiesce.plan.Naming;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.DrainSettings;
@@ -71,56 +70,56 @@ final class WaitUntilDown implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         ShutdownPlan plan = plans.of(assignment.rootId(), SurveyedPlan.class).plan();
-        ShutdownRecord record = records.of(assignment.rootId());
-        List<Target> waitedFor =
-                Selection.of(
-                                plan,
-                                assignment.input("group"),
-                                assignment.inputs().getOrDefault("position", ""))
-                        .stream()
-                        .map(NodeEntry::node)
-                        .filter(node -> !record.isStopped(node))
-                        .map(node -> new Target(plan.cluster(), node))
-                        .toList();
-        if (waitedFor.isEmpty()) {
-            return Outcome.done();
-        }
-        Map<Target, Sighting> up = new TreeMap<>();
-        stillThere.ask(waitedFor, assignment.runner()).forEach((target, seen) -> {
-            if (seen.isDown()) {
-                note(assignment, target, seen);
-                records.change(assignment.rootId(), before -> before.withStopped(target.node(), Instant.now(clock)));
-                controllers.wentOff(assignment.rootId(), target, assignment.runner());
-            } else {
-                up.put(target, seen);
-            }
-        });
+        List<Target> waitedFor = Selection.stillOn(plan, records.of(assignment.rootId()), assignment).stream()
+                .map(node -> new Target(plan.cluster(), node.node()))
+                .toList();
+        Map<Target, Sighting> up = waitedFor.isEmpty() ? Map.of() : lookAt(waitedFor, assignment);
         if (up.isEmpty()) {
             return Outcome.done();
         }
-        List<String> lockedOut = lockedOut(up);
-        boolean inVain = lockedOut.size() == up.size();
-        if (!inVain && waited(assignment).compareTo(settings.downWithin()) < 0) {
+        boolean allLockedOut = up.values().stream().allMatch(Sighting::isLockedOut);
+        if (!allLockedOut && waited(assignment).compareTo(settings.downWithin()) < 0) {
             return Outcome.again(pause(waited(assignment)));
         }
-        List<String> notDown = up.keySet().stream().map(Target::node).toList();
-        records.change(assignment.rootId(), before -> before.withFailed(notDown));
-        Map<Target, String> why = new TreeMap<>();
-        up.forEach((target, seen) -> {
-            if (!inVain) {
-                note(assignment, target, seen);
+        records.change(assignment.rootId(), before -> before.withFailed(names(up)));
+        if (allLockedOut) {
+            // a brief loss of the controller's connection can look like a refused login, so retry a few times
+            return Outcome.disturbed(failure(up, waited(assignment)));
+        }
+        up.forEach((target, sighting) -> note(assignment, target, sighting));
+        return Outcome.failed(failure(up, waited(assignment)));
+    }
+
+    /** Records the nodes that are down, and returns the others. */
+    private Map<Target, Sighting> lookAt(List<Target> waitedFor, Assignment assignment) {
+        Map<Target, Sighting> up = new TreeMap<>();
+        stillThere.ask(waitedFor, assignment.runner()).forEach((target, sighting) -> {
+            if (sighting.isDown()) {
+                note(assignment, target, sighting);
+                records.change(assignment.rootId(), before -> before.withStopped(target.node(), Instant.now(clock)));
+                controllers.wentOff(assignment.rootId(), target, assignment.runner());
+            } else {
+                up.put(target, sighting);
             }
-            why.put(target, seen.notDown(waited(assignment)));
         });
-        Failure failure = Failures.onNodes(
-                "Wait until nodes are down", why, "These nodes stay as they are; the run goes on with the rest.");
-        failure = lockedOut.isEmpty()
-                ? failure.withNotDown(notDown)
+        return up;
+    }
+
+    private Failure failure(Map<Target, Sighting> up, Duration waited) {
+        Map<Target, String> reasons = new TreeMap<>();
+        up.forEach((target, sighting) -> reasons.put(target, sighting.notDown(waited)));
+        Failure failure =
+                Failures.onNodes(name(), reasons, "These nodes stay as they are; the run goes on with the rest.");
+        List<String> lockedOut = lockedOut(up);
+        return lockedOut.isEmpty()
+                ? failure.withNotDown(names(up))
                 : failure.adding(
                         "Quiesce cannot log in to the power control of %s. Correct the login there or in the inventory, then retry."
                                 .formatted(Naming.all(lockedOut)));
-        // a brief loss of the controller's connection can look like a refused login, so retry a few times
-        return inVain ? Outcome.disturbed(failure) : Outcome.failed(failure);
+    }
+
+    private static List<String> names(Map<Target, Sighting> nodes) {
+        return nodes.keySet().stream().map(Target::node).toList();
     }
 
     /** Returns the nodes whose power control refuses the login. Only a person can find out their state. */
@@ -132,8 +131,8 @@ final class WaitUntilDown implements Step {
     }
 
     /** Notes in the transcript how the answer of the power control was read. The probe already has its own line. */
-    private void note(Assignment assignment, Target target, Sighting seen) {
-        seen.bothSides().ifPresent(text -> transcript.note(assignment.rootId(), target.node() + ": " + text));
+    private void note(Assignment assignment, Target target, Sighting sighting) {
+        sighting.bothSides().ifPresent(text -> transcript.note(assignment.rootId(), target.node() + ": " + text));
     }
 
     private Duration waited(Assignment assignment) {

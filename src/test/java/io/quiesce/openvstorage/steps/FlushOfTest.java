@@ -21,21 +21,18 @@ import org.junit.jupiter.api.Test;
 
 class FlushOfTest {
 
-    private static final ShutdownPlan PLAN = new ShutdownPlan(
-            "ovs",
-            "",
-            List.of(),
+    private static final ShutdownPlan PLAN = plan(
             List.of(
                     new Pool("e1", "vp1", "/c", "vp1e1", List.of("a", "b")),
                     new Pool("e2", "vp1", "/c", "vp1e2", List.of("c", "d"))),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
             Map.of());
 
     private static final Map<Target, String> SECOND_IS_SILENT = Map.of(new Target("ovs", "e2"), "no answer");
+
+    private static ShutdownPlan plan(List<Pool> pools, Map<String, String> disks) {
+        return new ShutdownPlan(
+                "ovs", "", List.of(), pools, List.of(), List.of(), List.of(), List.of(), List.of(), disks);
+    }
 
     private static Volume volume(String id, VolumeState state) {
         OptionalLong unknown = OptionalLong.empty();
@@ -63,23 +60,13 @@ class FlushOfTest {
                         tuple("vp1/b", "e1", "on its way to the backend"),
                         tuple("vp1/c", "e2", "not known: its node does not answer"),
                         tuple("vp1/d", "e2", "not known: its node does not answer"));
-        assertThat(FlushOf.others(sample, Set.of()))
+        assertThat(FlushSentences.progressOfOthers(sample, Set.of()))
                 .isEqualTo("The nodes that answer go on with their flush: 1 volume is not in the backend yet.");
     }
 
     @Test
     void aRowNamesTheDiskAndSaysHowMuchMayBeLeftOfIt() {
-        ShutdownPlan plan = new ShutdownPlan(
-                "ovs",
-                "",
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Map.of("vp1/a", "root.raw of web01"));
+        ShutdownPlan plan = plan(List.of(), Map.of("vp1/a", "root.raw of web01"));
         Volume large = new Volume(
                 "vp1",
                 "a",
@@ -113,7 +100,7 @@ class FlushOfTest {
                 volume("d", VolumeState.FLUSHED));
 
         assertThat(FlushOf.rows(PLAN, sample, Set.of())).isEmpty();
-        assertThat(FlushOf.others(sample, Set.of()))
+        assertThat(FlushSentences.progressOfOthers(sample, Set.of()))
                 .isEqualTo("All volumes of the nodes that answer are in the backend.");
     }
 
@@ -140,7 +127,7 @@ class FlushOfTest {
     void anUndeletedSnapshotIsNotCalledAFailedFlush() {
         Volume left = volume("a", VolumeState.OWNER_DOWN);
 
-        Failure failure = FlushOf.undeleted("step", PLAN, sample(Map.of("a", "e1"), left), List.of(left));
+        Failure failure = FlushSentences.undeleted("step", PLAN, sample(Map.of("a", "e1"), left), List.of(left));
 
         assertThat(failure.text()).contains("could not be deleted on 1 volume: vp1/a on e1");
         assertThat(failure.whatSkipMeans()).contains("snapshot").doesNotContain("flushed");

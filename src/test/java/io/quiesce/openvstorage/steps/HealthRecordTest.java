@@ -2,9 +2,8 @@ package io.quiesce.openvstorage.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.quiesce.command.Target;
+import io.quiesce.json.Json;
 import io.quiesce.openvstorage.Problem;
 import io.quiesce.openvstorage.Queues;
 import io.quiesce.openvstorage.Repair;
@@ -19,8 +18,6 @@ import org.junit.jupiter.api.Test;
 
 class HealthRecordTest {
 
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().findAndAddModules().build();
     private static final Instant EARLY = Instant.parse("2026-03-14T03:00:00Z");
     private static final Instant LATE = Instant.parse("2026-03-14T04:00:00Z");
     private static final Repair NGINX = new Repair(new Target("ovs", "m1"), Verb.START, "nginx");
@@ -38,7 +35,7 @@ class HealthRecordTest {
     }
 
     @Test
-    void forgetsWhatWasTriedButNotWhatMayBeLeftOnAVPoolWhenAPersonSaysRetry() {
+    void aRetryForgetsRepairsButNotProbeFiles() {
         HealthRecord record = HealthRecord.EMPTY
                 .begunAt(EARLY)
                 .withTried(List.of(NGINX))
@@ -51,7 +48,7 @@ class HealthRecordTest {
     }
 
     @Test
-    void forgetsNoFilesOfAnEarlierProbeUntilTheirPlaceIsKnownToBeClean() {
+    void remembersProbeFilesUntilTheirPlaceIsKnownToBeClean() {
         HealthRecord hung = HealthRecord.EMPTY
                 .withMoreProbed(List.of("m1/vp1", "m2/vp1"))
                 .afterProbes(List.of("m1/vp1", "m2/vp1"), List.of("m1/vp1"));
@@ -65,8 +62,9 @@ class HealthRecordTest {
     }
 
     @Test
-    void isReadAsTheReleasedMainWroteIt() throws Exception {
-        HealthRecord record = JSON.readValue(
+    void isReadAsTheReleasedMainWroteIt() {
+        HealthRecord record = Json.read(
+                "the record",
                 """
                 {"since": null, "queues": null, "tried": [], "probed": [], "problems": [{"severity": "FAULT", "where": "ovs",
                  "subject": "Arakoon ovsdb", "state": "without a master: ", "expected": "led by a master", "mayPass": true,
@@ -96,7 +94,7 @@ class HealthRecordTest {
     }
 
     @Test
-    void survivesJson() throws Exception {
+    void survivesJson() {
         HealthRecord record = HealthRecord.EMPTY
                 .begunAt(EARLY)
                 .withQueues(Optional.of(new Queues.Sample(Map.of("ovs_generic", 3L), Set.of("odd"))), EARLY)
@@ -105,7 +103,7 @@ class HealthRecordTest {
                 .withTried(List.of(NGINX))
                 .withProbed(List.of("m1/vp1"));
 
-        assertThat(JSON.readValue(JSON.writeValueAsString(record), HealthRecord.class))
+        assertThat(Json.read("the record", Json.write(record), HealthRecord.class))
                 .isEqualTo(record);
     }
 }

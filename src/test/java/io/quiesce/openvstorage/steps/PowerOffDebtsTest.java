@@ -55,7 +55,7 @@ class PowerOffDebtsTest {
         return new PowerOffDebts(PLAN, ShutdownRecord.EMPTY, Set.of(leftOut));
     }
 
-    /** All is flushed, and nothing runs. */
+    /** The samples of the flush found so many volumes left. No machine runs. */
     private static BeforePowerOff flushed(boolean forced, long... left) {
         return new BeforePowerOff(
                 samples(left), forced, true, Optional.of(NO_SNAPSHOTS), Map.of(), Map.of(), Map.of(), Optional.empty());
@@ -86,7 +86,7 @@ class PowerOffDebtsTest {
     }
 
     @Test
-    void volumesThatWereLeftAtTheLastLookAreOwedUnlessTwoPeopleGoOnWithoutThem() {
+    void unflushedVolumesAreOwedUnlessTwoPeopleGoOn() {
         assertThat(owed(debts(), flushed(false, 3, 1)))
                 .contains("1 volume of this run is not flushed. No node goes off before.");
         assertThat(owed(debts(), flushed(true, 3, 1))).isEmpty();
@@ -117,7 +117,7 @@ class PowerOffDebtsTest {
     }
 
     @Test
-    void aSnapshotOfOthersThatIsOnItsWayIsWaitedForUnlessTwoPeopleGoOn() {
+    void anArrivingSnapshotIsAwaitedUnlessTwoPeopleGoOn() {
         assertThat(owed(debts(), withVolume(VolumeState.PENDING, false)))
                 .contains(
                         "A new snapshot is on its way to the backend: vp1/a. No node goes off before it has arrived.");
@@ -170,7 +170,7 @@ class PowerOffDebtsTest {
     }
 
     @Test
-    void volumesThatCannotBeListedStopALaterNodeOnlyWhileAllMastersAreOn() {
+    void aSilentVPoolStopsANodeOnlyWhileAllMastersAreOn() {
         Flush.Sample silent = new Flush.Sample(List.of(), Map.of(), Map.of(), Set.of("vp2"), Map.of());
 
         assertThat(owed(withoutMasters(), later(silent))).contains("No node could list the volumes of vp2.");
@@ -186,18 +186,15 @@ class PowerOffDebtsTest {
 
     // Virtual machines
 
+    private static BeforePowerOff withMachines(Map<Target, List<VirtualMachine>> running, Map<Target, String> unknown) {
+        return new BeforePowerOff(
+                samples(0), false, true, Optional.of(NO_SNAPSHOTS), running, unknown, Map.of(), Optional.empty());
+    }
+
     @Test
     void aMachineThatRunsIsOwedUnlessItsNodeWasLeftOut() {
         VirtualMachine web = new VirtualMachine("web", "1-2-3", State.RUNNING, false, false);
-        BeforePowerOff seen = new BeforePowerOff(
-                samples(0),
-                false,
-                true,
-                Optional.of(NO_SNAPSHOTS),
-                Map.of(E1, List.of(web)),
-                Map.of(),
-                Map.of(),
-                Optional.empty());
+        BeforePowerOff seen = withMachines(Map.of(E1, List.of(web)), Map.of());
 
         assertThat(debts().first(seen))
                 .hasValueSatisfying(failure -> assertThat(failure.objects()).containsExactly("e1"));
@@ -206,15 +203,7 @@ class PowerOffDebtsTest {
 
     @Test
     void aNodeWhoseLibvirtDoesNotAnswerIsNotFreeOfMachines() {
-        BeforePowerOff seen = new BeforePowerOff(
-                samples(0),
-                false,
-                true,
-                Optional.of(NO_SNAPSHOTS),
-                Map.of(),
-                Map.of(E1, "libvirt did not answer: no answer in 30 s"),
-                Map.of(),
-                Optional.empty());
+        BeforePowerOff seen = withMachines(Map.of(), Map.of(E1, "libvirt did not answer: no answer in 30 s"));
 
         assertThat(owed(debts(), seen))
                 .contains(
@@ -271,7 +260,7 @@ class PowerOffDebtsTest {
 
     /** The node's jump host may have gone off after it. Unless the node was seen down, its state is unknown. */
     @Test
-    void aNodeThatGoesBeforeAndToWhichThereIsNoWayIsOwedUnlessItWasSeenDown() {
+    void anEarlierNodeWithoutARouteIsOwedUnlessSeenDown() {
         BeforePowerOff noWay =
                 earlier(new CommandResult.NotStarted(CommandResult.Reason.NO_WAY, "the jump host is off"));
 

@@ -2,9 +2,8 @@ package io.quiesce.openvstorage.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.quiesce.command.Target;
+import io.quiesce.json.Json;
 import io.quiesce.openvstorage.Repair;
 import io.quiesce.openvstorage.Repair.Verb;
 import java.time.Duration;
@@ -52,12 +51,12 @@ class RabbitRecordTest {
     }
 
     @Test
-    void survivesJson() throws Exception {
-        ObjectMapper json = JsonMapper.builder().findAndAddModules().build();
+    void survivesJson() {
+
         RabbitRecord record =
                 RabbitRecord.EMPTY.withTried(List.of(START), EARLY).looked(List.of(START), "m3");
 
-        assertThat(json.readValue(json.writeValueAsString(record), RabbitRecord.class))
+        assertThat(Json.read("the record", Json.write(record), RabbitRecord.class))
                 .isEqualTo(record);
     }
 }

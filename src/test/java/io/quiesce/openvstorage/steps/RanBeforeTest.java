@@ -178,6 +178,6 @@ class RanBeforeTest {
 
     @Test
     void aPlanWithoutMachinesHasNone() {
-        assertThat(ran().none()).isTrue();
+        assertThat(ran().isEmpty()).isTrue();
     }
 }

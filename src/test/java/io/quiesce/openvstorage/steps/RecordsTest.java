@@ -121,7 +121,7 @@ class RecordsTest {
     }
 
     @Test
-    void serversThatWereStoppedAloneSinceTheLastRestartComeBackWithWhatRanThere() {
+    void serversStoppedAloneComeBackWithTheirMachines() {
         Kept rejected = run("rejected", Duration.ZERO, List.of());
         Kept second = run("second", Duration.ofHours(1), List.of("e2"), machine("e2", "web02"));
         Kept first = run("first", Duration.ofHours(3), List.of("e1"), machine("e1", "web01"));
@@ -143,7 +143,7 @@ class RecordsTest {
     }
 
     @Test
-    void aShutdownOfTheWholeEnvironmentTakesThePlaceOfWhatWasStoppedBefore() {
+    void aWholeShutdownReplacesEarlierStops() {
         Kept whole = shutdown("whole", Duration.ZERO, BOTH);
         Kept server = run("server", Duration.ofHours(3), List.of("e1"));
 
@@ -190,7 +190,7 @@ class RecordsTest {
     }
 
     @Test
-    void aServerThatWasStoppedAloneAfterAnUnfinishedShutdownHidesNothingOfIt() {
+    void aLaterServerStopHidesNothingOfAnUnfinishedShutdown() {
         Kept first = shutdown("at the power", Duration.ofHours(2), List.of("e1"), machine("e1", "web01"));
         Kept server = run("server", Duration.ZERO, List.of("e2"), machine("e2", "web02"));
 
@@ -204,7 +204,7 @@ class RecordsTest {
     }
 
     @Test
-    void machinesOfARunThatWasBrokenOffComeBackWithTheServerThatWasStopped() {
+    void machinesOfABrokenOffRunComeBackWithAStoppedServer() {
         Kept aborted = run("aborted", Duration.ZERO, List.of(), machine("e1", "web01"));
         Kept server = run("server", Duration.ofHours(1), List.of("e2"), machine("e2", "web02"));
         Kept longAgo = run("long ago", Duration.ofHours(30), List.of(), machine("e1", "old01"));
