@@ -9,10 +9,6 @@ import io.quiesce.work.Assignment;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
 import java.lang.reflect.Proxy;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import javax.sql.DataSource;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
@@ -50,10 +46,10 @@ public class CrashHook {
         };
     }
 
-/** Returns the start of the run's command ids, up to the dot. */
-private static String runKey(String rootId) {
-return Sha256.of(rootId).substring(0, 10);
-}
+    /** Returns the start of the run's command ids, up to the dot. */
+    private static String runKey(String rootId) {
+        return Sha256.of(rootId).substring(0, 10);
+    }
 
     private static String text(ObjectProvider<DataSource> database, String sql, Object... values) {
         return JdbcClient.create(database.getObject())

@@ -201,7 +201,9 @@ final class Reaper {
         String step;
         synchronized (this) {
             RunPosition position = runs.get(run);
-            step = position != null && (position.firstAct > 0 || !isNamed(acting, position.step)) ? position.step : null;
+            step = position != null && (position.firstAct > 0 || !isNamed(acting, position.step))
+                    ? position.step
+                    : null;
         }
         if (moment == Moment.ANSWERED && step != null) {
             reached(step);
