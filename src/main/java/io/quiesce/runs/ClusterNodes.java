@@ -61,7 +61,7 @@ final class ClusterNodes {
         Map<Target, Seen> sightings = new HashMap<>();
         seen.all().forEach(each -> sightings.put(each.target(), each));
         Map<String, List<NodeSeen>> nodes = new HashMap<>();
-        inventory.clusters().forEach(cluster -> nodes.put(cluster.name(), of(cluster, sightings)));
+        inventory.clusters().forEach(cluster -> nodes.put(cluster.name(), nodesOf(cluster, sightings)));
         return nodes;
     }
 
@@ -80,7 +80,7 @@ final class ClusterNodes {
                 .orElse(Map.of());
     }
 
-    private static List<NodeSeen> of(Cluster cluster, Map<Target, Seen> sightings) {
+    private static List<NodeSeen> nodesOf(Cluster cluster, Map<Target, Seen> sightings) {
         return cluster.nodes().stream()
                 .map(node -> {
                     Seen last = sightings.get(new Target(cluster.name(), node.name()));

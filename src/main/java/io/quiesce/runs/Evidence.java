@@ -97,8 +97,7 @@ final class Evidence {
     private List<ChartSample> samples(String rootId, String drain, int atMost) {
         return jdbc.sql(
                         """
-                        select taken_at, remaining, total, unit
-                        from sample
+                        select taken_at, remaining, total, unit from sample
                         where root_id = ? and drain = ?
                         order by no desc fetch first %s rows only"""
                                 .formatted(atMost))
@@ -127,8 +126,9 @@ final class Evidence {
      * @param names maps a step's id to its label
      */
     List<Command> commands(String rootId, CommandQuery query, int atMost, long before, UnaryOperator<String> names) {
-        List<Command> sent = jdbc.sql(COMMANDS + " where root_id = :root and no < :before" + query.condition()
-                        + " order by no desc fetch first " + atMost + " rows only")
+        List<Command> sent = jdbc.sql(
+                        "%s where root_id = :root and no < :before%s order by no desc fetch first %s rows only"
+                                .formatted(COMMANDS, query.condition(), atMost))
                 .param("root", rootId)
                 .param("before", before)
                 .params(query.parameters())
@@ -237,8 +237,7 @@ final class Evidence {
     Optional<String> output(String rootId, long number, String stream) {
         return jdbc.sql(
                         """
-                        select o.text, earlier.text as repeated
-                        from command_output o
+                        select o.text, earlier.text as repeated from command_output o
                         join command c on c.no = o.command_no
                         left join command_output earlier on earlier.command_no = o.repeats and earlier.stream = o.stream
                         where c.root_id = ? and c.no = ? and o.stream = ?""")
@@ -273,8 +272,7 @@ final class Evidence {
     List<Decision> decisions(String rootId, int atMost, UnaryOperator<String> names) {
         return jdbc.sql(
                         """
-                        select no, decided_at, task, person, choice, comment_text
-                        from decision
+                        select no, decided_at, task, person, choice, comment_text from decision
                         where root_id = ?
                         order by no desc fetch first %s rows only"""
                                 .formatted(atMost))
@@ -340,8 +338,7 @@ final class Evidence {
         }
         return jdbc.sql(
                         """
-                        select remaining, unit
-                        from sample
+                        select remaining, unit from sample
                         where root_id = ? and taken_at between ? and ?
                         order by no desc fetch first 1 rows only""")
                 .params(
@@ -389,8 +386,7 @@ final class Evidence {
     List<Note> notes(String rootId, int atMost) {
         return jdbc.sql(
                         """
-                        select noted_at, text
-                        from note
+                        select noted_at, text from note
                         where root_id = ?
                         order by no desc fetch first %s rows only"""
                                 .formatted(atMost))

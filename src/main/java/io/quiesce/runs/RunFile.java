@@ -5,7 +5,6 @@ import io.quiesce.json.Json;
 import io.quiesce.lease.Plans;
 import io.quiesce.runs.LiveRun.Command;
 import io.quiesce.runs.LiveRun.Decision;
-import io.quiesce.runs.LiveRun.Instance;
 import io.quiesce.runs.RunRecord.Plan;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,30 +62,41 @@ final class RunFile {
     /** Returns empty if there is no such run. */
     Optional<RunRecord> read(String rootId) {
         Instant made = Instant.now(clock).truncatedTo(ChronoUnit.MILLIS);
-        return reader.lookAtAll(rootId).map(run -> {
-            Map<String, String> names = new HashMap<>();
-            run.grid().forEach(tally -> names.put(tally.step(), tally.stepName()));
-            Map<Long, JsonNode> shown = new LinkedHashMap<>();
-            for (Decision decision : run.decisions()) {
-                evidence.formValues(rootId, decision.no()).ifPresent(what -> shown.put(decision.no(), what));
-            }
-            Map<String, String> diagrams = diagrams(run.instances());
-            return new RunRecord(
-                    made,
-                    Visitor.of(identity).person(),
-                    run,
-                    plans.of(rootId).map(RunFile::plan).orElse(null),
-                    run.drains().stream()
-                            .map(name -> evidence.drain(rootId, name, ALL))
-                            .toList(),
-                    shown,
-                    reports.of(rootId),
-                    evidence.path(rootId),
-                    diagrams,
-                    missingDiagrams(run.instances(), diagrams),
-                    () -> new AllCommands(rootId, step -> names.getOrDefault(step, step)),
-                    () -> evidence.inputs(rootId).iterator());
-        });
+        return reader.lookAtAll(rootId).map(run -> export(rootId, run, made));
+    }
+
+    private RunRecord export(String rootId, LiveRun run, Instant made) {
+        Map<String, String> names = new HashMap<>();
+        run.grid().forEach(tally -> names.put(tally.step(), tally.stepName()));
+        List<String> definitions = run.instances().stream()
+                .map(instance -> instance.runbook().id())
+                .distinct()
+                .toList();
+        Map<Long, JsonNode> shown = formValues(rootId, run.decisions());
+        Map<String, String> diagrams = diagrams(definitions);
+        return new RunRecord(
+                made,
+                Visitor.of(identity).person(),
+                run,
+                plans.of(rootId).map(RunFile::plan).orElse(null),
+                run.drains().stream()
+                        .map(name -> evidence.drain(rootId, name, ALL))
+                        .toList(),
+                shown,
+                reports.of(rootId),
+                evidence.path(rootId),
+                diagrams,
+                missingDiagrams(definitions, diagrams),
+                () -> new AllCommands(rootId, step -> names.getOrDefault(step, step)),
+                () -> evidence.inputs(rootId).iterator());
+    }
+
+    private Map<Long, JsonNode> formValues(String rootId, List<Decision> decisions) {
+        Map<Long, JsonNode> byNumber = new LinkedHashMap<>();
+        for (Decision decision : decisions) {
+            evidence.formValues(rootId, decision.no()).ifPresent(values -> byNumber.put(decision.no(), values));
+        }
+        return byNumber;
     }
 
     private static Plan plan(Plans.Kept plan) {
@@ -94,21 +104,14 @@ final class RunFile {
                 plan.hash(), plan.approvedBy(), Json.readTree("the plan of the run " + plan.rootId(), plan.body()));
     }
 
-    private Map<String, String> diagrams(List<Instance> instances) {
+    private Map<String, String> diagrams(List<String> definitions) {
         Map<String, String> diagrams = new LinkedHashMap<>();
-        for (Instance instance : instances) {
-            String definition = instance.runbook().id();
-            if (!diagrams.containsKey(definition)) {
-                diagram(definition).ifPresent(diagram -> diagrams.put(definition, diagram));
-            }
-        }
+        definitions.forEach(id -> diagram(id).ifPresent(diagram -> diagrams.put(id, diagram)));
         return diagrams;
     }
 
-    private static List<String> missingDiagrams(List<Instance> instances, Map<String, String> diagrams) {
-        return instances.stream()
-                .map(instance -> instance.runbook().id())
-                .distinct()
+    private static List<String> missingDiagrams(List<String> definitions, Map<String, String> diagrams) {
+        return definitions.stream()
                 .filter(definition -> !diagrams.containsKey(definition))
                 .map("The diagram of %s was deleted with its deployment."::formatted)
                 .toList();

@@ -214,21 +214,19 @@ final class RunList {
     }
 
     private Map<String, Map<String, String>> startValues(Collection<String> ids) {
-        Map<String, Map<String, String>> startValues = new HashMap<>();
+        Map<String, Map<String, String>> values = new HashMap<>();
         // start values carry the id of the process instance as their activity instance id
         jdbc.sql(
                         """
-                        select PROC_INST_ID_, NAME_, TEXT_
-                        from ACT_HI_DETAIL
+                        select PROC_INST_ID_, NAME_, TEXT_ from ACT_HI_DETAIL
                         where ACT_INST_ID_ in (:ids) and NAME_ in ('cluster', 'reason') and TEXT_ is not null
                         order by TIME_, SEQUENCE_COUNTER_""")
                 .param("ids", ids)
                 .query(row -> {
-                    startValues
-                            .computeIfAbsent(row.getString(1), id -> new HashMap<>())
+                    values.computeIfAbsent(row.getString(1), id -> new HashMap<>())
                             .putIfAbsent(row.getString(2), row.getString(3));
                 });
-        return startValues;
+        return values;
     }
 
     private record End(String id, String name) {}
@@ -250,8 +248,7 @@ final class RunList {
         Map<String, End> ends = new HashMap<>();
         jdbc.sql(
                         """
-                        select p.ID_, a.ACT_ID_, coalesce(a.ACT_NAME_, a.ACT_ID_)
-                        from ACT_HI_PROCINST p
+                        select p.ID_, a.ACT_ID_, coalesce(a.ACT_NAME_, a.ACT_ID_) from ACT_HI_PROCINST p
                         join ACT_HI_ACTINST a on a.PROC_INST_ID_ = p.ID_ and %s
                         where p.ID_ in (:ids) and a.ACT_TYPE_ like '%%EndEvent'
                         order by a.START_TIME_, a.SEQUENCE_COUNTER_"""

@@ -31,7 +31,7 @@ final class RunReader {
     private final RunList runs;
     private final Whereabouts whereabouts;
     private final Evidence evidence;
-    private final RunAnswers answers;
+    private final RunAnswers summaries;
     private final ClusterNodes nodes;
     private final RunObstacles obstacles;
     private final TransactionTemplate oneConnection;
@@ -40,14 +40,14 @@ final class RunReader {
             RunList runs,
             Whereabouts whereabouts,
             Evidence evidence,
-            RunAnswers answers,
+            RunAnswers summaries,
             ClusterNodes nodes,
             RunObstacles obstacles,
             PlatformTransactionManager transactions) {
         this.runs = runs;
         this.whereabouts = whereabouts;
         this.evidence = evidence;
-        this.answers = answers;
+        this.summaries = summaries;
         this.nodes = nodes;
         this.obstacles = obstacles;
         this.oneConnection = new TransactionTemplate(transactions);
@@ -122,7 +122,7 @@ final class RunReader {
         List<NodeSeen> sightings = nodes.duringOrRightAfter(run);
         return new LiveRun(
                 run,
-                answers.of(progress),
+                summaries.of(progress),
                 sightings,
                 run.goesOn() ? nodes.workAhead(rootId, sightings, progress.awaitedDrain()) : Map.of(),
                 progress.instances(),

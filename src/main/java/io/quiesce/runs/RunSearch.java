@@ -119,8 +119,7 @@ final class RunSearch {
     List<String> lately(int atMost) {
         return jdbc.sql(
                         """
-                        select p.ID_
-                        from ACT_HI_PROCINST p
+                        select p.ID_ from ACT_HI_PROCINST p
                         where p.SUPER_PROCESS_INSTANCE_ID_ is null and p.END_TIME_ is not null
                         order by p.END_TIME_ desc, p.ID_ fetch first %s rows only"""
                                 .formatted(atMost))

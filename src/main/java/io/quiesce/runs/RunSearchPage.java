@@ -34,7 +34,7 @@ final class RunSearchPage {
 
     private final RunSearch search;
     private final RunList runs;
-    private final Fares fares;
+    private final Fares tones;
     private final SearchChoices startable;
     private final Inventory inventory;
     private final Plans plans;
@@ -43,14 +43,14 @@ final class RunSearchPage {
     RunSearchPage(
             RunSearch search,
             RunList runs,
-            Fares fares,
+            Fares tones,
             SearchChoices startable,
             Inventory inventory,
             Plans plans,
             ZoneId zone) {
         this.search = search;
         this.runs = runs;
-        this.fares = fares;
+        this.tones = tones;
         this.startable = startable;
         this.inventory = inventory;
         this.plans = plans;
@@ -65,7 +65,7 @@ final class RunSearchPage {
             Found found = search.find(query);
             model.addAttribute("query", query);
             model.addAttribute("found", found);
-            model.addAttribute("fares", fares.of(found.runs()));
+            model.addAttribute("tones", tones.of(found.runs()));
         } catch (RunRefused refused) {
             response.setStatus(refused.status().value());
             model.addAttribute("refused", refused.sentence());

@@ -29,6 +29,13 @@ final class RunsByWord {
     private static final byte AFTER_ALL_LETTERS = (byte) 0xff;
     private static final int ASKED_AT_ONCE = 200;
 
+    /** Avoids "exists": PostgreSQL would read all runs that have the word, again for each batch. */
+    private static final String HAS_WORD =
+            """
+            (select 1 from run_word w
+            where w.root_id = p.ID_ and w.word >= :from%1$s and w.word < :to%1$s
+            fetch first 1 rows only) = 1""";
+
     private final JdbcClient jdbc;
     private final int mostRead;
 
@@ -109,14 +116,8 @@ final class RunsByWord {
         Map<String, Object> values = new HashMap<>(Map.of("runs", runs));
         for (Wanted word : words) {
             int number = values.size();
-            // avoid "exists": PostgreSQL would read all runs that have the word, again for each batch
-            sql.append(" and ")
-                    .append(
-                            """
-                            (select 1 from run_word w
-                            where w.root_id = p.ID_ and w.word >= :from%1$s and w.word < :to%1$s
-                            fetch first 1 rows only) = 1"""
-                                    .formatted(number));
+
+            sql.append(" and ").append(HAS_WORD.formatted(number));
             values.put("from" + number, word.from());
             values.put("to" + number, word.to());
         }

@@ -54,8 +54,7 @@ final class SameAgain {
     private boolean isRejected(String rootId) {
         List<String> answers = jdbc.sql(
                         """
-                        select choice
-                        from decision
+                        select choice from decision
                         where root_id = :run and task = 'Task_ApprovePlan'
                             and not exists (select 1 from power_failure_run f where f.root_id = :run and
                             f.begun_by_it)""")

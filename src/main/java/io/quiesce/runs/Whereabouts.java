@@ -278,8 +278,7 @@ final class Whereabouts {
     boolean waitsFor(String message, String rootId) {
         return jdbc.sql(
                                 """
-                                select count(*)
-                                from ACT_RU_EVENT_SUBSCR
+                                select count(*) from ACT_RU_EVENT_SUBSCR
                                 where PROC_INST_ID_ = :root and EVENT_TYPE_ = 'message' and EVENT_NAME_ = :name""")
                         .param("root", rootId)
                         .param("name", message)
@@ -292,8 +291,7 @@ final class Whereabouts {
     boolean isAborting(String rootId) {
         return jdbc.sql(
                                 """
-                                select count(*)
-                                from ACT_HI_ACTINST
+                                select count(*) from ACT_HI_ACTINST
                                 where PROC_INST_ID_ = :root and ACT_TYPE_ = 'messageStartEvent'
                                     and PARENT_ACT_INST_ID_ <> :root""")
                         .param("root", rootId)

@@ -26,8 +26,7 @@ class AccessIT extends WithDecideRunbook {
         @Test
         void aRefusalIsText() {
             startedRun();
-            Browser browser = Browser.anonymous(port);
-            browser.logIn("tasklist", "operator");
+            Browser browser = operatorInTasklist();
             browser.get("/camunda/app/tasklist/default/"); // the session is new, and so is its token
 
             HttpResponse<String> answer = browser.post(
@@ -36,7 +35,7 @@ class AccessIT extends WithDecideRunbook {
                     "X-XSRF-TOKEN",
                     browser.cookie("XSRF-TOKEN"));
 
-            assertThat(answer.statusCode()).isEqualTo(400);
+            assertStatus(400, answer);
             assertThat(answer.body()).contains("does not ask for '&lt;img src=x>'");
         }
 
@@ -58,7 +57,7 @@ class AccessIT extends WithDecideRunbook {
         void logsIn(String application, String login, int status) {
             Browser browser = Browser.anonymous(port);
 
-            assertThat(browser.logIn(application, login).statusCode()).isEqualTo(status);
+            assertStatus(status, browser.logIn(application, login));
         }
 
         @Test
@@ -70,30 +69,25 @@ class AccessIT extends WithDecideRunbook {
                     "/camunda/api/admin/auth/user/default/login/tasklist",
                     Map.of("username", "operator", "password", "lab"));
 
-            assertThat(answer.statusCode()).isEqualTo(403);
+            assertStatus(403, answer);
         }
 
         @Test
         void aChangeWithoutItsTokenLogsNobodyOut() {
-            Browser browser = Browser.anonymous(port);
-            browser.logIn("tasklist", "operator");
+            Browser browser = operatorInTasklist();
 
-            assertThat(browser.post("/camunda/api/engine/engine/default/task", "{}")
-                            .statusCode())
-                    .isEqualTo(403);
-            assertThat(browser.post("/camunda/api/engine/engine/default/task", "{}", "X-XSRF-TOKEN", "old")
-                            .statusCode())
-                    .isEqualTo(403);
+            assertStatus(403, browser.post("/camunda/api/engine/engine/default/task", "{}"));
+            assertStatus(403, browser.post("/camunda/api/engine/engine/default/task", "{}", "X-XSRF-TOKEN", "old"));
 
-            assertThat(browser.get("/runs").statusCode()).isEqualTo(200);
+            assertStatus(200, browser.get("/runs"));
             browser.get("/camunda/app/tasklist/default/");
-            assertThat(browser.post(
-                                    "/camunda/api/engine/engine/default/task",
-                                    "{}",
-                                    "X-XSRF-TOKEN",
-                                    browser.cookie("XSRF-TOKEN"))
-                            .statusCode())
-                    .isEqualTo(200);
+            assertStatus(
+                    200,
+                    browser.post(
+                            "/camunda/api/engine/engine/default/task",
+                            "{}",
+                            "X-XSRF-TOKEN",
+                            browser.cookie("XSRF-TOKEN")));
         }
 
         @Test
@@ -110,11 +104,10 @@ class AccessIT extends WithDecideRunbook {
                     "X-XSRF-TOKEN",
                     here.cookie("XSRF-TOKEN"));
 
-            assertThat(changed.statusCode()).isEqualTo(204);
-            assertThat(there.get("/runs").statusCode()).isEqualTo(401);
-            assertThat(there.get("/camunda/api/admin/auth/user/default").statusCode())
-                    .isEqualTo(404);
-            assertThat(here.get("/runs").statusCode()).isEqualTo(200);
+            assertStatus(204, changed);
+            assertStatus(401, there.get("/runs"));
+            assertStatus(404, there.get("/camunda/api/admin/auth/user/default"));
+            assertStatus(200, here.get("/runs"));
 
             identities.deleteUser("changer");
         }
@@ -157,15 +150,14 @@ class AccessIT extends WithDecideRunbook {
             Browser browser = Browser.anonymous(port);
             browser.get("/camunda/app/admin/default/");
 
-            assertThat(browser.get("/camunda/app/admin/default/setup/").statusCode())
-                    .isEqualTo(404);
-            assertThat(browser.post(
-                                    "/camunda/api/admin/setup/default/user/create",
-                                    "{\"profile\":{\"id\":\"x\"},\"credentials\":{\"password\":\"x\"}}",
-                                    "X-XSRF-TOKEN",
-                                    browser.cookie("XSRF-TOKEN"))
-                            .statusCode())
-                    .isEqualTo(404);
+            assertStatus(404, browser.get("/camunda/app/admin/default/setup/"));
+            assertStatus(
+                    404,
+                    browser.post(
+                            "/camunda/api/admin/setup/default/user/create",
+                            "{\"profile\":{\"id\":\"x\"},\"credentials\":{\"password\":\"x\"}}",
+                            "X-XSRF-TOKEN",
+                            browser.cookie("XSRF-TOKEN")));
         }
 
         @Test
@@ -194,8 +186,8 @@ class AccessIT extends WithDecideRunbook {
             "admin, 200, 200"
         })
         void opensTheFrontPageAndTheRuns(String login, int front, int runs) {
-            assertThat(as(login).get("/").statusCode()).isEqualTo(front);
-            assertThat(as(login).get("/runs").statusCode()).isEqualTo(runs);
+            assertStatus(front, as(login).get("/"));
+            assertStatus(runs, as(login).get("/runs"));
         }
 
         @Test
@@ -203,7 +195,7 @@ class AccessIT extends WithDecideRunbook {
             HttpResponse<String> answer =
                     Browser.anonymous(port).get("/runs/x?step=1", "Accept", "text/html,application/xhtml+xml");
 
-            assertThat(answer.statusCode()).isEqualTo(302);
+            assertStatus(302, answer);
             assertThat(answer.headers().firstValue("Location"))
                     .hasValueSatisfying(it -> assertThat(it).endsWith("/login?to=%2Fruns%2Fx%3Fstep%3D1"));
         }
@@ -212,25 +204,22 @@ class AccessIT extends WithDecideRunbook {
         void aProgramIsTold401WithoutChallenge() {
             HttpResponse<String> answer = Browser.anonymous(port).get("/runs/x", "Accept", "application/json");
 
-            assertThat(answer.statusCode()).isEqualTo(401);
+            assertStatus(401, answer);
             assertThat(answer.headers().firstValue("WWW-Authenticate")).isEmpty();
             assertThat(answer.body()).contains("Unauthorized");
         }
 
         @Test
         void aProgramLogsInWithBasic() {
-            assertThat(Browser.basic(port, "operator", "lab").get("/runs/x").statusCode())
-                    .isEqualTo(404);
-            assertThat(Browser.basic(port, "nobody", "lab").get("/runs/x").statusCode())
-                    .isEqualTo(401);
+            assertStatus(404, as("operator").get("/runs/x"));
+            assertStatus(401, Browser.basic(port, "nobody", "lab").get("/runs/x"));
         }
 
         @Test
         void whoIsLoggedInToTasklistIsLoggedInHere() {
-            Browser browser = Browser.anonymous(port);
-            browser.logIn("tasklist", "operator");
+            Browser browser = operatorInTasklist();
 
-            assertThat(browser.get("/runs/x").statusCode()).isEqualTo(404);
+            assertStatus(404, browser.get("/runs/x"));
         }
 
         @Test
@@ -242,11 +231,11 @@ class AccessIT extends WithDecideRunbook {
             HttpResponse<String> answer = browser.form(
                     "/login", Map.of("user", "operator", "password", "lab", "to", "/runs/x"), "Origin", browser.root());
 
-            assertThat(answer.statusCode()).isEqualTo(302);
+            assertStatus(302, answer);
             assertThat(answer.headers().firstValue("Location"))
                     .hasValueSatisfying(it -> assertThat(it).endsWith("/runs/x"));
             assertThat(browser.cookie("JSESSIONID")).isNotEmpty().isNotEqualTo(before);
-            assertThat(browser.get("/runs/x").statusCode()).isEqualTo(404);
+            assertStatus(404, browser.get("/runs/x"));
             assertThat(browser.get("/camunda/api/admin/auth/user/default").body())
                     .contains("\"userId\":\"operator\"");
         }
@@ -262,15 +251,14 @@ class AccessIT extends WithDecideRunbook {
                     "Origin",
                     browser.root());
 
-            assertThat(answer.statusCode()).isEqualTo(302);
+            assertStatus(302, answer);
             assertThat(answer.headers().firstValue("Location")).hasValue("/runs?text=%7Ba%7D");
-            assertThat(browser.get("/runs?text=%7Ba%7D").statusCode()).isEqualTo(200);
+            assertStatus(200, browser.get("/runs?text=%7Ba%7D"));
         }
 
         @Test
         void aSessionKeepsItsIdSoThatRequestsBesideEachOtherDoNotLogOut() {
-            Browser browser = Browser.anonymous(port);
-            browser.logIn("tasklist", "operator");
+            Browser browser = operatorInTasklist();
             String session = browser.cookie("JSESSIONID");
 
             browser.get("/runs");
@@ -280,12 +268,11 @@ class AccessIT extends WithDecideRunbook {
 
         @Test
         void aLoginEnds() {
-            Browser browser = Browser.anonymous(port);
-            browser.logIn("tasklist", "operator");
+            Browser browser = operatorInTasklist();
 
             browser.post("/logout", "", "Origin", browser.root());
 
-            assertThat(browser.get("/runs/x").statusCode()).isEqualTo(401);
+            assertStatus(401, browser.get("/runs/x"));
         }
 
         @Test
@@ -294,11 +281,11 @@ class AccessIT extends WithDecideRunbook {
             identities.createMembership("leaver", "operator");
             Browser browser = Browser.anonymous(port);
             browser.form("/login", Map.of("user", "leaver", "password", "a-password"));
-            assertThat(browser.get("/runs/x").statusCode()).isEqualTo(404);
+            assertStatus(404, browser.get("/runs/x"));
 
             identities.deleteUser("leaver");
 
-            assertThat(browser.get("/runs/x").statusCode()).isEqualTo(401);
+            assertStatus(401, browser.get("/runs/x"));
         }
 
         /** Camunda's pages would be blank now and then, whenever two people load one at the same moment. */
@@ -330,7 +317,7 @@ class AccessIT extends WithDecideRunbook {
         void theLoginPageSaysThatThisIsALabAndBringsNoScript() {
             HttpResponse<String> page = Browser.anonymous(port).get("/login?to=//evil.example/");
 
-            assertThat(page.statusCode()).isEqualTo(200);
+            assertStatus(200, page);
             assertThat(page.body())
                     .contains("This is a lab")
                     .contains("name=\"to\" value=\"/\"")
@@ -342,8 +329,7 @@ class AccessIT extends WithDecideRunbook {
             assertThat(page.headers().firstValue("Referrer-Policy"))
                     .as("with no-referrer a browser sends Origin: null from our own form")
                     .hasValue("same-origin");
-            assertThat(Browser.anonymous(port).get("/assets/login.css").statusCode())
-                    .isEqualTo(200);
+            assertStatus(200, Browser.anonymous(port).get("/assets/login.css"));
         }
 
         @Test
@@ -351,14 +337,13 @@ class AccessIT extends WithDecideRunbook {
             HttpResponse<String> page =
                     Browser.anonymous(port).form("/login", Map.of("user", "nobody", "password", "x"));
 
-            assertThat(page.statusCode()).isEqualTo(401);
+            assertStatus(401, page);
             assertThat(page.body()).contains("This login was refused");
         }
 
         @Test
         void anotherSiteChangesNothingInAPersonsName() {
-            Browser browser = Browser.anonymous(port);
-            browser.logIn("tasklist", "operator");
+            Browser browser = operatorInTasklist();
 
             assertThat(change(browser)).isEqualTo(403);
             assertThat(change(browser, "Origin", "https://evil.example")).isEqualTo(403);
@@ -366,28 +351,24 @@ class AccessIT extends WithDecideRunbook {
             assertThat(change(browser, "Sec-Fetch-Site", "cross-site")).isEqualTo(403);
             assertThat(change(browser, "Sec-Fetch-Site", "same-site", "Origin", browser.root()))
                     .isEqualTo(403);
-            assertThat(browser.form("/login", Map.of("user", "x"), "Origin", "https://evil.example")
-                            .statusCode())
-                    .isEqualTo(403);
+            assertStatus(403, browser.form("/login", Map.of("user", "x"), "Origin", "https://evil.example"));
         }
 
         @Test
         void ourPagesAndProgramsDo() {
             // 400 means that the request reached the handler, which requires a body
-            Browser browser = Browser.anonymous(port);
-            browser.logIn("tasklist", "operator");
+            Browser browser = operatorInTasklist();
 
             assertThat(change(browser, "Origin", browser.root())).isEqualTo(400);
             assertThat(change(browser, "Sec-Fetch-Site", "same-origin")).isEqualTo(400);
             assertThat(change(browser, "X-Requested-With", "quiesce")).isEqualTo(400);
-            assertThat(change(Browser.basic(port, "operator", "lab"))).isEqualTo(400);
+            assertThat(change(as("operator"))).isEqualTo(400);
         }
 
         @Test
         void nothingElseIsThere() {
             for (String path : new String[] {"/h2-console", "/actuator/env", "/runsx", "/WEB-INF/x", "/whatever"}) {
-                HttpResponse<String> answer =
-                        Browser.basic(port, "admin", "lab").get(path);
+                HttpResponse<String> answer = as("admin").get(path);
 
                 assertThat(answer.statusCode()).as(path).isEqualTo(404);
                 assertThat(answer.headers().firstValue("WWW-Authenticate"))
@@ -409,7 +390,7 @@ class AccessIT extends WithDecideRunbook {
         void everybodyLearnsWhetherItIsUpAndNothingElse(String path) {
             HttpResponse<String> answer = Browser.anonymous(port).get(path);
 
-            assertThat(answer.statusCode()).isEqualTo(200);
+            assertStatus(200, answer);
             assertThat(answer.body()).isEqualTo("{\"status\":\"UP\"}");
         }
 
@@ -417,10 +398,10 @@ class AccessIT extends WithDecideRunbook {
         @ValueSource(strings = {"/actuator/health", "/actuator/health/db", "/actuator/prometheus"})
         void whoMayLookAtRunsReadsTheRest(String path) {
             HttpResponse<String> stranger = Browser.anonymous(port).get(path);
-            assertThat(stranger.statusCode()).isEqualTo(401);
+            assertStatus(401, stranger);
             assertThat(stranger.headers().firstValue("WWW-Authenticate"))
                     .hasValueSatisfying(it -> assertThat(it).startsWith("Basic"));
-            assertThat(as("editor").get(path).statusCode()).isEqualTo(403);
+            assertStatus(403, as("editor").get(path));
             assertThat(as("auditor").get(path).statusCode()).isNotIn(401, 403, 404);
         }
 
@@ -434,7 +415,7 @@ class AccessIT extends WithDecideRunbook {
         @ValueSource(
                 strings = {"", "/env", "/beans", "/heapdump", "/loggers", "/metrics", "/shutdown", "/prometheus/x"})
         void nothingElseOfTheActuatorIsThere(String endpoint) {
-            assertThat(as("admin").get("/actuator" + endpoint).statusCode()).isEqualTo(404);
+            assertStatus(404, as("admin").get("/actuator" + endpoint));
         }
     }
 }

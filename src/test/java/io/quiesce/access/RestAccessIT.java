@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.camunda.bpm.engine.authorization.Permissions;
 import org.camunda.bpm.engine.authorization.Resources;
@@ -19,7 +21,7 @@ class RestAccessIT extends WithDecideRunbook {
     void nobodyGetsInWithoutALogin() {
         HttpResponse<String> answer = Browser.anonymous(port).get(REST + "/engine");
 
-        assertThat(answer.statusCode()).isEqualTo(401);
+        assertStatus(401, answer);
         assertThat(answer.body()).contains("\"type\":\"Unauthorized\"");
         assertThat(answer.headers().firstValue("WWW-Authenticate"))
                 .hasValueSatisfying(it -> assertThat(it).startsWith("Basic"));
@@ -31,7 +33,7 @@ class RestAccessIT extends WithDecideRunbook {
     void aBrowserIsNotAskedForBasic(String header, String value) {
         HttpResponse<String> answer = Browser.anonymous(port).get(REST + "/engine", header, value);
 
-        assertThat(answer.statusCode()).isEqualTo(401);
+        assertStatus(401, answer);
         assertThat(answer.headers().firstValue("WWW-Authenticate")).isEmpty();
     }
 
@@ -39,10 +41,8 @@ class RestAccessIT extends WithDecideRunbook {
     void nobodyGetsInWithAWrongPassword() {
         newcomer("guessed", "right-password");
 
-        assertThat(Browser.basic(port, "guessed", "wrong").get(REST + "/task").statusCode())
-                .isEqualTo(401);
-        assertThat(Browser.basic(port, "nobody", "lab").get(REST + "/task").statusCode())
-                .isEqualTo(401);
+        assertStatus(401, Browser.basic(port, "guessed", "wrong").get(REST + "/task"));
+        assertStatus(401, Browser.basic(port, "nobody", "lab").get(REST + "/task"));
 
         identities.deleteUser("guessed");
     }
@@ -53,13 +53,10 @@ class RestAccessIT extends WithDecideRunbook {
         newcomer("guessed", "right-password");
         Browser stranger = Browser.basic(port, "guessed", "wrong");
         for (int i = 0; i < 3; i++) {
-            assertThat(stranger.get(REST + "/task").statusCode()).isEqualTo(401);
+            assertStatus(401, stranger.get(REST + "/task"));
         }
 
-        assertThat(Browser.basic(port, "guessed", "right-password")
-                        .get(REST + "/task")
-                        .statusCode())
-                .isEqualTo(200);
+        assertStatus(200, Browser.basic(port, "guessed", "right-password").get(REST + "/task"));
 
         identities.deleteUser("guessed");
     }
@@ -69,7 +66,7 @@ class RestAccessIT extends WithDecideRunbook {
         HttpResponse<String> answer = as("admin")
                 .post(REST + "/user/create", "{\"profile\":{\"id\":\"shorty\"},\"credentials\":{\"password\":\"x\"}}");
 
-        assertThat(answer.statusCode()).isEqualTo(400);
+        assertStatus(400, answer);
         assertThat(answer.body()).contains("The password of 'shorty' is too short, expected 8 characters or more");
         assertThat(identities.createUserQuery().userId("shorty").count()).isZero();
     }
@@ -82,7 +79,7 @@ class RestAccessIT extends WithDecideRunbook {
                         REST + "/user/create",
                         "{\"profile\":{\"id\":\"%s\"},\"credentials\":{\"password\":\"a-password\"}}".formatted(login));
 
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(204);
+        assertStatus(204, answer);
         identities.deleteUser(login);
     }
 
@@ -115,7 +112,7 @@ class RestAccessIT extends WithDecideRunbook {
                         {"startInstructions": [{"type": "startBeforeActivity", "activityId": "Task_GoOn"}]}
                         """);
 
-        assertThat(answer.statusCode()).isEqualTo(status);
+        assertStatus(status, answer);
         assertThat(runtime.createProcessInstanceQuery().count()).isEqualTo(status == 200 ? 1 : 0);
     }
 
@@ -128,12 +125,12 @@ class RestAccessIT extends WithDecideRunbook {
         String list = object.formatted("[1, 2]", "java.util.ArrayList");
         String thing = object.formatted("1234567890", Built.class.getName());
 
-        assertThat(as("operator")
+        assertStatus(
+                200,
+                as("operator")
                         .post(
                                 REST + "/process-definition/key/decide/start",
-                                "{\"variables\": {\"list\": %s, \"thing\": %s}}".formatted(list, thing))
-                        .statusCode())
-                .isEqualTo(200);
+                                "{\"variables\": {\"list\": %s, \"thing\": %s}}".formatted(list, thing)));
 
         assertThat(as("admin").get(REST + "/variable-instance").body())
                 .contains("\"value\":[1,2]", "Cannot deserialize object in variable 'thing'");
@@ -155,11 +152,8 @@ class RestAccessIT extends WithDecideRunbook {
         String task = openTask();
         Browser person = as(login);
 
-        assertThat(person.post(REST + "/task/" + task + "/claim", "{\"userId\":\"" + login + "\"}")
-                        .statusCode())
-                .isEqualTo(status);
-        assertThat(person.post(REST + "/task/" + task + "/complete", "{}").statusCode())
-                .isEqualTo(status);
+        assertStatus(status, person.post(REST + "/task/" + task + "/claim", "{\"userId\":\"" + login + "\"}"));
+        assertStatus(status, person.post(REST + "/task/" + task + "/complete", "{}"));
     }
 
     @ParameterizedTest
@@ -168,10 +162,7 @@ class RestAccessIT extends WithDecideRunbook {
         startedRun();
         tasks.complete(openTask());
 
-        assertThat(as(login)
-                        .post(REST + "/task/" + openTask() + "/complete", "{}")
-                        .statusCode())
-                .isEqualTo(status);
+        assertStatus(status, as(login).post(REST + "/task/" + openTask() + "/complete", "{}"));
     }
 
     @ParameterizedTest
@@ -181,17 +172,11 @@ class RestAccessIT extends WithDecideRunbook {
         String task = REST + "/task/" + openTask();
         Browser person = as(login);
 
-        assertThat(person.put(task + "/variables/plan", "{\"value\":\"forged\"}")
-                        .statusCode())
-                .isEqualTo(403);
-        assertThat(person.post(task + "/assignee", "{\"userId\":\"auditor\"}").statusCode())
-                .isEqualTo(403);
-        assertThat(person.post(task + "/delegate", "{\"userId\":\"auditor\"}").statusCode())
-                .isEqualTo(403);
-        assertThat(person.post(task + "/identity-links", "{\"userId\":\"auditor\",\"type\":\"candidate\"}")
-                        .statusCode())
-                .isEqualTo(403);
-        assertThat(person.get(task + "/form-variables").statusCode()).isEqualTo(200);
+        assertStatus(403, person.put(task + "/variables/plan", "{\"value\":\"forged\"}"));
+        assertStatus(403, person.post(task + "/assignee", "{\"userId\":\"auditor\"}"));
+        assertStatus(403, person.post(task + "/delegate", "{\"userId\":\"auditor\"}"));
+        assertStatus(403, person.post(task + "/identity-links", "{\"userId\":\"auditor\",\"type\":\"candidate\"}"));
+        assertStatus(200, person.get(task + "/form-variables"));
     }
 
     @ParameterizedTest
@@ -203,7 +188,7 @@ class RestAccessIT extends WithDecideRunbook {
         person.post(task + "/claim", "{\"userId\":\"" + login + "\"}");
         assertThat(tasks.createTaskQuery().singleResult().getAssignee()).isEqualTo(login);
 
-        assertThat(person.post(task + "/unclaim", "").statusCode()).isEqualTo(204);
+        assertStatus(204, person.post(task + "/unclaim", ""));
 
         assertThat(tasks.createTaskQuery().singleResult().getAssignee()).isNull();
     }
@@ -217,7 +202,7 @@ class RestAccessIT extends WithDecideRunbook {
 
         HttpResponse<String> taken = as(login).post(task + "/assignee", "{\"userId\":\"" + login + "\"}");
 
-        assertThat(taken.statusCode()).as(taken.body()).isEqualTo(status);
+        assertStatus(status, taken);
         assertThat(tasks.createTaskQuery().singleResult().getAssignee()).isEqualTo(status == 204 ? login : "operator");
         assertThat(handovers(run))
                 .containsExactlyElementsOf(
@@ -234,8 +219,7 @@ class RestAccessIT extends WithDecideRunbook {
         String task = REST + "/task/" + openTask();
         as("operator").post(task + "/claim", "{\"userId\":\"operator\"}");
 
-        assertThat(as(login).post(task + "/assignee", "{\"userId\":null}").statusCode())
-                .isEqualTo(status);
+        assertStatus(status, as(login).post(task + "/assignee", "{\"userId\":null}"));
 
         assertThat(tasks.createTaskQuery().singleResult().getAssignee()).isEqualTo(status == 204 ? null : "operator");
         assertThat(handovers(run)).hasSize(status == 204 ? 1 : 0);
@@ -260,14 +244,8 @@ class RestAccessIT extends WithDecideRunbook {
         startedRun();
         String task = REST + "/task/" + openTask();
 
-        assertThat(as("operator")
-                        .post(task + "/assignee", "{\"userId\":\"approver\"}")
-                        .statusCode())
-                .isEqualTo(403);
-        assertThat(as("admin")
-                        .post(task + "/assignee", "{\"userId\":\"approver\"}")
-                        .statusCode())
-                .isEqualTo(204);
+        assertStatus(403, as("operator").post(task + "/assignee", "{\"userId\":\"approver\"}"));
+        assertStatus(204, as("admin").post(task + "/assignee", "{\"userId\":\"approver\"}"));
 
         assertThat(tasks.createTaskQuery().singleResult().getAssignee()).isEqualTo("approver");
     }
@@ -278,10 +256,7 @@ class RestAccessIT extends WithDecideRunbook {
         String task = openTask();
         as("operator").post(REST + "/task/" + task + "/claim", "{\"userId\":\"operator\"}");
 
-        assertThat(as("approver")
-                        .post(REST + "/task/" + task + "/submit-form", "{}")
-                        .statusCode())
-                .isEqualTo(204);
+        assertStatus(204, as("approver").post(REST + "/task/" + task + "/submit-form", "{}"));
 
         assertThat(history.createHistoricTaskInstanceQuery()
                         .taskId(task)
@@ -305,9 +280,16 @@ class RestAccessIT extends WithDecideRunbook {
         startedRun();
         String task = REST + "/task/" + openTask();
 
-        for (String body : List.of("{\"errorCode\":\"StepFailed\"}", "{\"escalationCode\":\"x\"}", "{}")) {
-            String door = body.contains("error") ? "/bpmnError" : body.contains("esc") ? "/bpmnEscalation" : "/resolve";
-            HttpResponse<String> answer = as(login).post(task + door, body);
+        Map<String, String> bodies = Map.of(
+                "/bpmnError",
+                "{\"errorCode\":\"StepFailed\"}",
+                "/bpmnEscalation",
+                "{\"escalationCode\":\"x\"}",
+                "/resolve",
+                "{}");
+
+        for (String door : bodies.keySet()) {
+            HttpResponse<String> answer = as(login).post(task + door, bodies.get(door));
 
             assertThat(answer.statusCode()).as(door).isEqualTo(403);
             assertThat(answer.body()).contains(login + " cannot ", "People answer a task");
@@ -320,10 +302,7 @@ class RestAccessIT extends WithDecideRunbook {
         startedRun();
         String task = openTask();
 
-        assertThat(as(login)
-                        .post(REST + "/task/" + task + "/comment/create", "{\"message\":\"seen\"}")
-                        .statusCode())
-                .isEqualTo(status);
+        assertStatus(status, as(login).post(REST + "/task/" + task + "/comment/create", "{\"message\":\"seen\"}"));
 
         assertThat(tasks.getTaskComments(task)).hasSize(status == 200 ? 1 : 0);
     }
@@ -337,7 +316,7 @@ class RestAccessIT extends WithDecideRunbook {
                         REST + "/task/" + openTask() + "/complete",
                         "{\"variables\":{\"comment\":{\"value\":\"" + "x".repeat(5000) + "\"}}}");
 
-        assertThat(answer.statusCode()).isEqualTo(400);
+        assertStatus(400, answer);
         assertThat(answer.body()).contains("'comment'", "5000 characters", "4000 at the most");
     }
 
@@ -373,14 +352,13 @@ class RestAccessIT extends WithDecideRunbook {
                 .contains("<strong>approver</strong>", "permission on resource &#39;ProcessInstance&#39;")
                 .doesNotContain("raise an error");
         HttpResponse<String> refused = as("editor").get("/runs/refused");
-        assertThat(refused.statusCode()).isEqualTo(403);
+        assertStatus(403, refused);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"operator", "approver", "auditor", "editor"})
     void makesNoTaskOfItsOwn(String login) {
-        assertThat(as(login).post(REST + "/task/create", "{\"name\":\"mine\"}").statusCode())
-                .isEqualTo(403);
+        assertStatus(403, as(login).post(REST + "/task/create", "{\"name\":\"mine\"}"));
         assertThat(authorizations.isUserAuthorized(login, List.of(login), Permissions.CREATE, Resources.TASK))
                 .as("what Tasklist asks before it offers to create a task")
                 .isFalse();
@@ -410,19 +388,13 @@ class RestAccessIT extends WithDecideRunbook {
     void deploys(String login, int status) throws IOException {
         String diagram = diagram().replace("name=\"Decide\" is", "name=\"Decide anew\" is");
 
-        assertThat(as(login)
-                        .upload(REST + "/deployment/create", "decide.bpmn20.xml", diagram)
-                        .statusCode())
-                .isEqualTo(status);
+        assertStatus(status, as(login).upload(REST + "/deployment/create", "decide.bpmn20.xml", diagram));
     }
 
     @ParameterizedTest
     @CsvSource({"operator, 404", "approver, 404", "auditor, 403", "editor, 403", "admin, 204"})
     void deletesADeployment(String login, int status) {
-        assertThat(as(login)
-                        .delete(REST + "/deployment/" + deployment + "?cascade=true")
-                        .statusCode())
-                .isEqualTo(status);
+        assertStatus(status, as(login).delete(REST + "/deployment/" + deployment + "?cascade=true"));
     }
 
     @Test
@@ -433,10 +405,7 @@ class RestAccessIT extends WithDecideRunbook {
         String own = answer.replaceAll("(?s).*\"id\":\"([0-9a-f-]{36})\",\"name\":\"decide\".*", "$1");
         assertThat(repository.createDeploymentQuery().deploymentId(own).count()).isEqualTo(1);
 
-        assertThat(as("editor")
-                        .delete(REST + "/deployment/" + own + "?cascade=true")
-                        .statusCode())
-                .isEqualTo(403);
+        assertStatus(403, as("editor").delete(REST + "/deployment/" + own + "?cascade=true"));
     }
 
     @ParameterizedTest
@@ -448,25 +417,20 @@ class RestAccessIT extends WithDecideRunbook {
         Browser person = as(login);
         String instance = REST + "/process-instance/" + run;
 
-        assertThat(person.put(instance + "/variables/plan", "{\"value\":\"forged\"}")
-                        .statusCode())
-                .isEqualTo(status);
-        assertThat(person.put(instance + "/suspended", "{\"suspended\":false}").statusCode())
-                .isEqualTo(status);
-        assertThat(person.post(
-                                instance + "/modification",
-                                "{\"instructions\":[{\"type\":\"startBeforeActivity\","
-                                        + "\"activityId\":\"Task_GoOn\"}]}")
-                        .statusCode())
-                .isEqualTo(status);
-        assertThat(person.post(
-                                REST + "/message",
-                                "{\"messageName\":\"GoOn\",\"all\":true,\"processInstanceId\":\"" + run + "\"}")
-                        .statusCode())
-                .isEqualTo(status);
+        assertStatus(status, person.put(instance + "/variables/plan", "{\"value\":\"forged\"}"));
+        assertStatus(status, person.put(instance + "/suspended", "{\"suspended\":false}"));
+        assertStatus(
+                status,
+                person.post(
+                        instance + "/modification",
+                        "{\"instructions\":[{\"type\":\"startBeforeActivity\"," + "\"activityId\":\"Task_GoOn\"}]}"));
+        assertStatus(
+                status,
+                person.post(
+                        REST + "/message",
+                        "{\"messageName\":\"GoOn\",\"all\":true,\"processInstanceId\":\"" + run + "\"}"));
         String other = startedRun();
-        assertThat(person.delete(REST + "/process-instance/" + other).statusCode())
-                .isEqualTo(status);
+        assertStatus(status, person.delete(REST + "/process-instance/" + other));
     }
 
     @ParameterizedTest
@@ -474,20 +438,17 @@ class RestAccessIT extends WithDecideRunbook {
     void givesNobodyRights(String login) {
         Browser person = as(login);
 
-        assertThat(person.put(REST + "/group/administrator/members/" + login, "{}")
-                        .statusCode())
-                .isEqualTo(403);
-        assertThat(person.post(
-                                REST + "/authorization/create",
-                                "{\"type\":1,\"permissions\":[\"ALL\"],\"userId\":\"" + login
-                                        + "\",\"resourceType\":8,\"resourceId\":\"*\"}")
-                        .statusCode())
-                .isEqualTo(403);
-        assertThat(person.post(
-                                REST + "/user/create",
-                                "{\"profile\":{\"id\":\"x\"},\"credentials\":{\"password\":\"x\"}}")
-                        .statusCode())
-                .isEqualTo(403);
+        assertStatus(403, person.put(REST + "/group/administrator/members/" + login, "{}"));
+        assertStatus(
+                403,
+                person.post(
+                        REST + "/authorization/create",
+                        "{\"type\":1,\"permissions\":[\"ALL\"],\"userId\":\"" + login
+                                + "\",\"resourceType\":8,\"resourceId\":\"*\"}"));
+        assertStatus(
+                403,
+                person.post(
+                        REST + "/user/create", "{\"profile\":{\"id\":\"x\"},\"credentials\":{\"password\":\"x\"}}"));
     }
 
     @ParameterizedTest
@@ -503,7 +464,7 @@ class RestAccessIT extends WithDecideRunbook {
         as("admin").get(REST + "/task");
 
         for (int i = 0; i < 20; i++) {
-            assertThat(Browser.anonymous(port).get(REST + "/task").statusCode()).isEqualTo(401);
+            assertStatus(401, Browser.anonymous(port).get(REST + "/task"));
         }
     }
 
@@ -514,6 +475,29 @@ class RestAccessIT extends WithDecideRunbook {
 
         public Built(long number) {
             TIMES.incrementAndGet();
+        }
+    }
+
+    private List<String> handovers(String run) {
+        return notes(run).stream()
+                .filter(note -> note.contains("took the task"))
+                .toList();
+    }
+
+    private List<String> notes(String run) {
+        return jdbc.sql("select text from note where root_id = ?")
+                .param(run)
+                .query(String.class)
+                .list();
+    }
+
+    private static int start(Browser person) {
+        return person.post(REST + "/process-definition/key/decide/start", "{}").statusCode();
+    }
+
+    private static String diagram() throws IOException {
+        try (var file = WithDecideRunbook.class.getResourceAsStream("/access/decide.bpmn20.xml")) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 }

@@ -2,9 +2,7 @@ package io.quiesce.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.net.http.HttpResponse;
 import java.util.Map;
 import org.camunda.bpm.engine.AuthorizationService;
 import org.camunda.bpm.engine.HistoryService;
@@ -77,23 +75,6 @@ abstract class WithDecideRunbook {
         return browser;
     }
 
-    static int start(Browser person) {
-        return person.post(REST + "/process-definition/key/decide/start", "{}").statusCode();
-    }
-
-    List<String> handovers(String run) {
-        return notes(run).stream()
-                .filter(note -> note.contains("took the task"))
-                .toList();
-    }
-
-    List<String> notes(String run) {
-        return jdbc.sql("select text from note where root_id = ?")
-                .param(run)
-                .query(String.class)
-                .list();
-    }
-
     String startedRun() {
         return runtime.startProcessInstanceByKey("decide").getId();
     }
@@ -108,9 +89,13 @@ abstract class WithDecideRunbook {
         identities.saveUser(user);
     }
 
-    static String diagram() throws IOException {
-        try (var file = WithDecideRunbook.class.getResourceAsStream("/access/decide.bpmn20.xml")) {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-        }
+    Browser operatorInTasklist() {
+        Browser browser = Browser.anonymous(port);
+        browser.logIn("tasklist", "operator");
+        return browser;
+    }
+
+    static void assertStatus(int expected, HttpResponse<String> answer) {
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(expected);
     }
 }

@@ -2,8 +2,7 @@ package io.quiesce.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import io.quiesce.plan.Debt;
 import io.quiesce.runs.LiveRun.Drain;
 import io.quiesce.runs.LiveRun.Facts;
@@ -25,27 +24,17 @@ import org.junit.jupiter.api.Test;
 class AnswerTest {
 
     private static final Instant THEN = Instant.parse("2026-03-14T03:00:00Z");
+    private static final End OFF = new End(
+            "End_Off",
+            "It is off",
+            Optional.empty(),
+            Optional.of(Tone.good),
+            Optional.of("x-up"),
+            Optional.of("Start it again"));
+    private static final End OF_AN_EDITOR =
+            new End("End_Own", "Own end", Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     private static final Ends ENDS = new Ends(List.of(
-            new Runbook(
-                    "x-down",
-                    "Shut down",
-                    "",
-                    List.of(
-                            new End(
-                                    "End_Off",
-                                    "It is off",
-                                    Optional.empty(),
-                                    Optional.of(Tone.good),
-                                    Optional.of("x-up"),
-                                    Optional.of("Start it again")),
-                            new End(
-                                    "End_Own",
-                                    "Own end",
-                                    Optional.empty(),
-                                    Optional.empty(),
-                                    Optional.empty(),
-                                    Optional.empty())),
-                    false),
+            new Runbook("x-down", "Shut down", "", List.of(OFF, OF_AN_EDITOR), false),
             new Runbook("x-up", "Restart", "Brings it back.", List.of(), false)));
 
     private static Facts run(State state, @Nullable String outcome, String ending, List<Debt> owed) {
@@ -70,18 +59,14 @@ class AnswerTest {
 
     private static Drain drain(String unit, String rows) {
         long begun = THEN.toEpochMilli();
-        try {
-            return new Drain(
-                    "flush",
-                    unit,
-                    5,
-                    2,
-                    THEN.plusSeconds(90),
-                    List.of(new long[] {begun, 5}, new long[] {begun + 40_000, 2}, new long[] {begun + 90_000, 2}),
-                    new ObjectMapper().readTree(rows.replace('\'', '"')));
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(e);
-        }
+        return new Drain(
+                "flush",
+                unit,
+                5,
+                2,
+                THEN.plusSeconds(90),
+                List.of(new long[] {begun, 5}, new long[] {begun + 40_000, 2}, new long[] {begun + 90_000, 2}),
+                Json.readTree("the rows", rows.replace('\'', '"')));
     }
 
     private static Span phase(String name, int from, @Nullable Integer to) {
@@ -104,12 +89,12 @@ class AnswerTest {
     }
 
     @Test
-    void saysWhatIsAtWorkAndWhatIsKnownOfTheRest() throws JsonProcessingException {
+    void saysWhatIsAtWorkAndWhatIsKnownOfTheRest() {
         String state = "on its way to the backend";
         List<Row> rows = List.of(
                 Row.ofDisk("vpool1/5e1c", "ovs-e1", state, "root.raw of web01", OptionalLong.of(700 << 20)),
                 Row.ofDisk("vpool1/9b7d", "ovs-e1", state, "", OptionalLong.empty()));
-        Drain drain = drain("volumes", new ObjectMapper().writeValueAsString(rows));
+        Drain drain = drain("volumes", Json.write(rows));
 
         assertThat(atWork(
                         drain,

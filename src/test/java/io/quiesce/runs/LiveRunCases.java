@@ -326,7 +326,7 @@ interface LiveRunCases extends TidyUpRuns {
     }
 
     private Events follow(String person, String run) {
-        return new Events(answer(
+        return new Events(send(
                 request(person, "/runs/" + run + "/events").header("Accept", "text/event-stream"),
                 BodyHandlers.ofInputStream()));
     }

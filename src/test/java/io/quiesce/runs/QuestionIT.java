@@ -3,59 +3,33 @@ package io.quiesce.runs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.InEngine;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.camunda.bpm.engine.HistoryService;
-import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RepositoryService;
-import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.TaskService;
-import org.camunda.bpm.engine.identity.User;
 import org.camunda.spin.plugin.variable.SpinValues;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** The questions of a run, read and answered over HTTP. */
 @InEngine
-class QuestionIT {
+class QuestionIT extends WithPages {
 
     private static final String FORCE = "{\"decision\": \"destroy\", \"comment\": \"it hangs\"}";
 
-    @LocalServerPort
-    int port;
-
     @Autowired
     RepositoryService repository;
-
-    @Autowired
-    RuntimeService runtime;
 
     @Autowired
     TaskService tasks;
 
     @Autowired
     HistoryService history;
-
-    @Autowired
-    IdentityService identities;
-
-    @Autowired
-    JdbcClient jdbc;
 
     private String run = "";
 
@@ -72,21 +46,17 @@ class QuestionIT {
                 .addClasspathResource("runs/ask.form")
                 .enableDuplicateFiltering(false)
                 .deploy();
-        run = runtime.startProcessInstanceByKey(
-                        "ask",
-                        Map.of(
-                                "place",
-                                "ovs-lab",
-                                "drain",
-                                SpinValues.jsonValue(
-                                                "{\"left\": 1, \"rows\": [{\"what\": \"db*01*\", \"node\": \"e1\"}]}")
-                                        .create()))
+        // asterisks in a name must not be read as Markdown
+        var drain = SpinValues.jsonValue("{\"left\": 1, \"rows\": [{\"what\": \"db*01*\", \"node\": \"e1\"}]}")
+                .create();
+        run = runtime()
+                .startProcessInstanceByKey("ask", Map.of("place", "ovs-lab", "drain", drain))
                 .getId();
     }
 
     @AfterEach
     void end() {
-        runtime.deleteProcessInstanceIfExists(run, "the test is over", true, true, true, false);
+        runtime().deleteProcessInstanceIfExists(run, "the test is over", true, true, true, false);
     }
 
     @Test
@@ -112,7 +82,7 @@ class QuestionIT {
     void isReadByWhoeverLooksAtRunsAndAnsweredOnlyByItsGroups() {
         assertThat(question("aude").at("/mayAnswer").asBoolean()).isFalse();
         assertThat(question("aude").at("/whyNot").asText()).isNotEmpty();
-        assertThat(get("edda").statusCode()).isEqualTo(403);
+        assertThat(get("edda", "/runs/" + run + "/questions").statusCode()).isEqualTo(403);
 
         HttpResponse<String> refused = answer("aude", task(), "{\"decision\": \"wait\"}");
 
@@ -129,7 +99,7 @@ class QuestionIT {
 
         assertThat(taken.statusCode()).as(taken.body()).isEqualTo(200);
         assertThat(decisions()).containsExactly("olga wait");
-        assertThat(runtime.getVariable(run, "more")).isEqualTo(3);
+        assertThat(runtime().getVariable(run, "more")).isEqualTo(3);
         assertThat(history.createHistoricTaskInstanceQuery()
                         .taskId(task)
                         .singleResult()
@@ -198,13 +168,13 @@ class QuestionIT {
     @Test
     void closesByItselfWhenItsCauseIsGoneAndSaysSo() {
         answer("olga", task(), FORCE);
-        runtime.setVariable(run, "drained", true);
+        runtime().setVariable(run, "drained", true);
 
-        runtime.createMessageCorrelation("AskDrained").processInstanceId(run).correlate();
+        runtime().createMessageCorrelation("AskDrained").processInstanceId(run).correlate();
 
         assertThat(notes())
                 .contains("The question 'Confirm force' closed by itself: the run goes on without an answer.");
-        assertThat(jdbc.sql("select count(*) from force_to_confirm where root_id = ?")
+        assertThat(jdbc().sql("select count(*) from force_to_confirm where root_id = ?")
                         .param(run)
                         .query(Long.class)
                         .single())
@@ -217,49 +187,13 @@ class QuestionIT {
     }
 
     private JsonNode question(String person) {
-        try {
-            JsonNode open = new ObjectMapper().readTree(get(person).body());
-            assertThat(open).hasSize(1);
-            return open.get(0);
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
-    }
-
-    private HttpResponse<String> get(String person) {
-        return sent(request(person, "/runs/" + run + "/questions").GET());
+        JsonNode open = json(person, "/runs/" + run + "/questions");
+        assertThat(open).hasSize(1);
+        return open.get(0);
     }
 
     private HttpResponse<String> answer(String person, String task, String body) {
-        return sent(request(person, "/runs/" + run + "/questions/" + task)
-                .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString(body)));
-    }
-
-    private HttpRequest.Builder request(String person, String path) {
-        String login = Base64.getEncoder().encodeToString((person + ":secret").getBytes(StandardCharsets.UTF_8));
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .header("Authorization", "Basic " + login);
-    }
-
-    private static HttpResponse<String> sent(HttpRequest.Builder request) {
-        try {
-            return HttpClient.newHttpClient().send(request.build(), BodyHandlers.ofString());
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError(e);
-        }
-    }
-
-    private void person(String id, String group) {
-        if (identities.createUserQuery().userId(id).count() == 0) {
-            User user = identities.newUser(id);
-            user.setPassword("secret");
-            identities.saveUser(user);
-            identities.createMembership(id, group);
-        }
+        return post(person, "/runs/" + run + "/questions/" + task, body);
     }
 
     private List<String> decisions() {
@@ -271,6 +205,6 @@ class QuestionIT {
     }
 
     private List<String> texts(String query) {
-        return jdbc.sql(query).param(run).query(String.class).list();
+        return jdbc().sql(query).param(run).query(String.class).list();
     }
 }

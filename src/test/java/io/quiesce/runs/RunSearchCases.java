@@ -325,8 +325,8 @@ interface RunSearchCases extends TidyUpRuns {
 
     @Test
     default void marksATableThatABrowserSavesAsUnicode() {
-        HttpResponse<String> saved = answer(
-                request("aude", "/runs.csv").header("Accept", "text/html").GET());
+        HttpResponse<String> saved =
+                send(request("aude", "/runs.csv").header("Accept", "text/html").GET());
 
         assertThat(saved.body()).startsWith("\uFEFFrun,");
         assertThat(get("aude", "/runs.csv").body()).startsWith("run,");

@@ -11,11 +11,8 @@ import org.camunda.bpm.engine.authorization.Permissions;
 import org.camunda.bpm.engine.authorization.Resources;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
-import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
@@ -31,7 +28,7 @@ import org.springframework.test.context.DynamicPropertySource;
             "camunda.bpm.job-execution.enabled=false"
         })
 @Import(TestDiagrams.class)
-class RunsIT
+class RunsIT extends WithPages
         implements RunSearchCases,
                 LiveRunCases,
                 RunCommandCases,
@@ -42,22 +39,6 @@ class RunsIT
 
     @TempDir
     static Path directory;
-
-    @LocalServerPort
-    int port;
-
-    @Autowired
-    ApplicationContext application;
-
-    @Override
-    public int port() {
-        return port;
-    }
-
-    @Override
-    public <T> T bean(Class<T> type) {
-        return application.getBean(type);
-    }
 
     @DynamicPropertySource
     static void inventory(DynamicPropertyRegistry properties) throws IOException {

@@ -4,8 +4,6 @@ import static io.quiesce.Runs.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.InEngine;
 import io.quiesce.Runs;
 import io.quiesce.lease.Lease;
@@ -14,42 +12,25 @@ import io.quiesce.work.Diagrams;
 import io.quiesce.work.Hang;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.ToldSteps;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.camunda.bpm.engine.AuthorizationService;
-import org.camunda.bpm.engine.IdentityService;
-import org.camunda.bpm.engine.RuntimeService;
-import org.camunda.bpm.engine.authorization.Authorization;
 import org.camunda.bpm.engine.authorization.Permissions;
 import org.camunda.bpm.engine.authorization.Resources;
-import org.camunda.bpm.engine.identity.User;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** The run page shows any fault during a run or after its deletion, and lets a person act on it. */
 @InEngine
-class StuckRunIT {
-
-    @LocalServerPort
-    int port;
+class StuckRunIT extends WithPages {
 
     @Autowired
     Runs runs;
@@ -59,23 +40,6 @@ class StuckRunIT {
 
     @Autowired
     Leases leases;
-
-    @Autowired
-    RuntimeService runtime;
-
-    @Autowired
-    IdentityService identities;
-
-    @Autowired
-    AuthorizationService authorizations;
-
-    @Autowired
-    JdbcClient jdbc;
-
-    @Autowired
-    ObjectMapper json;
-
-    private final HttpClient client = HttpClient.newHttpClient();
 
     @BeforeEach
     void people() {
@@ -145,14 +109,14 @@ class StuckRunIT {
     void aDeletedRunIsWatchedUntilItsBrokenCleanUpIsDone() {
         String run = held("broken clean-up");
         List<String> told = new CopyOnWriteArrayList<>();
-        CompletableFuture<Void> line = client.sendAsync(
+        CompletableFuture<Void> line = CLIENT.sendAsync(
                         request("anna", "/runs/" + run + "/events").build(), BodyHandlers.ofLines())
                 .thenAcceptAsync(answer ->
                         answer.body().filter(text -> text.startsWith("data:")).forEach(told::add));
 
-        runtime.deleteProcessInstance(run, "not wanted", true);
+        runtime().deleteProcessInstance(run, "not wanted", true);
 
-        await().atMost(PATIENCE).until(() -> live(run).at("/kept").asText(), "stuck"::equals);
+        await().atMost(PATIENCE).until(() -> live("anna", run).at("/kept").asText(), "stuck"::equals);
         assertThat(get("anna", "/").body()).contains("Cleaning up is stuck");
         await().atMost(PATIENCE).until(() -> told.stream().anyMatch(event -> event.contains("\"kept\":\"stuck\"")));
         assertThat(line).isNotDone();
@@ -168,14 +132,14 @@ class StuckRunIT {
     @Test
     void anAdministratorGivesBackAClusterAfterWhichNothingCanCleanUp() {
         String run = held("hopeless clean-up");
-        runtime.deleteProcessInstance(run, "not wanted", true);
-        await().atMost(PATIENCE).until(() -> live(run).at("/kept").asText(), "stuck"::equals);
+        runtime().deleteProcessInstance(run, "not wanted", true);
+        await().atMost(PATIENCE).until(() -> live("anna", run).at("/kept").asText(), "stuck"::equals);
 
         assertThat(ask("oskar", run, "give-back").statusCode()).isEqualTo(403);
         assertThat(ask("adam", run, "give-back").statusCode()).isEqualTo(200);
 
         assertThat(leases.of("test-ovs")).isEmpty();
-        assertThat(live(run).at("/kept").isNull()).isTrue();
+        assertThat(live("anna", run).at("/kept").isNull()).isTrue();
         assertThat(ask("oskar", run, "retry").statusCode()).isEqualTo(409);
     }
 
@@ -183,12 +147,12 @@ class StuckRunIT {
     void whoDeletesARunIsWrittenDownWithTheReason() {
         String run = held("deleted by somebody");
         mend(run);
-        grant("adam");
-        identities.setAuthentication("adam", List.of("administrator"));
+        grant("adam", Resources.PROCESS_INSTANCE, Permissions.DELETE);
+        identities().setAuthentication("adam", List.of("administrator"));
         try {
-            runtime.deleteProcessInstance(run, "wrong cluster", true);
+            runtime().deleteProcessInstance(run, "wrong cluster", true);
         } finally {
-            identities.clearAuthentication();
+            identities().clearAuthentication();
         }
 
         assertThat(notes(run)).contains("The run was deleted by adam: wrong cluster");
@@ -201,78 +165,25 @@ class StuckRunIT {
         String run = runs.start(Diagrams.oneStep(), script);
         leases.take(new Lease("test-ovs", run, "oneStep", "olga", "a test", Map.of(), Instant.now()));
         hang.awaitBegun(1);
-        jdbc.sql("insert into shutdown_record (root_id, cluster, made_at, body)"
-                        + " values (?, 'test-ovs', current_timestamp, 'torn')")
+        jdbc().sql(
+                        "insert into shutdown_record (root_id, cluster, made_at, body) values (?, 'test-ovs', current_timestamp, 'torn')")
                 .param(run)
                 .update();
         return run;
     }
 
     private void mend(String run) {
-        jdbc.sql("delete from shutdown_record where root_id = ?").param(run).update();
-    }
-
-    private void person(String id, String group) {
-        if (identities.createUserQuery().userId(id).count() > 0) {
-            return;
-        }
-        User user = identities.newUser(id);
-        user.setPassword("secret");
-        identities.saveUser(user);
-        if (identities.createGroupQuery().groupId(group).count() == 0) {
-            identities.saveGroup(identities.newGroup(group));
-        }
-        identities.createMembership(id, group);
-    }
-
-    private void grant(String person) {
-        Authorization right = authorizations.createNewAuthorization(Authorization.AUTH_TYPE_GRANT);
-        right.setUserId(person);
-        right.setResource(Resources.PROCESS_INSTANCE);
-        right.setResourceId(Authorization.ANY);
-        right.addPermission(Permissions.DELETE);
-        authorizations.saveAuthorization(right);
+        jdbc().sql("delete from shutdown_record where root_id = ?").param(run).update();
     }
 
     private List<String> notes(String run) {
-        return jdbc.sql("select text from note where root_id = ? order by no")
+        return jdbc().sql("select text from note where root_id = ? order by no")
                 .param(run)
                 .query(String.class)
                 .list();
     }
 
-    private JsonNode live(String run) {
-        try {
-            return json.readTree(get("anna", "/runs/" + run + "/live").body());
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
-    }
-
-    private HttpResponse<String> get(String person, String path) {
-        return answer(request(person, path));
-    }
-
     private HttpResponse<String> ask(String person, String run, String what) {
-        return answer(request(person, "/runs/" + run + "/" + what)
-                .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString("{\"reason\":\"nothing is left there\"}")));
-    }
-
-    private HttpRequest.Builder request(String person, String path) {
-        String login = Base64.getEncoder().encodeToString((person + ":secret").getBytes(StandardCharsets.UTF_8));
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .header("Authorization", "Basic " + login);
-    }
-
-    private HttpResponse<String> answer(HttpRequest.Builder request) {
-        try {
-            return client.send(request.build(), BodyHandlers.ofString());
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError(e);
-        }
+        return post(person, "/runs/" + run + "/" + what, "{\"reason\":\"nothing is left there\"}");
     }
 }

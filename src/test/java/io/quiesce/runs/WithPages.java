@@ -1,0 +1,25 @@
+package io.quiesce.runs;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.ApplicationContext;
+
+/** Connects {@link PageRequests} to the application of the test. */
+abstract class WithPages implements PageRequests {
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    ApplicationContext application;
+
+    @Override
+    public int port() {
+        return port;
+    }
+
+    @Override
+    public <T> T bean(Class<T> type) {
+        return application.getBean(type);
+    }
+}
