@@ -19,8 +19,7 @@ public enum Actor {
      */
     public static Actor forJoin(Member node, Collection<Member> members) {
         boolean vcsControlsIt = members.stream()
-                .flatMap(member -> member.vcs().stream())
-                .flatMap(vcs -> vcs.cvm().stream())
+                .flatMap(member -> member.cvmGroup().stream())
                 .anyMatch(cvm -> cvm.systems().contains(node.host()));
         return node.actor() == UNCLEAR && node.vcs().isEmpty() && vcsControlsIt ? VCS : node.actor();
     }

@@ -48,13 +48,10 @@ record AttributeTable(Printed printed, List<Row> rows) {
 
     static AttributeTable read(String program, List<String> lines) {
         Printed printed = Printed.ascii(program, lines);
-        List<String> filled = printed.filled();
-        if (filled.isEmpty() || !HEADER.matcher(filled.get(0)).matches()) {
-            throw printed.lacks("'#Group Attribute System Value' or '#Resource Attribute System Value'");
-        }
         List<Row> rows = new ArrayList<>();
         Set<String> seen = new TreeSet<>();
-        for (String line : filled.subList(1, filled.size())) {
+        for (String line :
+                printed.linesBelow(HEADER, "'#Group Attribute System Value' or '#Resource Attribute System Value'")) {
             Matcher row = ROW.matcher(line);
             if (!row.matches() || !seen.add(row.group(1) + " " + row.group(2) + " " + row.group(3))) {
                 throw printed.refuse(line, "an object, an attribute, a system and a value, each once");

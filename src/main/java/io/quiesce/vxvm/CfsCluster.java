@@ -53,9 +53,9 @@ final class CfsCluster {
         }
         CfsCluster cluster = new CfsCluster(printed);
         if (!nodes.isEmpty() && HEADER.matcher(nodes.get(0)).matches()) {
-            nodes.subList(1, nodes.size()).forEach(cluster::row);
+            nodes.subList(1, nodes.size()).forEach(cluster::readRow);
         } else {
-            cluster.blocks(nodes.iterator());
+            cluster.readBlocks(nodes.iterator());
         }
         if (cluster.entries.isEmpty()) {
             throw printed.lacks("a table or blocks with at least one node, or '" + NOT_CONFIGURED + "'");
@@ -72,18 +72,18 @@ final class CfsCluster {
         return line.strip().equals(NOT_CONFIGURED);
     }
 
-    private void row(String line) {
-        Matcher row = matched(ROW, line, "a node with 'running' or 'not-running' twice");
+    private void readRow(String line) {
+        Matcher row = printed.match(ROW, line, "a node with 'running' or 'not-running' twice");
         add(line, row.group(1), row.group(2), row.group(3));
     }
 
-    private void blocks(Iterator<String> lines) {
+    private void readBlocks(Iterator<String> lines) {
         while (lines.hasNext()) {
             String line = lines.next();
             if (!entries.isEmpty() && MOUNTS.matcher(line).matches()) {
                 continue;
             }
-            String node = matched(NODE, line, "'Node : …', or the mounts of the node before")
+            String node = printed.match(NODE, line, "'Node : …', or the mounts of the node before")
                     .group(1);
             String manager = next(lines, MANAGER, "'Cluster Manager : running' or 'not-running'");
             add(line, node, manager, next(lines, CVM, "'CVM state : running' or 'not-running'"));
@@ -94,15 +94,7 @@ final class CfsCluster {
         if (!lines.hasNext()) {
             throw printed.lacks(expected + " of the last node");
         }
-        return matched(field, lines.next(), expected).group(1);
-    }
-
-    private Matcher matched(Pattern pattern, String line, String expected) {
-        Matcher matcher = pattern.matcher(line);
-        if (!matcher.matches()) {
-            throw printed.refuse(line, expected);
-        }
-        return matcher;
+        return printed.match(field, lines.next(), expected).group(1);
     }
 
     private void add(String line, String host, String manager, String cvm) {

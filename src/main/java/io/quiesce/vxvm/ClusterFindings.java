@@ -9,29 +9,27 @@ import io.quiesce.command.Reading.NotRead;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Naming;
 import io.quiesce.vxvm.Membership.State;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Finds obstacles to any leave or join: silent or disagreeing members, a reconfiguration, work on volumes. */
 final class ClusterFindings {
 
-    private static final int NAMED = 5;
-
     /** The number of members needed to confirm that a node has joined. */
-    private static final int ENOUGH = 2;
+    private static final int WITNESSES_OF_JOIN = 2;
 
     private final Cluster cluster;
     private final String node;
     private final boolean leaving;
-    private final Map<String, Member> seen = new LinkedHashMap<>();
+    private final Map<String, Member> answers = new LinkedHashMap<>();
     private final Map<String, String> silent = new LinkedHashMap<>();
     private final List<Finding> findings = new ArrayList<>();
 
@@ -50,38 +48,41 @@ final class ClusterFindings {
             } else if (look instanceof NotRead<Member> failed) {
                 silent.put(each.name(), failed.why());
             } else {
-                seen.put(each.name(), look.asOptional().orElseThrow());
+                answers.put(each.name(), look.asOptional().orElseThrow());
             }
         }
     }
 
     List<Finding> all() {
         if (cluster.node(node).isEmpty()) {
-            findings.add(blocks(node, "The inventory has no such node in this cluster."));
+            findings.add(blocks(node, CvmSentences.NOT_IN_INVENTORY));
         }
         if (silent.containsKey(node)) {
-            findings.add(blocks(node, "The node could not be looked at: " + silent.get(node) + "."));
+            findings.add(blocks(node, CvmSentences.nodeIsSilent(silent.get(node))));
         }
-        members();
-        disagreements();
-        findings.addAll(new CfsFindings(cluster.name(), node, leaving, seen).all());
-        seen.forEach(this::unrest);
-        seen.forEach(this::configuration);
-        jeopardy();
-        tasks();
-        volumes();
+        checkSilentNodes();
+        checkSameMembers();
+        joined().forEach(this::checkOwnName);
+        checkSameMaster();
+        answers.forEach(this::checkOutsiderIsNotCounted);
+        findings.addAll(new CfsFindings(cluster.name(), node, leaving, answers).all());
+        answers.forEach(this::checkQuiet);
+        answers.forEach(this::checkConfigd);
+        checkJeopardy();
+        answers.forEach(this::checkTasks);
+        checkVolumeStates();
         return findings;
     }
 
     private List<Witness> joined() {
-        return seen.entrySet().stream()
+        return answers.entrySet().stream()
                 .filter(entry -> entry.getValue().membership().isMember())
                 .map(entry -> new Witness(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
     /** Reports the members that could not be probed, and the silent nodes that no member counts. */
-    private void members() {
+    private void checkSilentNodes() {
         Map<String, String> unseen = unseenHosts();
         Map<String, String> uncounted = new TreeMap<>(silent);
         uncounted.remove(node);
@@ -93,30 +94,28 @@ final class ClusterFindings {
                 unseen.remove(host.get());
                 uncounted.remove(each.getKey());
                 if (!each.getKey().equals(node)) {
-                    findings.add(silentMember(each.getKey(), each.getValue()));
+                    findings.add(silentMemberFinding(each.getKey(), each.getValue()));
                 }
             }
         }
-        unseen.forEach((host, by) -> findings.add(blocks(
-                cluster.name(),
-                "%s counts %s as a member, and no node of the inventory that was looked at is this one."
-                        .formatted(by, host))));
+        unseen.forEach(
+                (host, witness) -> findings.add(blocks(cluster.name(), CvmSentences.unknownMember(witness, host))));
         uncounted.forEach((name, why) -> findings.add(
                 unseen.isEmpty() && !joined().isEmpty()
-                        ? informs(name, "The node does not answer (" + why + "), and no member counts it as one.")
-                        : blocks(name, "The node could not be looked at: " + why + ". It may be a member.")));
+                        ? informs(name, CvmSentences.outsiderIsSilent(why))
+                        : blocks(name, CvmSentences.possibleMemberIsSilent(why))));
     }
 
     /** Maps each member host that matches no probed node to the first node that counts that host. */
     private Map<String, String> unseenHosts() {
         Map<String, String> hosts = new TreeMap<>();
         TreeSet<Integer> own = new TreeSet<>();
-        joined().forEach(witness -> witness.says().membership().nodeId().ifPresent(own::add));
+        joined().forEach(witness -> witness.view().membership().nodeId().ifPresent(own::add));
         for (Witness witness : joined()) {
-            for (int id : witness.says().membership().members()) {
+            for (int id : witness.view().membership().members()) {
                 String host = witness.hosts(List.of(id));
-                boolean seenHost =
-                        seen.values().stream().anyMatch(member -> member.host().equals(host));
+                boolean seenHost = answers.values().stream()
+                        .anyMatch(member -> member.host().equals(host));
                 if (!own.contains(id) && !seenHost) {
                     hosts.putIfAbsent(host, witness.name());
                 }
@@ -127,180 +126,136 @@ final class ClusterFindings {
 
     private boolean isHostOf(String host, String name) {
         String address = cluster.node(name).map(Node::address).orElse(name);
-        return plain(host).equals(plain(name)) || host.equals(address);
+        return withoutDomain(host).equals(withoutDomain(name)) || host.equals(address);
     }
 
-    private static String plain(String host) {
+    private static String withoutDomain(String host) {
         return host.replaceFirst("\\..*", "");
     }
 
-    private Finding silentMember(String name, String why) {
-        String text = "The member could not be looked at: " + why
-                + ". Whether the cluster is quiet cannot be seen without it.";
-        return leaving || joined().size() < ENOUGH
+    private Finding silentMemberFinding(String name, String why) {
+        String text = CvmSentences.memberIsSilent(why);
+        return leaving || joined().size() < WITNESSES_OF_JOIN
                 ? blocks(name, text)
                 : needsConsent(name, text).ofKind("silent");
     }
 
-    private void disagreements() {
+    private void checkSameMembers() {
         Witnesses.disagreement(joined())
-                .ifPresent(what ->
-                        findings.add(blocks(cluster.name(), "The members disagree about who is one: " + what + ".")));
-        joined().forEach(this::ownName);
+                .ifPresent(views -> findings.add(blocks(cluster.name(), CvmSentences.differentMembers(views))));
+    }
+
+    private void checkSameMaster() {
         Map<String, String> masters = new TreeMap<>();
-        joined().forEach(witness -> masters.put(
-                witness.name(),
-                witness.hosts(
-                        witness.says().membership().masterId().stream().boxed().toList())));
-        if (new TreeSet<>(masters.values()).size() > 1) {
-            findings.add(blocks(
-                    cluster.name(),
-                    "The members name different masters: "
-                            + masters.entrySet().stream()
-                                    .map(entry -> entry.getKey() + " names " + entry.getValue())
-                                    .collect(Collectors.joining("; "))
-                            + "."));
+        for (Witness witness : joined()) {
+            OptionalInt masterId = witness.view().membership().masterId();
+            masters.put(witness.name(), witness.hosts(masterId.stream().boxed().toList()));
         }
-        seen.forEach((name, member) -> {
-            if (!member.membership().isMember()) {
-                joined().stream()
-                        .filter(witness -> witness.counts(member.host()))
-                        .findFirst()
-                        .ifPresent(witness -> findings.add(blocks(
-                                name,
-                                "The node says that it is %s; %s counts it as a member."
-                                        .formatted(
-                                                Witness.word(member.membership().state()), witness.name()))));
-            }
-        });
+        if (new TreeSet<>(masters.values()).size() > 1) {
+            findings.add(blocks(cluster.name(), CvmSentences.differentMasters(masters)));
+        }
+    }
+
+    private void checkOutsiderIsNotCounted(String name, Member member) {
+        Membership membership = member.membership();
+        Optional<String> countedBy = joined().stream()
+                .filter(witness -> witness.counts(member.host()))
+                .map(Witness::name)
+                .findFirst();
+        if (!membership.isMember() && countedBy.isPresent()) {
+            findings.add(blocks(name, CvmSentences.outsiderIsCounted(membership.stateText(), countedBy.get())));
+        }
     }
 
     /** Checks the node's host name against its node map. The node is looked up by that name on the other members. */
-    private void ownName(Witness witness) {
-        Member member = witness.says();
-        List<Integer> id = member.membership().nodeId().stream().boxed().toList();
-        String mapped = witness.hosts(id);
+    private void checkOwnName(Witness witness) {
+        Member member = witness.view();
+        OptionalInt id = member.membership().nodeId();
+        String mapped = witness.hosts(id.stream().boxed().toList());
         if (!mapped.equals(member.host())) {
-            findings.add(blocks(
-                    witness.name(),
-                    "The node calls itself %s, and its node map has %s for its id %s: the others could not be asked about it."
-                            .formatted(
-                                    member.host(),
-                                    mapped.isEmpty() ? "nothing" : mapped,
-                                    id.isEmpty() ? "(none)" : id.get(0))));
+            findings.add(blocks(witness.name(), CvmSentences.otherNameInMap(member.host(), mapped, id)));
         }
     }
 
-    private void unrest(String name, Member member) {
+    private void checkQuiet(String name, Member member) {
         Membership membership = member.membership();
-        boolean mayBeOut = membership.state() == State.OUT || membership.state() == State.MEMBER;
-        if (!mayBeOut) {
-            findings.add(blocks(name, "The node is " + Witness.word(membership.state()) + " just now."));
+        if (membership.state() != State.OUT && !membership.isMember()) {
+            findings.add(blocks(name, CvmSentences.inTransition(membership.stateText())));
         }
         Witness witness = new Witness(name, member);
-        String host = Optional.ofNullable(seen.get(node)).map(Member::host).orElse("");
-        if (leaving && witness.seesLeaving(host)) {
-            findings.add(blocks(node, "The node is leaving the cluster already."));
+        Member own = answers.get(node);
+        if (leaving && own != null && witness.seesLeaving(own.host())) {
+            findings.add(blocks(node, CvmSentences.LEAVING_ALREADY));
         } else {
-            witness.unrest()
-                    .ifPresent(what -> findings.add(blocks(cluster.name(), "The cluster is not quiet: " + what + ".")));
+            witness.unrest().ifPresent(what -> findings.add(blocks(cluster.name(), CvmSentences.notQuiet(what))));
         }
     }
 
-    private void configuration(String name, Member member) {
-        boolean counts = member.membership().isMember() || name.equals(node);
-        if (!member.mode().configd() && counts) {
-            findings.add(blocks(
-                    name,
-                    "vxconfigd is disabled here: what it would say of disk groups, volumes and tasks cannot be seen."));
+    private void checkConfigd(String name, Member member) {
+        boolean isConcerned = member.membership().isMember() || name.equals(node);
+        if (!member.mode().configd() && isConcerned) {
+            findings.add(blocks(name, CvmSentences.CONFIGD_DISABLED));
             return;
         }
-        Mode.Role role = member.mode().role();
-        boolean active = role == Mode.Role.MASTER || role == Mode.Role.SLAVE;
-        if (member.membership().isMember() && !active) {
-            findings.add(
-                    blocks(name, "nodestate says that the node is a member, vxdctl that its role is not settled."));
+        if (member.membership().isMember() && !member.mode().hasRole()) {
+            findings.add(blocks(name, CvmSentences.ROLE_NOT_SETTLED));
         }
-        List<String> unusable = member.groups().stream()
-                .filter(group -> group.shared() && !group.enabled())
-                .map(DiskGroup::name)
-                .toList();
+        List<String> unusable = member.disabledSharedGroups();
         if (!unusable.isEmpty()) {
-            String text = "Shared disk groups are disabled here, so vxconfigd has lost its master: "
-                    + Naming.some(unusable, NAMED) + ".";
+            String text = CvmSentences.groupsDisabled(unusable);
             findings.add(name.equals(node) ? blocks(name, text) : needsConsent(name, text));
         }
     }
 
     /** In jeopardy, one more fault leaves the cluster unable to tell a dead node from a dead link. */
-    private void jeopardy() {
-        List<String> saying = joined().stream()
-                .filter(witness -> witness.says().ports().jeopardy())
+    private void checkJeopardy() {
+        List<String> witnesses = joined().stream()
+                .filter(witness -> witness.view().ports().jeopardy())
                 .map(Witness::name)
                 .toList();
-        if (!saying.isEmpty()) {
-            findings.add(needsConsent(
-                            cluster.name(),
-                            "GAB reports a jeopardy (seen on %s): a member has one heartbeat link left. If that link fails too,"
-                                            .formatted(String.join(", ", saying))
-                                    + " the cluster cannot tell whether the node or the link is gone.")
+        if (!witnesses.isEmpty()) {
+            findings.add(needsConsent(cluster.name(), CvmSentences.jeopardy(witnesses))
                     .ofKind("jeopardy"));
         }
     }
 
-    private void tasks() {
-        seen.forEach((name, member) -> {
-            if (member.membership().isMember()) {
-                member.tasks().forEach(task -> {
-                    String text = "A volume task runs: " + LeaveWait.shown(task) + ".";
-                    findings.add(
-                            leaving
-                                    ? blocks(name, text + " It would hold the leave up, or fail.")
-                                    : needsConsent(name, text + " The join may have to wait for it.")
-                                            .ofKind("task " + task.id()));
-                });
-            }
-        });
+    private void checkTasks(String name, Member member) {
+        if (member.membership().isMember()) {
+            member.tasks().forEach(task -> findings.add(taskFinding(name, task)));
+        }
     }
 
-    private void volumes() {
-        Map<String, TreeSet<String>> states = new TreeMap<>();
-        Map<String, TreeSet<String>> detached = new TreeMap<>();
-        joined().stream().flatMap(witness -> witness.says().volumes().stream()).forEach(volume -> {
+    private Finding taskFinding(String name, RecoveryTask task) {
+        return leaving
+                ? blocks(name, CvmSentences.taskDelaysLeave(task))
+                : needsConsent(name, CvmSentences.taskDelaysJoin(task)).ofKind("task " + task.id());
+    }
+
+    private void checkVolumeStates() {
+        Map<String, Set<String>> recovering = new TreeMap<>();
+        Map<String, Set<String>> detached = new TreeMap<>();
+        joined().stream().flatMap(witness -> witness.view().volumes().stream()).forEach(volume -> {
             if (volume.needsRecovery()) {
-                states.computeIfAbsent(volume.key(), k -> new TreeSet<>()).add(volume.state());
+                recovering.computeIfAbsent(volume.key(), key -> new TreeSet<>()).add(volume.state());
             }
             if (volume.isDetached()) {
-                detached.computeIfAbsent(volume.key(), k -> new TreeSet<>()).add(volume.kernelState());
+                detached.computeIfAbsent(volume.key(), key -> new TreeSet<>()).add(volume.kernelState());
             }
         });
-        states.forEach((key, words) -> findings.add(recovering(key, words)));
-        detached.forEach((key, words) -> findings.add(needsConsent(
-                key,
-                "The volume is " + String.join(" or ", words)
-                        + ": nobody can use it, and no leave or join mends that.")));
+        recovering.forEach((key, states) -> findings.add(recoveryFinding(key, states)));
+        detached.forEach((key, states) -> findings.add(needsConsent(key, CvmSentences.volumeUnusable(states))));
     }
 
-    private Finding recovering(String key, TreeSet<String> words) {
-        String state = String.join(" or ", words);
+    private Finding recoveryFinding(String key, Set<String> states) {
+        String state = String.join(" or ", states);
         if (!leaving) {
-            return needsConsent(
-                            key,
-                            "The volume is " + state
-                                    + ": the join is refused until its recovery maps are merged, and waits.")
-                    .ofKind("recovery");
+            return needsConsent(key, CvmSentences.recoveryDelaysJoin(state)).ofKind("recovery");
         }
-        if (words.stream().noneMatch(SharedVolume::isKnown)) {
-            return needsConsent(
-                    key,
-                    "The volume is in a state that is not known here (" + state
-                            + "): it may need a resynchronisation already.");
+        if (states.stream().noneMatch(SharedVolume::isKnown)) {
+            return needsConsent(key, CvmSentences.unknownVolumeState(state));
         }
-        return words.contains("SYNC")
-                ? blocks(key, "The volume is being resynchronised (" + state + "): the leave would be held up.")
-                : needsConsent(
-                        key,
-                        "The volume needs a resynchronisation already (" + state
-                                + "): what this leave may do to it cannot be told apart.");
+        return states.contains("SYNC")
+                ? blocks(key, CvmSentences.recoveryDelaysLeave(state))
+                : needsConsent(key, CvmSentences.needsRecoveryAlready(state));
     }
 }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,7 +24,7 @@ final class ClusterMode {
     private static final String PROTOCOL = "vxdctl protocolversion";
     private static final Pattern MODE = Pattern.compile("\\s*mode:\\s+(enabled|disabled|booted|not-running)"
             + "(?::?\\s+cluster (?:(inactive)|active\\s+-\\s+(\\S.*?)))?\\s*");
-    private static final Pattern MORE = Pattern.compile("\\s*(master|primary|state|reconfig):\\s*(\\S|\\S.*\\S)\\s*");
+    private static final Pattern DETAIL = Pattern.compile("\\s*(master|primary|state|reconfig):\\s*(\\S|\\S.*\\S)\\s*");
     private static final Pattern VERSION = Pattern.compile("\\s*Cluster running at protocol (\\d{1,6})\\s*");
 
     private ClusterMode() {}
@@ -32,35 +33,36 @@ final class ClusterMode {
         Printed printed = Printed.ascii(PROGRAM, section.lines());
         List<String> filled = printed.filled();
         if (filled.isEmpty() && section.ok()) {
-            return new Mode(false, Role.OUT, "", "");
+            return new Mode(false, Role.OUT, Optional.empty(), Optional.empty());
         }
         Matcher mode = MODE.matcher(filled.isEmpty() ? "" : filled.get(0));
         if (!mode.matches()) {
             throw printed.lacks("'mode: enabled: cluster …', but it ended with " + section.code());
         }
-        Map<String, String> more = more(printed, filled.subList(1, filled.size()));
+        Map<String, String> details = details(printed, filled.subList(1, filled.size()));
         boolean enabled = mode.group(1).equals("enabled");
-        boolean silent = mode.group(2) == null && mode.group(3) == null;
-        if (enabled && (silent || !section.ok())) {
+        boolean omitsCluster = mode.group(2) == null && mode.group(3) == null;
+        if (enabled && (omitsCluster || !section.ok())) {
             throw printed.lacks("what an enabled vxconfigd says of the cluster, but it ended with " + section.code());
         }
         Role role = mode.group(3) == null ? Role.OUT : role(printed, mode.group(3));
-        if (role != Role.OUT && !more.containsKey("master")) {
+        if (role != Role.OUT && !details.containsKey("master")) {
             throw printed.lacks("'master: …' where the cluster is active");
         }
-        return new Mode(enabled, role, more.getOrDefault("master", ""), more.getOrDefault("state", ""));
+        return new Mode(
+                enabled, role, Optional.ofNullable(details.get("master")), Optional.ofNullable(details.get("state")));
     }
 
-    private static Map<String, String> more(Printed printed, List<String> lines) {
-        Map<String, String> more = new HashMap<>();
+    private static Map<String, String> details(Printed printed, List<String> lines) {
+        Map<String, String> details = new HashMap<>();
         for (String line : lines) {
-            Matcher matcher = MORE.matcher(line);
+            Matcher matcher = DETAIL.matcher(line);
             if (!matcher.matches()
-                    || more.put(matcher.group(1).replace("primary", "master"), matcher.group(2)) != null) {
+                    || details.put(matcher.group(1).replace("primary", "master"), matcher.group(2)) != null) {
                 throw printed.refuse(line, "'master: …', 'state: …' or 'reconfig: …', each once");
             }
         }
-        return more;
+        return details;
     }
 
     private static Role role(Printed printed, String word) {

@@ -31,6 +31,43 @@ public final class Clustering {
     private static final String LEAVE = "leave-cluster";
     private static final String JOIN = "join-cluster";
 
+    /**
+     * A starting engine may bring CVM online by itself (AutoStartList), and would then refuse the request. The engine
+     * waits for I/O fencing, which retries for minutes. If the engine does not come up, the script prints the last VCS
+     * error since the start. It adds the last fencing error, which may date from the boot.
+     */
+    @SuppressWarnings("InlineFormatString") // a script of this length would bury its method
+    private static final String JOIN_UNDER_VCS =
+            """
+
+            log=/var/VRTSvcs/log/engine_A.log
+            runs() { [ "$(%s 2>/dev/null | awk 'END { print $NF }')" = RUNNING ]; }
+            start() {
+              timeout -s KILL 10 systemctl status vcs >/dev/null 2>&1
+              if [ $? = 3 ] && systemctl --no-block start vcs; then return; fi
+              %s
+            }
+            reason() {
+              awk -v seen="$seen" 'NR > seen && / (ERROR|CRITICAL) / { last = $0 } END { if (last) print "; VCS: " last }' "$log"
+              awk '/ ERROR / { last = $0 } END { if (last) print "; I/O fencing: " last }' /var/VRTSvcs/log/vxfen/vxfen.log
+            }
+            if ! runs; then
+              seen=$(awk 'END { print NR }' "$log" 2>/dev/null)
+              start
+              tries=0
+              until runs; do
+                tries=$((tries + 1))
+                if [ "$tries" -gt %d ]; then
+                  echo "VCS was started and does not run yet$(reason 2>/dev/null | tr -d '\\n')" >&2
+                  exit 1
+                fi
+                sleep 2
+              done
+            fi
+            case $(%s 2>/dev/null) in *ONLINE*|*STARTING*) echo 'VCS has begun by itself'; exit 0;; esac
+            %s
+            """;
+
     private final CommandRunner runner;
 
     public Clustering(CommandRunner runner) {
@@ -54,20 +91,11 @@ public final class Clustering {
     public Reading<Asked> leave(Target on, Actor actor, String group, String system) {
         Command leave =
                 switch (actor) {
-                    case VCS ->
-                        Command.act(
-                                LEAVE,
-                                VeritasPath.with(CommandLine.of(
-                                        "hagrp",
-                                        "-offline",
-                                        VeritasNames.group(group),
-                                        "-sys",
-                                        VeritasNames.system(system))),
-                                LAUNCH_DEADLINE);
+                    case VCS -> Command.act(LEAVE, VeritasPath.with(leaveUnderVcs(group, system)), LAUNCH_DEADLINE);
                     case NONE ->
                         Command.longAct(
                                 LEAVE, VeritasPath.with(CommandLine.of("vxclustadm", "stopnode")), LAUNCH_DEADLINE);
-                    case SERVICEGUARD, UNCLEAR -> throw mayNot("leave", on, actor);
+                    case SERVICEGUARD, UNCLEAR -> throw wrongActor("leave", on, actor);
                 };
         return Asked.unlessKilled(runner, on, leave);
     }
@@ -82,16 +110,12 @@ public final class Clustering {
      */
     public Reading<Asked> join(Target on, Actor actor, String group, String system) {
         return switch (actor) {
-            case VCS ->
-                Asked.by(
-                        runner,
-                        on,
-                        Command.longAct(
-                                JOIN,
-                                VeritasPath.with(joinUnderVcs(VeritasNames.group(group), VeritasNames.system(system))),
-                                LAUNCH_DEADLINE));
+            case VCS -> {
+                String script = joinUnderVcs(VeritasNames.group(group), VeritasNames.system(system));
+                yield Asked.by(runner, on, Command.longAct(JOIN, VeritasPath.with(script), LAUNCH_DEADLINE));
+            }
             case NONE -> act(on, JOIN, CommandLine.of("vxclustadm", "-m", "vcs", "-t", "gab", "startnode"), DEADLINE);
-            case SERVICEGUARD, UNCLEAR -> throw mayNot("join", on, actor);
+            case SERVICEGUARD, UNCLEAR -> throw wrongActor("join", on, actor);
         };
     }
 
@@ -100,56 +124,26 @@ public final class Clustering {
         runner.forget(on, JOIN);
     }
 
-    /**
-     * A starting engine may bring CVM online by itself (AutoStartList), and would then refuse the request. The engine
-     * waits for I/O fencing, which retries for minutes. If the engine does not come up, the script prints the last VCS
-     * error since the start. It adds the last fencing error, which may date from the boot.
-     */
+    private static String leaveUnderVcs(String group, String system) {
+        return CommandLine.of("hagrp", "-offline", VeritasNames.group(group), "-sys", VeritasNames.system(system));
+    }
+
     private static String joinUnderVcs(String group, String system) {
         String state = CommandLine.of("timeout", "-s", "KILL", "10", "hasys", "-state", system);
         String groupState = CommandLine.of("timeout", "-s", "KILL", "10", "hagrp", "-state", group, "-sys", system);
-        return """
-
-                log=/var/VRTSvcs/log/engine_A.log
-                runs() { [ "$(%s 2>/dev/null | awk 'END { print $NF }')" = RUNNING ]; }
-                start() {
-                  timeout -s KILL 10 systemctl status vcs >/dev/null 2>&1
-                  if [ $? = 3 ] && systemctl --no-block start vcs; then return; fi
-                  %s
-                }
-                reason() {
-                  awk -v seen="$seen" 'NR > seen && / (ERROR|CRITICAL) / { last = $0 } END { if (last) print "; VCS: " last }' "$log"
-                  awk '/ ERROR / { last = $0 } END { if (last) print "; I/O fencing: " last }' /var/VRTSvcs/log/vxfen/vxfen.log
-                }
-                if ! runs; then
-                  seen=$(awk 'END { print NR }' "$log" 2>/dev/null)
-                  start
-                  tries=0
-                  until runs; do
-                    tries=$((tries + 1))
-                    if [ "$tries" -gt %d ]; then
-                      echo "VCS was started and does not run yet$(reason 2>/dev/null | tr -d '\\n')" >&2
-                      exit 1
-                    fi
-                    sleep 2
-                  done
-                fi
-                case $(%s 2>/dev/null) in *ONLINE*|*STARTING*) echo 'VCS has begun by itself'; exit 0;; esac
-                %s
-                """
-                .formatted(
-                        state,
-                        CommandLine.leavingDaemon("hastart"),
-                        TRIES,
-                        groupState,
-                        CommandLine.of("hagrp", "-online", group, "-sys", system));
+        return JOIN_UNDER_VCS.formatted(
+                state,
+                CommandLine.leavingDaemon("hastart"),
+                TRIES,
+                groupState,
+                CommandLine.of("hagrp", "-online", group, "-sys", system));
     }
 
     private Reading<Asked> act(Target on, String id, String script, Duration deadline) {
         return Asked.by(runner, on, Command.act(id, VeritasPath.with(script), deadline));
     }
 
-    private static IllegalArgumentException mayNot(String verb, Target on, Actor actor) {
+    private static IllegalArgumentException wrongActor(String verb, Target on, Actor actor) {
         return new IllegalArgumentException(
                 "%s shall %s its cluster by %s, expected VCS or NONE".formatted(on, verb, actor));
     }

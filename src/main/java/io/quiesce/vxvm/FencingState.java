@@ -25,26 +25,22 @@ final class FencingState {
     /** Whether any member is not {@code running}, for example because it is being fenced out or is still starting. */
     static boolean isUnsettled(List<String> lines) {
         Printed printed = Printed.ascii(PROGRAM, lines);
-        List<String> filled = printed.filled();
-        if (filled.isEmpty() || !filled.get(0).strip().equals(TITLE)) {
-            throw printed.lacks("'" + TITLE + "' first");
-        }
         Set<String> members = new TreeSet<>();
-        Set<String> known = new TreeSet<>();
+        Set<String> withState = new TreeSet<>();
         boolean unsettled = false;
-        for (String line : filled.subList(1, filled.size())) {
+        for (String line : printed.linesBelow(TITLE)) {
             Matcher member = MEMBER.matcher(line);
             Matcher state = STATE.matcher(line);
             if (member.matches()) {
                 members.add(member.group(1));
             } else if (state.matches()) {
-                known.add(state.group(1));
+                withState.add(state.group(1));
                 unsettled |= !state.group(2).equals("running");
             } else if (!OTHER.matcher(line).matches()) {
                 throw printed.refuse(line, "'Fencing …: …', a member or 'node 0 in state 8 (running)'");
             }
         }
-        if (members.isEmpty() || !members.equals(known)) {
+        if (members.isEmpty() || !members.equals(withState)) {
             throw printed.lacks("members, and the state of each");
         }
         return unsettled;

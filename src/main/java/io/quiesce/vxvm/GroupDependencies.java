@@ -18,7 +18,7 @@ final class GroupDependencies {
     private static final String NONE = "V-16-1-50035 No Group dependencies are configured";
     private static final Pattern HEADER = Pattern.compile("#?Parent\\s+Child\\s+Relationship\\s*");
     private static final Pattern ROW = Pattern.compile(
-            "(\\S+)\\s+(\\S+)\\s+(online|offline)\\s+(?:local|global|remote|site)" + "(?:\\s+(?:firm|soft|hard))?\\s*");
+            "(\\S+)\\s+(\\S+)\\s+(online|offline)\\s+(?:local|global|remote|site)(?:\\s+(?:firm|soft|hard))?\\s*");
 
     private GroupDependencies() {}
 
@@ -29,15 +29,9 @@ final class GroupDependencies {
         if (filled.size() == 1 && filled.get(0).strip().endsWith(NONE)) {
             return Map.of();
         }
-        if (filled.isEmpty() || !HEADER.matcher(filled.get(0)).matches()) {
-            throw printed.lacks("'#Parent Child Relationship', or '" + NONE + "'");
-        }
         Map<String, Set<String>> children = new TreeMap<>();
-        for (String line : filled.subList(1, filled.size())) {
-            Matcher row = ROW.matcher(line);
-            if (!row.matches()) {
-                throw printed.refuse(line, "a parent, a child and a relationship such as 'online local firm'");
-            }
+        for (String line : printed.linesBelow(HEADER, "'#Parent Child Relationship', or '" + NONE + "'")) {
+            Matcher row = printed.match(ROW, line, "a parent, a child and a relationship such as 'online local firm'");
             if (row.group(3).equals("online")) {
                 children.computeIfAbsent(row.group(1), parent -> new TreeSet<>())
                         .add(row.group(2));

@@ -5,17 +5,14 @@ import static io.quiesce.plan.Finding.informs;
 import static io.quiesce.plan.Finding.needsConsent;
 
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Naming;
 import io.quiesce.vxvm.LeavePlan.GroupMove;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Makes the VCS findings for a leave, from service groups, stuck resources and cluster attributes. */
 final class GroupFindings {
 
-    private static final int NAMED = 5;
     private static final Set<String> ACTIVE = Set.of("ONLINE", "PARTIAL", "STARTING", "STOPPING");
 
     private final LeaveSurvey survey;
@@ -32,145 +29,107 @@ final class GroupFindings {
     }
 
     List<Finding> all() {
-        engine();
-        vcs.cvm().ifPresent(this::cvm);
-        plan.moves().forEach(move -> vcs.group(move.group()).ifPresent(group -> group(move, group)));
+        checkEngine();
+        checkAttributes();
+        vcs.cvm().ifPresent(this::checkCvmGroup);
+        plan.moves().forEach(move -> vcs.group(move.group()).ifPresent(group -> checkMove(move, group)));
         return findings;
     }
 
-    private void engine() {
+    private void checkEngine() {
         String state = vcs.systems().getOrDefault(host, "unknown");
         if (!state.equals("RUNNING")) {
-            findings.add(blocks(plan.node(), "VCS is " + state + " on this node, and takes no requests."));
+            findings.add(blocks(plan.node(), VcsSentences.engineNotRunning(state)));
         }
         vcs.troubles().forEach(trouble -> findings.add(trouble.finding()));
+    }
+
+    private void checkAttributes() {
         if (!vcs.engineShutdown().isEmpty() && !vcs.engineShutdown().equals("Enable")) {
-            findings.add(informs(
-                    plan.cluster(),
-                    "EngineShutdown is %s: this run never sends hastop, but whoever stops VCS later is %s."
-                            .formatted(
-                                    vcs.engineShutdown(),
-                                    vcs.engineShutdown().startsWith("Prompt")
-                                            ? "asked by it, and a script hangs"
-                                            : "refused by it")));
+            findings.add(informs(plan.cluster(), VcsSentences.engineShutdown(vcs.engineShutdown())));
         }
-        if (!vcs.deporting().isEmpty()) {
-            findings.add(needsConsent(
-                    plan.cluster(),
-                    "CVMDeportOnOffline is 1 for %s: if no other node has a volume open, its disk group is deported with the"
-                                    .formatted(Naming.some(
-                                            vcs.deporting().stream().sorted().toList(), NAMED))
-                            + " last mount, on all nodes."));
+        List<String> deporting = vcs.deporting().stream().sorted().toList();
+        if (!deporting.isEmpty()) {
+            findings.add(needsConsent(plan.cluster(), VcsSentences.deportsOnOffline(deporting)));
         }
     }
 
-    private void cvm(ServiceGroup group) {
+    private void checkCvmGroup(ServiceGroup group) {
         if (group.frozen()) {
-            findings.add(blocks(
-                    group.name(),
-                    "The group has to go offline and is frozen. Ask who froze it, and let it be unfrozen first."));
+            findings.add(blocks(group.name(), VcsSentences.CVM_FROZEN));
         }
         if (group.isMoving(host)) {
-            findings.add(blocks(group.name(), "The group is going online or offline here already."));
+            findings.add(blocks(group.name(), VcsSentences.CVM_MOVING));
         } else if (group.flags(host).stream().noneMatch(Set.of("ONLINE", "PARTIAL")::contains)) {
-            findings.add(blocks(
-                    group.name(),
-                    "The node is a member, but VCS does not have this group online here (%s): taking it offline would do nothing."
-                            .formatted(flags(group))));
+            findings.add(blocks(group.name(), VcsSentences.cvmNotOnline(flagsText(group))));
         }
-        besidesCvm(group);
+        checkMountsOfCvmGroup(group);
+        checkProgramsOfCvmGroup(group);
     }
 
     /** Oracle RAC clusters may keep their voting disk, a shared Oracle home and listeners in the CVM group. */
-    private void besidesCvm(ServiceGroup group) {
-        List<String> mounted = survey.openness().asOptional().stream()
-                .flatMap(openness -> openness.mounts().stream())
+    private void checkMountsOfCvmGroup(ServiceGroup group) {
+        List<String> mounted = survey.mounts().stream()
                 .map(ClusterMount::point)
                 .filter(group.mountPoints()::contains)
                 .sorted()
                 .toList();
         if (!mounted.isEmpty()) {
-            findings.add(blocks(
-                    group.name(),
-                    "The group is CVM and has mounted %s too, as for Oracle RAC: VCS would unmount by force as the node leaves."
-                                    .formatted(Naming.some(mounted, NAMED))
-                            + " Take these resources offline on this node one by one (hares -offline), those that depend on"
-                            + " them first, and start again."));
-        }
-        List<String> programs = group.types().stream()
-                .filter(type -> !type.startsWith("CVM") && !type.startsWith("CFS"))
-                .sorted()
-                .toList();
-        if (!programs.isEmpty()) {
-            findings.add(needsConsent(
-                    group.name(),
-                    "The group is CVM and holds other resources too (%s): VCS stops them as the node leaves."
-                            .formatted(String.join(", ", programs))));
+            findings.add(blocks(group.name(), VcsSentences.cvmHasMounts(mounted)));
         }
     }
 
-    private void group(GroupMove move, ServiceGroup group) {
+    private void checkProgramsOfCvmGroup(ServiceGroup group) {
+        List<String> programs = group.programTypes();
+        if (!programs.isEmpty()) {
+            findings.add(needsConsent(group.name(), VcsSentences.cvmHasPrograms(programs)));
+        }
+    }
+
+    private void checkMove(GroupMove move, ServiceGroup group) {
         if (group.frozen()) {
-            findings.add(blocks(
-                    group.name(),
-                    "The group runs here and is frozen. Ask who froze it, and let it be unfrozen first."));
+            findings.add(blocks(group.name(), VcsSentences.FROZEN));
         }
         if (group.isMoving(host)) {
-            findings.add(blocks(
-                    group.name(), "The group is going online or offline here just now (%s).".formatted(flags(group))));
+            findings.add(blocks(group.name(), VcsSentences.moving(flagsText(group))));
         } else if (group.flags(host).stream().noneMatch(ACTIVE::contains)) {
-            findings.add(
-                    blocks(group.name(), "Whether the group runs here is not known (%s).".formatted(flags(group))));
+            findings.add(blocks(group.name(), VcsSentences.stateUnknown(flagsText(group))));
         }
         if (group.mixesProgramsAndMounts()) {
-            findings.add(needsConsent(
-                    group.name(),
-                    "The group holds programs and mounts: VCS stops them and unmounts in one go, by force if others still use"
-                            + " what is mounted (they get I/O errors and may lose data)."));
+            findings.add(needsConsent(group.name(), VcsSentences.PROGRAMS_AND_MOUNTS));
         }
         if (move.mounts() && (group.mixesProgramsAndMounts() || !group.mounts())) {
-            findings.add(needsConsent(
-                    group.name(),
-                    "The group is halted only after the drain, for a group that mounts file systems requires it."));
+            findings.add(needsConsent(group.name(), VcsSentences.HALTED_AFTER_DRAIN));
         }
-        destination(move, group);
+        checkDestination(move, group);
     }
 
-    private void destination(GroupMove move, ServiceGroup group) {
+    private void checkDestination(GroupMove move, ServiceGroup group) {
         if (!move.to().isEmpty()) {
-            findings.add(informs(group.name(), "The group is switched to " + move.to() + "."));
+            findings.add(informs(group.name(), VcsSentences.switchedTo(move.to())));
             return;
         }
         List<String> elsewhere = group.systems().stream()
                 .filter(system -> !system.equals(host) && group.isOnline(system))
                 .toList();
         if (!elsewhere.isEmpty()) {
-            findings.add(informs(
-                    group.name(),
-                    "The group is taken offline here and goes on running on " + String.join(", ", elsewhere) + "."));
+            findings.add(informs(group.name(), VcsSentences.keepsRunningOn(elsewhere)));
         } else if (canMove(group)) {
-            findings.add(informs(
-                    group.name(),
-                    "The group is taken offline here as asked, and runs nowhere until it is brought online."));
+            findings.add(informs(group.name(), VcsSentences.OFFLINE_AS_ASKED));
         } else {
-            findings.add(
-                    needsConsent(
-                            group.name(),
-                            "The group is taken offline here and runs nowhere then: no other member of its list can take it over."));
+            findings.add(needsConsent(group.name(), VcsSentences.NOBODY_TAKES_OVER));
         }
     }
 
     private boolean canMove(ServiceGroup group) {
-        List<String> members = survey.others().entrySet().stream()
+        List<String> members = Member.joinedAmong(survey.others()).entrySet().stream()
                 .filter(entry -> plan.survivors().contains(entry.getKey()))
-                .map(Map.Entry::getValue)
-                .flatMap(reading -> reading.asOptional().stream())
-                .map(Member::host)
+                .map(entry -> entry.getValue().host())
                 .toList();
-        return new GroupOrder(vcs, host).takesOver(group, vcs, members).isPresent();
+        return new GroupOrder(vcs, host).successor(group, vcs, members).isPresent();
     }
 
-    private String flags(ServiceGroup group) {
+    private String flagsText(ServiceGroup group) {
         return group.flags(host).isEmpty()
                 ? "no state"
                 : String.join("|", group.flags(host).stream().sorted().toList());

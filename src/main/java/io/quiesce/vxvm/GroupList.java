@@ -29,10 +29,7 @@ final class GroupList {
             if (HEADER.matcher(line).matches() && line.equals(filled.get(0))) {
                 continue;
             }
-            Matcher row = ROW.matcher(line);
-            if (!row.matches()) {
-                throw printed.refuse(line, "a name, a state such as 'enabled,shared,cds' and an id");
-            }
+            Matcher row = printed.match(ROW, line, "a name, a state such as 'enabled,shared,cds' and an id");
             if (!names.add(row.group(1))) {
                 throw printed.refuse(line, "each disk group once");
             }

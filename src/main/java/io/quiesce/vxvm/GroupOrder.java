@@ -24,12 +24,12 @@ final class GroupOrder {
                 .filter(group -> !group.isCvm() && group.mayRunOn(host) && !group.isOffline(host))
                 .sorted(Comparator.comparing(ServiceGroup::name))
                 .toList();
-        this.late = late();
+        this.late = lateGroups();
     }
 
     List<ServiceGroup> inOrder() {
         List<ServiceGroup> order = new ArrayList<>(
-                parentsFirst(halted.stream().filter(g -> !isLate(g)).toList()));
+                parentsFirst(halted.stream().filter(group -> !isLate(group)).toList()));
         order.addAll(parentsFirst(halted.stream().filter(this::isLate).toList()));
         return order;
     }
@@ -45,7 +45,7 @@ final class GroupOrder {
      *
      * @param members the hosts of the members that stay
      */
-    Optional<String> takesOver(ServiceGroup group, Vcs vcs, Collection<String> members) {
+    Optional<String> successor(ServiceGroup group, Vcs vcs, Collection<String> members) {
         if (group.parallel()) {
             return Optional.empty();
         }
@@ -59,16 +59,16 @@ final class GroupOrder {
                 .findFirst();
     }
 
-    private Set<String> late() {
+    private Set<String> lateGroups() {
         Set<String> names = new HashSet<>();
         halted.stream()
                 .filter(group -> group.mounts() && !group.mixesProgramsAndMounts())
                 .forEach(group -> names.add(group.name()));
-        boolean more = true;
-        while (more) {
-            more = false;
+        boolean grown = true;
+        while (grown) {
+            grown = false;
             for (ServiceGroup group : halted) {
-                more |= names.contains(group.name()) && names.addAll(requiredOf(group));
+                grown |= names.contains(group.name()) && names.addAll(requiredOf(group));
             }
         }
         return names;
@@ -83,17 +83,17 @@ final class GroupOrder {
 
     /** A cycle, which VCS does not allow, is cut at the first name. */
     private static List<ServiceGroup> parentsFirst(List<ServiceGroup> groups) {
-        List<ServiceGroup> left = new ArrayList<>(groups);
+        List<ServiceGroup> remaining = new ArrayList<>(groups);
         List<ServiceGroup> order = new ArrayList<>();
-        while (!left.isEmpty()) {
-            ServiceGroup next = left.stream()
-                    .filter(group -> left.stream()
+        while (!remaining.isEmpty()) {
+            ServiceGroup next = remaining.stream()
+                    .filter(group -> remaining.stream()
                             .noneMatch(
                                     other -> other != group && other.requires().contains(group.name())))
                     .findFirst()
-                    .orElse(left.get(0));
+                    .orElse(remaining.get(0));
             order.add(next);
-            left.remove(next);
+            remaining.remove(next);
         }
         return order;
     }

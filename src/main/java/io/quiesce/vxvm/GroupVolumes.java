@@ -31,13 +31,7 @@ final class GroupVolumes {
         }
         return volumes.stream()
                 .map(volume -> volume.log() == Log.NONE && listed.logged().contains(volume.name())
-                        ? new SharedVolume(
-                                group,
-                                volume.name(),
-                                volume.open(),
-                                volume.kernelState(),
-                                volume.state(),
-                                Log.FAST_RESYNC)
+                        ? volume.withLog(Log.FAST_RESYNC)
                         : volume)
                 .toList();
     }

@@ -14,6 +14,10 @@ public record Holder(Kind kind, String name) {
                 : new Holder(Kind.MOUNT, mount.point());
     }
 
+    String description() {
+        return kind == Kind.UNKNOWN ? kind.word() : kind.word() + " " + name;
+    }
+
     public enum Kind {
         /** A program that has files on the volume's file system open, or the device itself. */
         PROCESS,

@@ -26,7 +26,7 @@ final class Holders {
 
     private final MountTable mounts;
     private final Map<String, Set<String>> volumes;
-    private final Map<String, Set<Holder>> found = new LinkedHashMap<>();
+    private final Map<String, Set<Holder>> holdersByVolume = new LinkedHashMap<>();
 
     /**
      * @param mounts all mounts of the host
@@ -35,7 +35,7 @@ final class Holders {
     Holders(MountTable mounts, Map<String, Set<String>> volumes) {
         this.mounts = mounts;
         this.volumes = Map.copyOf(volumes);
-        mounts.rows().forEach(row -> add(behind(row.key()), Holder.of(row.mount(""))));
+        mounts.rows().forEach(row -> add(volumesBehind(row.key()), Holder.of(row.mount(""))));
     }
 
     Holders exports(List<Export> exports) {
@@ -45,7 +45,7 @@ final class Holders {
             if (export.crossing()) {
                 mounts.rows().stream()
                         .filter(row -> MountTable.isBelow(row.point(), export.path()))
-                        .forEach(row -> add(behind(row.key()), holder));
+                        .forEach(row -> add(volumesBehind(row.key()), holder));
             }
         }
         return this;
@@ -64,13 +64,13 @@ final class Holders {
 
     /** @param open the keys of the open volumes; lsof was asked about these and about the mounted ones */
     Holders processes(List<Process> processes, Set<String> open) {
-        Set<String> asked = new TreeSet<>(open);
-        asked.addAll(found.keySet());
+        Set<String> inUse = new TreeSet<>(open);
+        inUse.addAll(holdersByVolume.keySet());
         for (Process process : processes) {
             for (String file : process.files()) {
                 Set<String> held = volumesOf(file);
                 String by = file.startsWith(ODM) ? " by Oracle Disk Manager" : "";
-                add(held.isEmpty() ? asked : held, new Holder(Kind.PROCESS, process.name() + by));
+                add(held.isEmpty() ? inUse : held, new Holder(Kind.PROCESS, process.name() + by));
             }
         }
         return this;
@@ -79,25 +79,26 @@ final class Holders {
     /** Returns the holders by volume key. An open volume without a known holder gets a {@link Kind#UNKNOWN} one. */
     Map<String, List<Holder>> byVolume(Set<String> open) {
         Map<String, List<Holder>> all = new LinkedHashMap<>();
-        found.forEach((key, holders) -> all.put(key, List.copyOf(holders)));
+        holdersByVolume.forEach((key, holders) -> all.put(key, List.copyOf(holders)));
         open.forEach(key -> all.putIfAbsent(key, List.of(new Holder(Kind.UNKNOWN, "nobody was found"))));
         return all;
     }
 
     private void add(Set<String> keys, Holder holder) {
-        keys.forEach(key ->
-                found.computeIfAbsent(key, volume -> new LinkedHashSet<>()).add(holder));
+        keys.forEach(key -> holdersByVolume
+                .computeIfAbsent(key, volume -> new LinkedHashSet<>())
+                .add(holder));
     }
 
     /** Returns the shared volumes behind a device path or a file path; empty if there are none. */
     private Set<String> volumesOf(String path) {
         Matcher device = DEVICE.matcher(path);
         return device.lookingAt()
-                ? behind(device.group(1) + "/" + device.group(2))
-                : mounts.above(path).map(row -> behind(row.key())).orElse(Set.of());
+                ? volumesBehind(device.group(1) + "/" + device.group(2))
+                : mounts.mountOf(path).map(row -> volumesBehind(row.key())).orElse(Set.of());
     }
 
-    private Set<String> behind(String device) {
+    private Set<String> volumesBehind(String device) {
         return volumes.getOrDefault(device, Set.of());
     }
 }

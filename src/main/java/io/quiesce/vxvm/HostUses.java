@@ -44,16 +44,9 @@ final class HostUses {
     /** {@code /proc/swaps}: files and devices. */
     static List<String> swaps(List<String> lines) {
         Printed printed = new Printed("/proc/swaps", lines);
-        List<String> filled = printed.filled();
-        if (filled.isEmpty() || !SWAP_HEADER.matcher(filled.get(0)).matches()) {
-            throw printed.lacks("'Filename Type Size Used Priority' first");
-        }
         List<String> swaps = new ArrayList<>();
-        for (String line : filled.subList(1, filled.size())) {
-            Matcher row = SWAP.matcher(line);
-            if (!row.matches()) {
-                throw printed.refuse(line, "a path, 'partition' or 'file', and three numbers");
-            }
+        for (String line : printed.linesBelow(SWAP_HEADER, "'Filename Type Size Used Priority' first")) {
+            Matcher row = printed.match(SWAP, line, "a path, 'partition' or 'file', and three numbers");
             swaps.add(MountTable.unescaped(row.group(1)));
         }
         return swaps;

@@ -35,10 +35,8 @@ final class IdMap {
         List<Entry> entries = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         for (String line : filled.subList(1, filled.size())) {
-            Matcher row = ROW.matcher(line);
-            if (!row.matches()) {
-                throw printed.refuse(line, "a name, two ids and 'Joined: Master', 'Joined: Slave' or 'Out of Cluster'");
-            }
+            Matcher row = printed.match(
+                    ROW, line, "a name, two ids and 'Joined: Master', 'Joined: Slave' or 'Out of Cluster'");
             if (!seen.add(row.group(1)) | !seen.add("cvm " + row.group(2)) | !seen.add("cm " + row.group(3))) {
                 throw printed.refuse(line, "each name and each id once");
             }

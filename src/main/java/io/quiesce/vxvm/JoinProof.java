@@ -26,18 +26,22 @@ public final class JoinProof {
         /** The node and the other members agree that the node is a member. */
         record Joined() implements Verdict {}
 
+        sealed interface NotJoined extends Verdict {
+            String why();
+        }
+
         /**
          * The join is not complete, but waiting may help: the node is joining, or a recovery is in progress.
          *
          * @param why text for the operator, such as "recovery in progress"
          */
-        record Waiting(String why) implements Verdict {}
+        record Waiting(String why) implements NotJoined {}
 
         /** The node reports any other abort reason, or the CVM group is faulted. A person has to decide. */
-        record Refused(String why) implements Verdict {}
+        record Refused(String why) implements NotJoined {}
 
         /** A required node could not be read, the nodes disagree, or the join has not begun. */
-        record Unknown(String why) implements Verdict {}
+        record Unknown(String why) implements NotJoined {}
     }
 
     /**
@@ -54,13 +58,12 @@ public final class JoinProof {
         if (node instanceof NotRead<Member> failed) {
             return new Verdict.Unknown("The node could not be read: " + failed.why());
         }
-        Member says = node.asOptional().orElseThrow();
-        return switch (says.membership().state()) {
-            case MEMBER -> ofMember(host, says, Witnesses.of(others));
+        Member view = node.asOptional().orElseThrow();
+        return switch (view.membership().state()) {
+            case MEMBER -> ofMember(host, view, Witnesses.of(others));
             case JOINING, ABORTING ->
-                new Verdict.Waiting(
-                        "the node is " + Witness.word(says.membership().state()) + step(says));
-            case OUT -> ofOut(host, says, reasonBefore);
+                new Verdict.Waiting("the node is " + view.membership().stateText() + activitySuffix(view));
+            case OUT -> ofOut(host, view, reasonBefore);
         };
     }
 
@@ -69,16 +72,14 @@ public final class JoinProof {
         return node.state() == State.OUT && node.reason().equals(RECOVERY_IN_PROGRESS);
     }
 
-    private static String step(Member says) {
-        return says.membership().state() == State.JOINING
-                        && !says.mode().state().isEmpty()
-                ? " (" + says.mode().state() + ")"
-                : "";
+    private static String activitySuffix(Member view) {
+        Optional<String> activity = view.mode().activity();
+        return view.membership().state() == State.JOINING && activity.isPresent() ? " (" + activity.get() + ")" : "";
     }
 
-    private static Verdict ofOut(String host, Member says, String reasonBefore) {
-        String reason = says.membership().reason();
-        Optional<ServiceGroup> cvm = says.vcs().flatMap(Vcs::cvm);
+    private static Verdict ofOut(String host, Member view, String reasonBefore) {
+        String reason = view.membership().reason();
+        Optional<ServiceGroup> cvm = view.cvmGroup();
         if (cvm.filter(group -> group.isMoving(host)).isPresent()) {
             return new Verdict.Waiting("VCS is at the group " + cvm.get().name());
         }
@@ -99,57 +100,58 @@ public final class JoinProof {
         return new Verdict.Refused(reason);
     }
 
-    private static Verdict ofMember(String host, Member says, Witnesses others) {
-        int members = says.membership().members().size() - 1;
+    private static Verdict ofMember(String host, Member view, Witnesses others) {
+        int members = view.membership().members().size() - 1;
         if (!others.suffice(members)) {
-            return new Verdict.Unknown("The node says that it is a member, and " + others.tooFew(members));
+            return new Verdict.Unknown("The node says that it is a member, and " + others.shortfall(members));
         }
-        return others.who(witness -> witness.seesJoining(host), "still sees", "still see")
-                .<Verdict>map(who -> new Verdict.Waiting(who + " the node joining"))
-                .or(() -> others.who(witness -> !witness.counts(host), "does", "do")
-                        .map(who -> new Verdict.Unknown("The node says that it is a member; " + who + " not count it")))
-                .or(() -> unsettled(host, says).or(others::unrest).map(Verdict.Waiting::new))
-                .or(() -> disagreement(host, says, others).map(Verdict.Unknown::new))
-                .orElseGet(Verdict.Joined::new);
+        Optional<String> seeJoining =
+                others.subjectAndVerb(witness -> witness.seesJoining(host), "still sees", "still see");
+        if (seeJoining.isPresent()) {
+            return new Verdict.Waiting(seeJoining.get() + " the node joining");
+        }
+        Optional<String> denying = others.subjectAndVerb(witness -> !witness.counts(host), "does", "do");
+        if (denying.isPresent()) {
+            return new Verdict.Unknown("The node says that it is a member; " + denying.get() + " not count it");
+        }
+        Optional<String> delay = reasonToWait(host, view).or(others::unrest);
+        return delay.isPresent() ? new Verdict.Waiting(delay.get()) : ofSettledMember(host, view, others);
     }
 
-    private static Optional<String> unsettled(String host, Member says) {
-        Optional<ServiceGroup> cvm = says.vcs().flatMap(Vcs::cvm).filter(group -> group.isMoving(host));
+    private static Optional<String> reasonToWait(String host, Member view) {
+        Optional<ServiceGroup> cvm = view.cvmGroup().filter(group -> group.isMoving(host));
         if (cvm.isPresent()) {
             // VCS refuses to start dependent groups until the CVM group is online
             return Optional.of("VCS is still at the group " + cvm.get().name());
         }
-        Mode mode = says.mode();
+        Mode mode = view.mode();
         if (!mode.configd()) {
             return Optional.of("vxconfigd is disabled on the node");
         }
-        if (mode.role() == Mode.Role.OUT
-                || mode.role() == Mode.Role.NOT_SET
-                || !mode.state().isEmpty()) {
+        if (!mode.hasRole() || mode.activity().isPresent()) {
             return Optional.of("the node's role is not settled yet");
         }
-        List<String> unusable = says.groups().stream()
-                .filter(group -> group.shared() && !group.enabled())
-                .map(DiskGroup::name)
-                .toList();
+        List<String> unusable = view.disabledSharedGroups();
         return unusable.isEmpty()
                 ? Optional.empty()
                 : Optional.of("shared disk groups cannot be used on the node yet: " + Naming.some(unusable, NAMED));
     }
 
-    private static Optional<String> disagreement(String host, Member says, Witnesses others) {
+    private static Verdict ofSettledMember(String host, Member view, Witnesses others) {
         List<Witness> all = new ArrayList<>(others.fit());
-        all.add(new Witness("the node", says));
+        all.add(new Witness("the node", view));
+        Optional<String> disagreement = Witnesses.disagreement(all);
+        if (disagreement.isPresent()) {
+            return new Verdict.Unknown("The members disagree about who is one: " + disagreement.get());
+        }
         List<String> denying = all.stream()
                 .filter(witness -> witness.showsNoCvmOn(host))
                 .map(Witness::name)
                 .toList();
-        return Witnesses.disagreement(all)
-                .map(what -> "The members disagree about who is one: " + what)
-                .or(() -> Optional.of(denying)
-                        .filter(names -> !names.isEmpty())
-                        .map(names ->
-                                "The node says that it is a member; cfscluster on %s says that CVM does not run on it"
-                                        .formatted(String.join(", ", names))));
+        return denying.isEmpty()
+                ? new Verdict.Joined()
+                : new Verdict.Unknown(
+                        "The node says that it is a member; cfscluster on %s says that CVM does not run on it"
+                                .formatted(String.join(", ", denying)));
     }
 }

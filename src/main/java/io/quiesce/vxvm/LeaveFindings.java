@@ -10,9 +10,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.plan.Finding;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Makes the findings that the operator reads before a node leaves. Has no side effects. */
 public final class LeaveFindings {
@@ -20,159 +18,106 @@ public final class LeaveFindings {
     /** The kind of the finding that asks for consent to a master leaving without a successor. */
     public static final String LEAVES_AS_MASTER = "leaves as master";
 
-    private final Cluster cluster;
     private final LeaveSurvey survey;
     private final LeavePlan plan;
     private final List<Finding> findings = new ArrayList<>();
 
-    private LeaveFindings(Cluster cluster, LeaveSurvey survey, LeavePlan plan) {
-        this.cluster = cluster;
+    private LeaveFindings(LeaveSurvey survey, LeavePlan plan) {
         this.survey = survey;
         this.plan = plan;
     }
 
     /** All findings, the gravest first. */
     public static List<Finding> of(Cluster cluster, LeaveSurvey survey, LeavePlan plan) {
-        LeaveFindings all = new LeaveFindings(cluster, survey, plan);
-        all.findings.addAll(new ClusterFindings(cluster, survey.node(), true, all.looks()).all());
-        all.secondSample();
-        survey.leaving().asOptional().ifPresent(all::node);
-        all.applications();
-        return all.findings.stream().sorted().distinct().toList();
+        LeaveFindings rules = new LeaveFindings(survey, plan);
+        rules.findings.addAll(new ClusterFindings(cluster, survey.node(), true, survey.looks()).all());
+        Member.joinedAmong(survey.looks()).forEach(rules::checkSecondLook);
+        survey.leaving().asOptional().ifPresent(rules::checkNode);
+        rules.checkApplications();
+        return rules.findings.stream().sorted().distinct().toList();
     }
 
-    private Map<String, Reading<Member>> looks() {
-        Map<String, Reading<Member>> looks = new TreeMap<>(survey.others());
-        looks.put(survey.node(), survey.leaving());
-        return looks;
-    }
-
-    private void node(Member member) {
+    private void checkNode(Member member) {
         if (!member.membership().isMember()) {
             findings.add(blocks(
-                    plan.node(),
-                    "The node is %s: there is nothing that it could leave."
-                            .formatted(Witness.word(member.membership().state()))));
+                    plan.node(), LeaveSentences.notAMember(member.membership().stateText())));
             return;
         }
-        survivors(member);
-        actor(member);
-        master(member);
+        checkSurvivors(member);
+        findings.add(actorFinding(member));
+        checkMaster(member);
         member.vcs().ifPresent(vcs -> findings.addAll(new GroupFindings(survey, plan, member, vcs).all()));
         findings.addAll(new VolumeFindings(survey, plan, member).all());
     }
 
     /** A cluster is quiet if nothing changed between two looks. */
-    private void secondSample() {
-        looks().forEach((name, look) -> look.asOptional()
-                .map(Member::membership)
-                .filter(Membership::isMember)
-                .ifPresent(before -> {
-                    Reading<Membership> later = survey.later().get(name);
-                    if (later == null) {
-                        findings.add(blocks(
-                                name, "The node was not looked at a second time: nobody knows if all is quiet."));
-                    } else if (later instanceof NotRead<Membership> failed) {
-                        findings.add(blocks(name, "The node did not answer a second time: " + failed.why() + "."));
-                    } else {
-                        moved(name, before, later.asOptional().orElseThrow());
-                    }
-                }));
-    }
-
-    private void moved(String name, Membership before, Membership after) {
-        if (!after.sequence().equals(before.sequence())) {
-            findings.add(blocks(
-                    name,
-                    "The cluster is not quiet: a reconfiguration took place between two looks (%s, then %s)."
-                            .formatted(before.sequence(), after.sequence())));
-        } else if (!after.isMember() || !after.isQuiet() || !after.members().equals(before.members())) {
-            findings.add(blocks(name, "The cluster is not quiet: a reconfiguration began between two looks."));
+    private void checkSecondLook(String name, Member member) {
+        Reading<Membership> later = survey.later().get(name);
+        if (later == null) {
+            findings.add(blocks(name, LeaveSentences.NO_SECOND_LOOK));
+        } else if (later instanceof NotRead<Membership> failed) {
+            findings.add(blocks(name, LeaveSentences.silentAtSecondLook(failed.why())));
+        } else {
+            checkUnchanged(name, member.membership(), later.asOptional().orElseThrow());
         }
     }
 
-    private void survivors(Member member) {
+    private void checkUnchanged(String name, Membership before, Membership after) {
+        if (!after.sequence().equals(before.sequence())) {
+            findings.add(blocks(name, LeaveSentences.reconfigured(before.sequence(), after.sequence())));
+        } else if (!after.isMember() || !after.isQuiet() || !after.members().equals(before.members())) {
+            findings.add(blocks(name, LeaveSentences.RECONFIGURATION_BEGAN));
+        }
+    }
+
+    private void checkSurvivors(Member member) {
         int others = member.membership().members().size() - 1;
         if (others <= 0) {
-            findings.add(blocks(
-                    plan.node(),
-                    "The node is the last member: nobody would be left to confirm that it left cleanly, and shared volumes"
-                            + " could be used nowhere."));
+            findings.add(blocks(plan.node(), LeaveSentences.LAST_MEMBER));
         } else if (others == 1) {
-            findings.add(needsConsent(
-                    plan.node(),
-                    "One member is left afterwards: nobody but that one can confirm that the node has left cleanly, and if it"
-                            + " fails the shared volumes can be used nowhere."));
+            findings.add(needsConsent(plan.node(), LeaveSentences.ONE_SURVIVOR));
         }
     }
 
-    private void actor(Member member) {
-        switch (member.actor()) {
-            case VCS ->
-                findings.add(informs(
-                        plan.node(),
-                        "VCS controls CVM here: it is asked to take the group %s offline.".formatted(plan.cvmGroup())));
-            case NONE -> withoutMonitor();
-            case SERVICEGUARD ->
-                findings.add(
-                        blocks(
-                                plan.node(),
-                                "Serviceguard controls CVM here: it halts the node itself, and nobody may act behind its back."));
-            case UNCLEAR ->
-                findings.add(blocks(
-                        plan.node(),
-                        "VCS is installed and does not answer, or does not control CVM: it is not clear who may take the node"
-                                + " out of the cluster."));
+    private Finding actorFinding(Member member) {
+        return switch (member.actor()) {
+            case VCS -> informs(plan.node(), LeaveSentences.byVcs(plan.cvmGroup()));
+            case NONE -> findingWithoutMonitor();
+            case SERVICEGUARD -> blocks(plan.node(), LeaveSentences.SERVICEGUARD);
+            case UNCLEAR -> blocks(plan.node(), LeaveSentences.ACTOR_UNCLEAR);
+        };
+    }
+
+    private Finding findingWithoutMonitor() {
+        for (String other : new TreeSet<>(survey.others().keySet())) {
+            if (survey.others().get(other) instanceof Reading.Read<Member> read
+                    && read.value().actor() != Actor.NONE) {
+                return blocks(plan.node(), LeaveSentences.monitorOnlyOn(other));
+            }
         }
+        return informs(plan.node(), LeaveSentences.WITHOUT_MONITOR);
     }
 
-    private void withoutMonitor() {
-        Optional<String> monitored = survey.others().entrySet().stream()
-                .filter(entry -> entry.getValue()
-                        .asOptional()
-                        .filter(other -> other.actor() != Actor.NONE)
-                        .isPresent())
-                .map(Map.Entry::getKey)
-                .sorted()
-                .findFirst();
-        findings.add(monitored
-                .map(other -> blocks(
-                        plan.node(),
-                        "No cluster monitor is seen here, but one is on %s: it is not clear who may take the node out of the"
-                                        .formatted(other)
-                                + " cluster."))
-                .orElseGet(() -> informs(
-                        plan.node(), "No cluster monitor controls CVM here: vxclustadm stopnode is called itself.")));
-    }
-
-    private void master(Member member) {
-        boolean byId = member.membership().nodeId().equals(member.membership().masterId());
-        if (byId != member.isMaster() && member.mode().configd()) {
-            findings.add(blocks(
-                    plan.node(), "nodestate and vxdctl contradict each other about whether the node is the master."));
+    private void checkMaster(Member member) {
+        boolean masterById =
+                member.membership().nodeId().equals(member.membership().masterId());
+        if (masterById != member.isMaster() && member.mode().configd()) {
+            findings.add(blocks(plan.node(), LeaveSentences.MASTER_UNCLEAR));
         } else if (!plan.newMaster().isEmpty()) {
-            findings.add(informs(
-                    plan.node(), "The node is the master: it hands the role on to " + plan.newMaster() + " first."));
+            findings.add(informs(plan.node(), LeaveSentences.handsMasterTo(plan.newMaster())));
         } else if (member.isMaster() && !LeavePlan.canHandMasterOn(member)) {
-            findings.add(needsConsent(
-                            plan.node(),
-                            "The node is the master and cannot hand the role on: the cluster runs at protocol %d, and that needs %d."
-                                            .formatted(member.protocol().orElse(0), LeavePlan.MASTER_PROTOCOL)
-                                    + " CVM chooses another master while the node leaves.")
-                    .ofKind(LEAVES_AS_MASTER));
+            String text = LeaveSentences.protocolTooOld(member.protocol().orElse(0), LeavePlan.MASTER_PROTOCOL);
+            findings.add(needsConsent(plan.node(), text).ofKind(LEAVES_AS_MASTER));
         } else if (member.isMaster()) {
-            findings.add(blocks(
-                    plan.node(),
-                    "The node is the master, and no other member with an enabled vxconfigd can take the role."));
+            findings.add(blocks(plan.node(), LeaveSentences.NO_SUCCESSOR));
         }
     }
 
-    private void applications() {
+    private void checkApplications() {
         plan.applications()
-                .forEach(name ->
-                        findings.add(informs(plan.node(), "The application " + name + " runs here and is halted.")));
+                .forEach(name -> findings.add(informs(plan.node(), LeaveSentences.applicationIsHalted(name))));
         survey.unknown()
-                .forEach((name, why) -> findings.add(blocks(
-                        plan.node(), "Whether the application " + name + " runs here is not known: " + why + ".")));
+                .forEach(
+                        (name, why) -> findings.add(blocks(plan.node(), LeaveSentences.applicationUnknown(name, why))));
     }
 }

@@ -1,6 +1,6 @@
 package io.quiesce.vxvm;
 
-import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * The plan for taking one node out of its cluster, made from live probes.
@@ -54,7 +53,12 @@ public record LeavePlan(
      * @param mounts whether the group is halted after the drain: it only mounts file systems, or such a group requires
      *     it. Other groups with both mounts and programs are halted earlier, or the drain would wait for them.
      */
-    public record GroupMove(String group, String to, boolean mounts) {}
+    public record GroupMove(String group, String to, boolean mounts) {
+
+        public GroupMove withoutSwitch() {
+            return new GroupMove(group, "", mounts);
+        }
+    }
 
     /**
      * A CFS primary that moves.
@@ -94,11 +98,9 @@ public record LeavePlan(
         Optional<Member> leaving = survey.leaving().asOptional();
         Optional<Vcs> vcs = leaving.flatMap(Member::vcs);
         String host = leaving.map(Member::host).orElse("");
-        List<ClusterMount> mounts =
-                survey.openness().asOptional().map(Openness::mounts).orElse(List.of());
-        String newMaster = leaving.filter(LeavePlan::canHandMasterOn)
-                .flatMap(master -> newMaster(survivors))
-                .orElse("");
+        List<ClusterMount> mounts = survey.mounts();
+        boolean handsMasterOn = leaving.isPresent() && canHandMasterOn(leaving.get());
+        String newMaster = handsMasterOn ? successor(survivors).orElse("") : "";
         return new LeavePlan(
                 survey.cluster(),
                 survey.node(),
@@ -110,7 +112,7 @@ public record LeavePlan(
                         .map(Application::name)
                         .filter(survey.running()::contains)
                         .toList(),
-                byHand(mounts, vcs, host),
+                mountsOutsideVcs(mounts, vcs, host),
                 primaries(mounts, vcs, host, survivors, newMaster),
                 newMaster,
                 List.copyOf(survivors.keySet()),
@@ -120,11 +122,12 @@ public record LeavePlan(
 
     private static Map<String, Member> survivors(Cluster cluster, LeaveSurvey survey) {
         Map<String, Member> survivors = new LinkedHashMap<>();
+        Map<String, Member> joined = Member.joinedAmong(survey.others());
         for (Node node : cluster.nodes()) {
-            Optional.ofNullable(survey.others().get(node.name()))
-                    .flatMap(Reading::asOptional)
-                    .filter(member -> member.membership().isMember())
-                    .ifPresent(member -> survivors.put(node.name(), member));
+            Member member = joined.get(node.name());
+            if (member != null) {
+                survivors.put(node.name(), member);
+            }
         }
         return survivors;
     }
@@ -135,11 +138,11 @@ public record LeavePlan(
 
     /** Treats a missing or zero version as sufficient. If it is not, {@code setmaster} will report the error. */
     private static int protocolOf(Member member) {
-        int said = member.protocol().orElse(0);
-        return said == 0 ? MASTER_PROTOCOL : said;
+        int version = member.protocol().orElse(0);
+        return version == 0 ? MASTER_PROTOCOL : version;
     }
 
-    private static Optional<String> newMaster(Map<String, Member> survivors) {
+    private static Optional<String> successor(Map<String, Member> survivors) {
         return survivors.entrySet().stream()
                 .filter(entry -> entry.getValue().mode().configd())
                 .map(Map.Entry::getKey)
@@ -152,15 +155,15 @@ public record LeavePlan(
         return order.inOrder().stream()
                 .map(group -> new GroupMove(
                         group.name(),
-                        switchGroups ? order.takesOver(group, vcs, members).orElse("") : "",
+                        switchGroups ? order.successor(group, vcs, members).orElse("") : "",
                         order.isLate(group)))
                 .toList();
     }
 
     /** Returns the mounts that no running group manages: checkpoints first, then the deepest mount points first. */
-    private static List<ClusterMount> byHand(List<ClusterMount> mounts, Optional<Vcs> vcs, String host) {
+    private static List<ClusterMount> mountsOutsideVcs(List<ClusterMount> mounts, Optional<Vcs> vcs, String host) {
         return mounts.stream()
-                .filter(mount -> mountedBy(mount.point(), vcs, host).isEmpty())
+                .filter(mount -> mountingGroup(mount.point(), vcs, host).isEmpty())
                 .sorted(Comparator.comparing(ClusterMount::isCheckpoint)
                         .reversed()
                         .thenComparing(mount ->
@@ -169,9 +172,8 @@ public record LeavePlan(
                 .toList();
     }
 
-    private static Optional<ServiceGroup> mountedBy(String point, Optional<Vcs> vcs, String host) {
-        return vcs.stream()
-                .flatMap(it -> it.groups().stream())
+    private static Optional<ServiceGroup> mountingGroup(String point, Optional<Vcs> vcs, String host) {
+        return vcs.map(Vcs::groups).orElse(List.of()).stream()
                 .filter(group -> group.mayRunOn(host) && !group.isOffline(host))
                 .filter(group -> group.mountPoints().contains(point))
                 .findFirst();
@@ -188,7 +190,7 @@ public record LeavePlan(
             if (mount.isCheckpoint() || host.isEmpty() || !mount.primary().equals(host)) {
                 continue;
             }
-            Optional<ServiceGroup> group = mountedBy(mount.point(), vcs, host);
+            Optional<ServiceGroup> group = mountingGroup(mount.point(), vcs, host);
             survivors.entrySet().stream()
                     .filter(entry -> group.isEmpty()
                             || group.get().isOnline(entry.getValue().host()))
@@ -201,18 +203,19 @@ public record LeavePlan(
 
     private static List<String> recovering(LeaveSurvey survey) {
         TreeSet<String> keys = new TreeSet<>();
-        Stream.concat(Stream.of(survey.leaving()), survey.others().values().stream())
+        survey.looks().values().stream()
                 .flatMap(reading -> reading.asOptional().stream())
                 .forEach(member -> keys.addAll(Resync.of(member).keySet()));
         return List.copyOf(keys);
     }
 
-    /** SHA-256 over everything in the plan, in lower-case hexadecimal: two plans with the same hash do the same. */
-    public String hash() {
-        return canonical().sha256();
+    public Target target() {
+        return new Target(cluster, node);
     }
 
-    private Canonical canonical() {
+    /** SHA-256 over everything in the plan, in lower-case hexadecimal: two plans with the same hash do the same. */
+    public String hash() {
+
         Canonical text = new Canonical("quiesce vxvm leave plan 1")
                 .add(cluster)
                 .add(node)
@@ -220,26 +223,29 @@ public record LeavePlan(
                 .add(actor.name())
                 .add(cvmGroup);
         text.add("moves").add(String.valueOf(moves.size()));
-        moves.forEach(m -> text.add(m.group()).add(m.to()).add(String.valueOf(m.mounts())));
+        moves.forEach(move -> text.add(move.group()).add(move.to()).add(String.valueOf(move.mounts())));
         text.list("applications", applications);
         text.add("mounts").add(String.valueOf(mounts.size()));
-        mounts.forEach(m -> {
-            text.add(m.volume())
-                    .add(m.point())
-                    .add(m.checkpoint())
-                    .add(String.valueOf(m.lock()))
-                    .add(m.lockKey())
-                    .add(m.primary());
-            if (!m.options().isEmpty()) {
-                // a plan of an earlier release keeps its hash
-                text.add(m.options());
-            }
-        });
+        mounts.forEach(mount -> addMount(text, mount));
         text.add("primaries").add(String.valueOf(primaries.size()));
-        primaries.forEach(p -> text.add(p.point()).add(p.toNode()));
+        primaries.forEach(primary -> text.add(primary.point()).add(primary.toNode()));
         return text.add(newMaster)
                 .list("survivors", survivors)
                 .add(reasonBefore)
-                .list("recovering", recovering);
+                .list("recovering", recovering)
+                .sha256();
+    }
+
+    private static void addMount(Canonical text, ClusterMount mount) {
+        text.add(mount.volume())
+                .add(mount.point())
+                .add(mount.checkpoint())
+                .add(String.valueOf(mount.lock()))
+                .add(mount.lockKey())
+                .add(mount.primary());
+        if (!mount.options().isEmpty()) {
+            // a plan of an earlier release keeps its hash
+            text.add(mount.options());
+        }
     }
 }

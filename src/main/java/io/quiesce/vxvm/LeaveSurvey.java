@@ -1,6 +1,7 @@
 package io.quiesce.vxvm;
 
 import io.quiesce.command.Reading;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -27,9 +28,20 @@ public record LeaveSurvey(
         Map<String, String> unknown) {
 
     public LeaveSurvey {
-        others = Map.copyOf(new TreeMap<>(others));
-        later = Map.copyOf(new TreeMap<>(later));
+        others = Map.copyOf(others);
+        later = Map.copyOf(later);
         running = Set.copyOf(running);
-        unknown = Map.copyOf(new TreeMap<>(unknown));
+        unknown = Map.copyOf(unknown);
+    }
+
+    /** Returns the probe results of all nodes, the leaving one too. */
+    Map<String, Reading<Member>> looks() {
+        Map<String, Reading<Member>> looks = new TreeMap<>(others);
+        looks.put(node, leaving);
+        return looks;
+    }
+
+    List<ClusterMount> mounts() {
+        return openness.asOptional().map(Openness::mounts).orElse(List.of());
     }
 }

@@ -10,19 +10,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Tells the operator why a leave has not finished. */
-final class LeaveWait {
+public final class LeaveWait {
 
     private static final int NAMED = 5;
 
     private LeaveWait() {}
 
-    static String of(
+    public static String explanation(
             LeavePlan plan, Reading<Member> node, Reading<Openness> openness, Map<String, Reading<Member>> survivors) {
         Set<String> reasons = new LinkedHashSet<>();
-        volumes(openness, reasons);
+        addOpenVolumes(openness, reasons);
         List<Witness> witnesses = new ArrayList<>();
         if (node instanceof NotRead<Member> failed) {
             reasons.add("the node does not answer: " + failed.why());
@@ -30,27 +29,27 @@ final class LeaveWait {
         node.asOptional().ifPresent(member -> witnesses.add(new Witness(plan.node(), member)));
         new TreeMap<>(survivors).forEach((name, reading) -> reading.asOptional()
                 .ifPresent(member -> witnesses.add(new Witness(name, member))));
-        witnesses.forEach(witness -> {
+        for (Witness witness : witnesses) {
             reconfiguration(plan, witness).ifPresent(reasons::add);
-            witness.says().vcs().ifPresent(vcs -> monitor(plan, vcs, reasons));
-            witness.says()
-                    .tasks()
-                    .forEach(
-                            task -> reasons.add("a volume task runs on %s: %s".formatted(witness.name(), shown(task))));
-        });
+            witness.view().vcs().ifPresent(vcs -> addVcsTroubles(plan, vcs, reasons));
+            for (RecoveryTask task : witness.view().tasks()) {
+                reasons.add("a volume task runs on %s: %s".formatted(witness.name(), task.description()));
+            }
+        }
         return reasons.isEmpty()
                 ? "Nobody can say what the leave waits for: no shared volume is open on the node, and nothing else is going on."
                 : "The leave waits: " + String.join("; ", reasons) + ".";
     }
 
     /** Adds each open volume and its holders, as in {@code dg1/vol1 is open (process pid 42 (dd, user root))}. */
-    private static void volumes(Reading<Openness> openness, Set<String> reasons) {
+    private static void addOpenVolumes(Reading<Openness> openness, Set<String> reasons) {
         if (openness instanceof NotRead<Openness> failed) {
             reasons.add("which shared volumes are open on the node cannot be read: " + failed.why());
+            return;
         }
-        List<String> open = openness.asOptional().stream()
-                .flatMap(seen -> seen.open().stream()
-                        .map(volume -> volume.key() + " is open (" + holders(seen, volume.key()) + ")"))
+        Openness volumes = openness.asOptional().orElseThrow();
+        List<String> open = volumes.open().stream()
+                .map(volume -> volume.key() + " is open (" + volumes.holdersText(volume.key()) + ")")
                 .sorted()
                 .toList();
         if (!open.isEmpty()) {
@@ -58,33 +57,16 @@ final class LeaveWait {
         }
     }
 
-    static String holders(Openness openness, String key) {
-        return openness.holders().getOrDefault(key, List.of()).stream()
-                .map(LeaveWait::shown)
-                .collect(Collectors.joining(", "));
-    }
-
-    private static String shown(Holder holder) {
-        return holder.kind() == Holder.Kind.UNKNOWN
-                ? holder.kind().word()
-                : holder.kind().word() + " " + holder.name();
-    }
-
-    static String shown(RecoveryTask task) {
-        String words = "%s %.0f%%%s".formatted(task.type(), task.percent(), task.paused() ? ", paused" : "");
-        return task.object().isBlank() ? words : words + " (" + task.object() + ")";
-    }
-
     /** Describes a reconfiguration other than this leave, if the witness sees one. */
     private static Optional<String> reconfiguration(LeavePlan plan, Witness witness) {
         boolean onlyThisLeave = witness.seesLeaving(plan.host())
-                && witness.says().membership().leavers().size() == 1
-                && witness.says().membership().joiners().isEmpty();
+                && witness.view().membership().leavers().size() == 1
+                && witness.view().membership().joiners().isEmpty();
         return onlyThisLeave ? Optional.empty() : witness.unrest();
     }
 
-    private static void monitor(LeavePlan plan, Vcs vcs, Set<String> reasons) {
-        vcs.troubles().forEach(trouble -> reasons.add(trouble.words()));
+    private static void addVcsTroubles(LeavePlan plan, Vcs vcs, Set<String> reasons) {
+        vcs.troubles().forEach(trouble -> reasons.add(trouble.clause()));
         vcs.group(plan.cvmGroup())
                 .filter(ServiceGroup::frozen)
                 .ifPresent(group -> reasons.add("the group " + group.name() + " is frozen"));

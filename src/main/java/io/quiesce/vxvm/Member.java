@@ -1,9 +1,11 @@
 package io.quiesce.vxvm;
 
+import io.quiesce.command.Reading;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 
 /**
  * One node's view of itself and the cluster. {@link MemberLook} reads it with one command.
@@ -47,5 +49,28 @@ public record Member(
     /** Whether nodestate reports a member and vxdctl the master role. A disabled vxconfigd reports no role. */
     public boolean isMaster() {
         return membership.isMember() && mode.role() == Mode.Role.MASTER;
+    }
+
+    public Optional<ServiceGroup> cvmGroup() {
+        return vcs.flatMap(Vcs::cvm);
+    }
+
+    List<String> disabledSharedGroups() {
+        return groups.stream()
+                .filter(group -> group.shared() && !group.enabled())
+                .map(DiskGroup::name)
+                .toList();
+    }
+
+    /** Returns the nodes that answered and say that they are members, sorted by name. */
+    public static Map<String, Member> joinedAmong(Map<String, Reading<Member>> looks) {
+        Map<String, Member> joined = new TreeMap<>();
+        looks.forEach((name, look) -> {
+            if (look instanceof Reading.Read<Member> read
+                    && read.value().membership().isMember()) {
+                joined.put(name, read.value());
+            }
+        });
+        return joined;
     }
 }

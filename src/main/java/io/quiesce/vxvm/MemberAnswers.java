@@ -50,7 +50,7 @@ final class MemberAnswers {
     }
 
     /** Returns the sections that must have exit code 0, given the state that the other sections show. */
-    Set<String> needed() {
+    Set<String> requiredSections() {
         Set<String> needed = new HashSet<>();
         if (mode.configd()) {
             needed.addAll(Set.of("dgs", "volumes", "records", "recovery", "tasks"));
@@ -62,7 +62,7 @@ final class MemberAnswers {
             needed.add("fencing");
         }
         if (part("summary").ok()) {
-            needed.addAll(VcsAnswers.needed(part("summary")));
+            needed.addAll(VcsAnswers.requiredSections(part("summary")));
             if (!part("cfs").notInstalled()
                     && !CfsCluster.saysNotConfigured(part("cfs").lines())) {
                 needed.add("cfs");
@@ -85,10 +85,8 @@ final class MemberAnswers {
         List<DiskGroup> groups = mode.configd() ? GroupList.read(part("dgs").lines()) : List.of();
         List<SharedVolume> volumes = new ArrayList<>();
         Map<String, Long> blocks = new TreeMap<>();
-        for (Probes.Group group :
-                mode.configd() ? Probes.groups(sections, GroupList.readable(groups)) : List.<Probes.Group>of()) {
-            volumes.addAll(group.volumes());
-            group.every("recovery").forEach(part -> blocks.putAll(RecoveryCount.read(group.name(), part.lines())));
+        if (mode.configd()) {
+            readGroups(groups, volumes, blocks);
         }
         return new Member(
                 node,
@@ -102,12 +100,22 @@ final class MemberAnswers {
                 volumes,
                 mode.configd() ? TaskList.read(part("tasks").lines()) : List.of(),
                 blocks,
-                part("ports").notInstalled()
-                        ? GabPorts.NONE
-                        : PortTable.read(part("ports").lines()),
+                ports(),
                 actor(vcs),
                 vcs,
                 cfs(vcs));
+    }
+
+    private void readGroups(List<DiskGroup> groups, List<SharedVolume> volumes, Map<String, Long> blocks) {
+        for (Probes.Group group : Probes.groups(sections, GroupList.readable(groups))) {
+            volumes.addAll(group.volumes());
+            group.every("recovery").forEach(part -> blocks.putAll(RecoveryCount.read(group.name(), part.lines())));
+        }
+    }
+
+    private GabPorts ports() {
+        Section ports = part("ports");
+        return ports.notInstalled() ? GabPorts.NONE : PortTable.read(ports.lines());
     }
 
     /** Returns the host name with or without its domain, whichever form CVM and VCS use. */
@@ -125,10 +133,7 @@ final class MemberAnswers {
     }
 
     private Optional<Vcs> vcs() {
-        if (!part("summary").ok()) {
-            return Optional.empty();
-        }
-        return Optional.of(VcsAnswers.read(sections, WHAT));
+        return part("summary").ok() ? Optional.of(VcsAnswers.read(sections, WHAT)) : Optional.empty();
     }
 
     private Optional<CfsStatus> cfs(Optional<Vcs> vcs) {

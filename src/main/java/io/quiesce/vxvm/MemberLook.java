@@ -77,14 +77,14 @@ public final class MemberLook {
 
     private static Reading<Member> member(String node, Exited exited) {
         Sections sections = Probes.withEmptyGroups(Sections.read(WHAT, exited));
-        Optional<String> silent = PROBES.silent(sections, Set.of("nodestate", "nidmap", "mode"), Set.of("hostname"));
-        if (silent.isPresent()) {
-            return Probes.notRead(silent.get(), exited);
+        Optional<String> basicFailure =
+                PROBES.firstFailure(sections, Set.of("nodestate", "nidmap", "mode"), Set.of("hostname"));
+        if (basicFailure.isPresent()) {
+            return new Reading.NotRead<>(basicFailure.get(), exited);
         }
         MemberAnswers answers = new MemberAnswers(sections);
-        return PROBES.silent(sections, Set.of(), answers.needed())
-                .<Reading<Member>>map(why -> Probes.notRead(why, exited))
-                .orElseGet(() -> new Reading.Read<>(answers.member(node)));
+        Optional<String> failure = PROBES.firstFailure(sections, Set.of(), answers.requiredSections());
+        return Probes.readUnless(failure, exited, () -> answers.member(node));
     }
 
     /**
@@ -110,20 +110,19 @@ public final class MemberLook {
 
     private static Reading<Vcs> groups(Exited exited) {
         Sections sections = Sections.read("the look at the service groups", exited);
-        Set<String> needed =
-                new HashSet<>(VcsAnswers.needed(Probes.only(sections, "the look at the service groups", "summary")));
+        Set<String> needed = new HashSet<>(
+                VcsAnswers.requiredSections(Probes.only(sections, "the look at the service groups", "summary")));
         needed.add("summary");
-        return VCS.silent(sections, Set.of(), needed)
-                .<Reading<Vcs>>map(why -> Probes.notRead(why, exited))
-                .orElseGet(() -> new Reading.Read<>(VcsAnswers.read(sections, WHAT)));
+        Optional<String> failure = VCS.firstFailure(sections, Set.of(), needed);
+        return Probes.readUnless(failure, exited, () -> VcsAnswers.read(sections, WHAT));
     }
 
     private static Reading<Membership> membership(Exited exited) {
         Sections sections = Sections.read("vxclustadm -v nodestate", exited);
-        return MEMBERSHIP
-                .silent(sections, Set.of("nodestate"), Set.of())
-                .<Reading<Membership>>map(why -> Probes.notRead(why, exited))
-                .orElseGet(() -> new Reading.Read<>(
-                        NodeState.read(Probes.only(sections, WHAT, "nodestate").lines())));
+        Optional<String> failure = MEMBERSHIP.firstFailure(sections, Set.of("nodestate"), Set.of());
+        return Probes.readUnless(
+                failure,
+                exited,
+                () -> NodeState.read(Probes.only(sections, WHAT, "nodestate").lines()));
     }
 }

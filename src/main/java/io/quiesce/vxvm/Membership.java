@@ -44,6 +44,11 @@ public record Membership(
         leavers = Set.copyOf(leavers);
     }
 
+    static Membership withoutIds(State state, String reason, boolean switchingMaster) {
+        OptionalInt noId = OptionalInt.empty();
+        return new Membership(state, reason, noId, noId, Set.of(), Set.of(), Set.of(), "", switchingMaster);
+    }
+
     public boolean isMember() {
         return state == State.MEMBER;
     }
@@ -51,5 +56,14 @@ public record Membership(
     /** Whether this one sample shows no join, no leave and no transfer of the master role. */
     public boolean isQuiet() {
         return joiners.isEmpty() && leavers.isEmpty() && !switchingMaster;
+    }
+
+    String stateText() {
+        return switch (state) {
+            case MEMBER -> "a member";
+            case JOINING -> "joining";
+            case ABORTING -> "being thrown out (cluster aborting)";
+            case OUT -> "out of the cluster";
+        };
     }
 }

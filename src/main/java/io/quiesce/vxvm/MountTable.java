@@ -2,6 +2,7 @@ package io.quiesce.vxvm;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,14 +53,15 @@ record MountTable(List<Row> rows) {
             return NO_OPTION.matcher(options).replaceAll("").replaceFirst("^,", "");
         }
 
+        private static String lockKey(Matcher lock) {
+            String quoted = lock.group(1);
+            return quoted != null ? quoted : Objects.requireNonNullElse(lock.group(2), "");
+        }
+
         ClusterMount mount(String primary) {
             Matcher lock = LOCK.matcher(options);
             boolean locked = lock.find();
-            String key = locked
-                    ? Optional.ofNullable(lock.group(1))
-                            .or(() -> Optional.ofNullable(lock.group(2)))
-                            .orElse("")
-                    : "";
+            String key = locked ? lockKey(lock) : "";
             return new ClusterMount(key(), point, checkpoint, locked, key, primary, withoutLock());
         }
     }
@@ -68,10 +70,7 @@ record MountTable(List<Row> rows) {
         Printed printed = new Printed(PROGRAM, lines);
         List<Row> rows = new ArrayList<>();
         for (String line : printed.filled()) {
-            Matcher row = ROW.matcher(line);
-            if (!row.matches()) {
-                throw printed.refuse(line, "a device, a mount point, a type, options and two numbers");
-            }
+            Matcher row = printed.match(ROW, line, "a device, a mount point, a type, options and two numbers");
             rows.add(row(printed, line, unescaped(row.group(1)), unescaped(row.group(2)), unescaped(row.group(4))));
         }
         if (rows.isEmpty()) {
@@ -98,7 +97,7 @@ record MountTable(List<Row> rows) {
     static String unescaped(String field) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < field.length(); i++) {
-            if (field.charAt(i) == '\\' && field.startsWith("\\", i) && isOctal(field, i + 1)) {
+            if (field.charAt(i) == '\\' && isOctal(field, i + 1)) {
                 text.append((char) Integer.parseInt(field.substring(i + 1, i + 4), 8));
                 i += 3;
             } else {
@@ -113,7 +112,7 @@ record MountTable(List<Row> rows) {
     }
 
     /** Returns the mount that contains the path. The longest mount point wins; on a tie, the last mount does. */
-    Optional<Row> above(String path) {
+    Optional<Row> mountOf(String path) {
         Row best = null;
         for (Row row : rows) {
             if (isBelow(path, row.point())

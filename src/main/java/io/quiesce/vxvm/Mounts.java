@@ -71,14 +71,9 @@ public final class Mounts {
         String device = "/dev/vx/dsk/" + mount.volume() + (mount.isCheckpoint() ? ":" + mount.checkpoint() : "");
         String usual = mount.isCheckpoint() ? "cluster,ckpt=" + mount.checkpoint() : "cluster";
         String options = mount.options().isEmpty() ? usual : VeritasNames.mountOptions(mount.options());
-        String line = CommandLine.of(
-                "mount",
-                "-t",
-                "vxfs",
-                "-o",
-                options,
-                VeritasNames.mountPoint(device),
-                VeritasNames.mountPoint(mount.point()));
+        String source = VeritasNames.mountPoint(device);
+        String point = VeritasNames.mountPoint(mount.point());
+        String line = CommandLine.of("mount", "-t", "vxfs", "-o", options, source, point);
         return act(on, "mount", mount.point(), line);
     }
 

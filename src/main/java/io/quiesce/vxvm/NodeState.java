@@ -26,19 +26,19 @@ import java.util.regex.Pattern;
 final class NodeState {
 
     private static final String PROGRAM = "vxclustadm -v nodestate";
-    private static final Pattern TOLD = Pattern.compile("\\s*(state|reason|reconfig):\\s+(\\S|\\S.*\\S)\\s*");
+    private static final Pattern STATEMENT = Pattern.compile("\\s*(state|reason|reconfig):\\s+(\\S|\\S.*\\S)\\s*");
     private static final Pattern FIELD = Pattern.compile("\\s*([A-Za-z_]+(?:\\[\\d{1,2}])?)=(\\S+)\\s*");
     private static final Pattern ID = Pattern.compile("-?\\d{1,4}");
     private static final Pattern HEX = Pattern.compile("0x[0-9a-f]{1,16}");
     private static final List<String> MASKS = List.of("members", "joiners", "leavers");
     private static final Set<String> IDS = Set.of("nodeId", "masterId", "neighborId");
-    private static final Set<String> OTHERS = Set.of("reconfig_seqnum", "vxfen");
+    private static final Set<String> LAST_FIELDS = Set.of("reconfig_seqnum", "vxfen");
     private static final String SWITCHING = "master switching in progress";
     private static final int NODES_PER_MASK = 32;
 
     private final Printed printed;
     private final List<String> states = new ArrayList<>();
-    private final Map<String, String> told = new LinkedHashMap<>();
+    private final Map<String, String> statements = new LinkedHashMap<>();
     private final Map<String, String> fields = new LinkedHashMap<>();
 
     private NodeState(Printed printed) {
@@ -57,12 +57,12 @@ final class NodeState {
     }
 
     private void take(String line) {
-        Matcher words = TOLD.matcher(line);
-        if (words.matches()) {
-            if (words.group(1).equals("state")) {
-                states.add(words.group(2));
-            } else if (told.put(words.group(1), words.group(2)) != null) {
-                throw printed.refuse(line, "one '" + words.group(1) + ":' only");
+        Matcher statement = STATEMENT.matcher(line);
+        if (statement.matches()) {
+            if (statement.group(1).equals("state")) {
+                states.add(statement.group(2));
+            } else if (statements.put(statement.group(1), statement.group(2)) != null) {
+                throw printed.refuse(line, "one '" + statement.group(1) + ":' only");
             }
             return;
         }
@@ -92,13 +92,21 @@ final class NodeState {
 
     private Membership membership() {
         State state = state();
-        boolean detailed = state == State.MEMBER || !fields.isEmpty();
-        Set<Integer> members = detailed ? mask("members") : Set.of();
-        Set<Integer> joiners = detailed ? mask("joiners") : Set.of();
-        Set<Integer> leavers = detailed ? mask("leavers") : Set.of();
-        OptionalInt nodeId = detailed ? id("nodeId") : OptionalInt.empty();
-        OptionalInt masterId = detailed ? id("masterId") : OptionalInt.empty();
-        if (detailed && !fields.keySet().containsAll(OTHERS)) {
+        String reason = statements.getOrDefault("reason", "");
+        boolean switchingMaster = states.size() > 1 || state == State.MEMBER && statements.containsKey("reconfig");
+        if (state != State.MEMBER && fields.isEmpty()) {
+            return Membership.withoutIds(state, reason, switchingMaster);
+        }
+        return detailedMembership(state, reason, switchingMaster);
+    }
+
+    private Membership detailedMembership(State state, String reason, boolean switchingMaster) {
+        Set<Integer> members = mask("members");
+        Set<Integer> joiners = mask("joiners");
+        Set<Integer> leavers = mask("leavers");
+        OptionalInt nodeId = id("nodeId");
+        OptionalInt masterId = id("masterId");
+        if (!fields.keySet().containsAll(LAST_FIELDS)) {
             throw printed.lacks("reconfig_seqnum=… and vxfen=…");
         }
         if (state == State.OUT && !(members.isEmpty() && joiners.isEmpty() && leavers.isEmpty())) {
@@ -107,17 +115,10 @@ final class NodeState {
         if (state == State.MEMBER && (nodeId.isEmpty() || !members.contains(nodeId.getAsInt()))) {
             throw printed.lacks("the node itself among the members");
         }
-        boolean out = state == State.OUT;
-        return new Membership(
-                state,
-                told.getOrDefault("reason", ""),
-                out ? OptionalInt.empty() : nodeId,
-                out ? OptionalInt.empty() : masterId,
-                members,
-                joiners,
-                leavers,
-                out ? "" : fields.getOrDefault("reconfig_seqnum", ""),
-                states.size() > 1 || state == State.MEMBER && told.containsKey("reconfig"));
+        String sequence = fields.getOrDefault("reconfig_seqnum", "");
+        return state == State.OUT
+                ? Membership.withoutIds(state, reason, switchingMaster)
+                : new Membership(state, reason, nodeId, masterId, members, joiners, leavers, sequence, switchingMaster);
     }
 
     private State state() {
@@ -156,7 +157,7 @@ final class NodeState {
             addBits(ids, whole, 0);
             return ids;
         }
-        for (int index = 0; index < masks(); index++) {
+        for (int index = 0; index < maskCount(); index++) {
             String part = fields.get(name + "[" + index + "]");
             if (part == null) {
                 throw printed.lacks(name + "[" + index + "]=…");
@@ -167,7 +168,7 @@ final class NodeState {
     }
 
     /** Returns the expected number of masks of each kind. It is at least one, so that a missing mask is reported. */
-    private int masks() {
+    private int maskCount() {
         return 1
                 + fields.keySet().stream()
                         .filter(key -> key.indexOf('[') >= 0)

@@ -5,7 +5,6 @@ import io.quiesce.command.Sections.Section;
 import io.quiesce.command.Unreadable;
 import io.quiesce.vxvm.Membership.State;
 import io.quiesce.vxvm.Mode.Role;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -41,27 +40,31 @@ final class OpenAnswers {
 
     /** Explains why the node's list of volumes may be incomplete; empty if the list can be trusted. */
     Optional<String> doubt() {
-        List<String> shared =
-                groups.stream().filter(DiskGroup::shared).map(DiskGroup::name).toList();
-        List<String> disabled = groups.stream()
-                .filter(group -> !group.enabled())
-                .map(DiskGroup::name)
-                .toList();
-        if (isOut()) {
-            if (mode.role() != Role.OUT) {
-                return Optional.of("vxclustadm says that the node is out of the cluster, vxdctl that it is in it");
-            }
-            return GroupList.readable(groups).isEmpty()
-                    ? Optional.empty()
-                    : Optional.of("the node is out of the cluster, and yet the shared disk groups "
-                            + String.join(", ", shared) + " are imported");
+        List<String> shared = DiskGroup.sharedNames(groups);
+        return isOut() ? doubtOutsideCluster(shared) : doubtInsideCluster(shared);
+    }
+
+    private Optional<String> doubtOutsideCluster(List<String> shared) {
+        if (mode.role() != Role.OUT) {
+            return Optional.of("vxclustadm says that the node is out of the cluster, vxdctl that it is in it");
         }
+        return GroupList.readable(groups).isEmpty()
+                ? Optional.empty()
+                : Optional.of("the node is out of the cluster, and yet the shared disk groups "
+                        + String.join(", ", shared) + " are imported");
+    }
+
+    private Optional<String> doubtInsideCluster(List<String> shared) {
         if (!mode.configd()) {
             return Optional.of("vxconfigd is not enabled, so nothing tells which volumes are open");
         }
         if (mode.role() == Role.OUT) {
             return Optional.of("vxclustadm says that the node is in the cluster, vxdctl that it is not");
         }
+        List<String> disabled = groups.stream()
+                .filter(group -> !group.enabled())
+                .map(DiskGroup::name)
+                .toList();
         if (!disabled.isEmpty()) {
             return Optional.of("the disk groups " + String.join(", ", disabled)
                     + " are disabled here, so nothing tells which of their volumes are open");
@@ -72,7 +75,7 @@ final class OpenAnswers {
     }
 
     /** Returns the sections whose program must be runnable. The query for the CFS primary may still fail. */
-    Set<String> mustRun() {
+    Set<String> runnableSections() {
         Set<String> run = new HashSet<>();
         if (mounts.rows().stream().anyMatch(MountTable.Row::isCluster)) {
             run.add("primary");
@@ -88,7 +91,7 @@ final class OpenAnswers {
      * mounted. A missing export table means no exports, and a missing {@code /dev/odm} means no Oracle Disk Manager.
      * lsof exits with 1 when it finds no process.
      */
-    Set<String> needed() {
+    Set<String> requiredSections() {
         Set<String> needed = new HashSet<>();
         if (isOut()) {
             return needed;
@@ -110,14 +113,14 @@ final class OpenAnswers {
 
     Openness openness() {
         if (isOut()) {
-            return new Openness(0, List.of(), mountsOf(sharedOrUnknown(), Map.of()), Map.of());
+            return new Openness(0, List.of(), mountsOf(possiblySharedMounts(), Map.of()), Map.of());
         }
         List<Probes.Group> read = Probes.groups(sections, GroupList.readable(groups));
         List<SharedVolume> volumes =
                 read.stream().flatMap(group -> group.volumes().stream()).toList();
         Map<String, String> primaries = new HashMap<>();
         read.forEach(group -> addPrimaries(group, primaries));
-        List<ClusterMount> mounted = mountsOf(sharedOrUnknown(), primaries);
+        List<ClusterMount> mounted = mountsOf(possiblySharedMounts(), primaries);
         Map<String, Set<String>> devices = devices(read, volumes);
         for (ClusterMount mount : mounted) {
             if (!devices.containsKey(mount.volume())) {
@@ -130,7 +133,7 @@ final class OpenAnswers {
                 .map(SharedVolume::key)
                 .collect(Collectors.toSet());
         Map<String, List<Holder>> holders = holders(devices, open);
-        return new Openness(read.size(), opened(volumes, holders.keySet()), mounted, holders);
+        return new Openness(read.size(), withHeldAsOpen(volumes, holders.keySet()), mounted, holders);
     }
 
     /** The volumes behind each device that can be mounted: a volume, or a volume set under the set's own name. */
@@ -154,17 +157,14 @@ final class OpenAnswers {
         return holders.byVolume(open);
     }
 
-    private static List<SharedVolume> opened(List<SharedVolume> volumes, Set<String> held) {
+    private static List<SharedVolume> withHeldAsOpen(List<SharedVolume> volumes, Set<String> held) {
         return volumes.stream()
-                .map(volume -> held.contains(volume.key())
-                        ? new SharedVolume(
-                                volume.group(), volume.name(), true, volume.kernelState(), volume.state(), volume.log())
-                        : volume)
+                .map(volume -> held.contains(volume.key()) ? volume.asOpen() : volume)
                 .toList();
     }
 
     /** Returns the mounts of all groups not known to be private. After an abort, a mount can outlast its group. */
-    private List<MountTable.Row> sharedOrUnknown() {
+    private List<MountTable.Row> possiblySharedMounts() {
         Set<String> ofThisHost = groups.stream()
                 .filter(group -> !group.shared())
                 .map(DiskGroup::name)
@@ -181,10 +181,9 @@ final class OpenAnswers {
     }
 
     private static void addPrimaries(Probes.Group group, Map<String, String> primaries) {
-        List<String> points = new ArrayList<>();
-        group.every("point")
-                .forEach(point ->
-                        points.add(MountTable.unescaped(point.firstLine().replace("%%", "%"))));
+        List<String> points = group.every("point").stream()
+                .map(point -> MountTable.unescaped(point.firstLine().replace("%%", "%")))
+                .toList();
         List<Section> answers = group.every("primary");
         if (points.size() != answers.size()) {
             throw new Unreadable(WHAT, points.toString(), answers.size() + " answers of fsclustadm -v showprimary");
@@ -200,11 +199,7 @@ final class OpenAnswers {
             return "";
         }
         Printed printed = Printed.ascii("fsclustadm -v showprimary", section.lines());
-        List<String> filled = printed.filled();
-        if (filled.size() != 1 || !filled.get(0).strip().matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
-            throw printed.lacks("the name of one host");
-        }
-        return filled.get(0).strip();
+        return printed.onlyLine(VeritasNames.OF_HOST, "the name of one host");
     }
 
     private Optional<List<String>> lines(String name) {

@@ -3,6 +3,7 @@ package io.quiesce.vxvm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads {@code lsof -w -F pcLn}, whose output lsof(8) describes. Each field has a line, and its first character says
@@ -18,7 +19,7 @@ final class OpenFiles {
     private final Printed printed;
     private final List<Process> processes = new ArrayList<>();
     private final List<String> files = new ArrayList<>();
-    private String pid = "";
+    private @Nullable String pid;
     private String command = "";
     private String user = "";
 
@@ -49,18 +50,18 @@ final class OpenFiles {
         open.printed.filled().stream()
                 .filter(line -> !NO_DEVICE.matcher(line).matches())
                 .forEach(open::take);
-        open.close();
+        open.endProcess();
         return open.processes;
     }
 
     private void take(String line) {
         if (PROCESS.matcher(line).matches()) {
-            close();
+            endProcess();
             pid = line.substring(1);
             return;
         }
         char field = line.charAt(0);
-        if (pid.isEmpty() || "cLfn".indexOf(field) < 0) {
+        if (pid == null || "cLfn".indexOf(field) < 0) {
             throw printed.refuse(line, "a process 'p4242', then its fields c, L, f and n");
         }
         String value = line.substring(1);
@@ -74,8 +75,8 @@ final class OpenFiles {
         }
     }
 
-    private void close() {
-        if (pid.isEmpty()) {
+    private void endProcess() {
+        if (pid == null) {
             return;
         }
         if (files.isEmpty()) {

@@ -101,14 +101,13 @@ public final class OpenVolumes {
 
     private static Reading<Openness> openness(Exited exited) {
         Sections sections = Probes.withEmptyGroups(Sections.read(WHAT, exited));
-        Optional<String> silent = PROBES.silent(sections, Set.of("nodestate", "mode"), Set.of("mounts"));
-        if (silent.isPresent()) {
-            return Probes.notRead(silent.get(), exited);
+        Optional<String> basicFailure = PROBES.firstFailure(sections, Set.of("nodestate", "mode"), Set.of("mounts"));
+        if (basicFailure.isPresent()) {
+            return new Reading.NotRead<>(basicFailure.get(), exited);
         }
         OpenAnswers answers = new OpenAnswers(sections);
-        return answers.doubt()
-                .or(() -> PROBES.silent(sections, answers.mustRun(), answers.needed()))
-                .<Reading<Openness>>map(why -> Probes.notRead(why, exited))
-                .orElseGet(() -> new Reading.Read<>(answers.openness()));
+        Optional<String> failure = answers.doubt()
+                .or(() -> PROBES.firstFailure(sections, answers.runnableSections(), answers.requiredSections()));
+        return Probes.readUnless(failure, exited, answers::openness);
     }
 }

@@ -2,6 +2,8 @@ package io.quiesce.vxvm;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The open shared volumes of one node and their holders, as read by {@link OpenVolumes}.
@@ -27,5 +29,15 @@ public record Openness(
     /** Whether every volume was read and none is open or mounted. */
     public boolean allClosed() {
         return open().isEmpty() && mounts.isEmpty();
+    }
+
+    public Optional<ClusterMount> mountAt(String point) {
+        return mounts.stream().filter(mount -> mount.point().equals(point)).findFirst();
+    }
+
+    String holdersText(String volume) {
+        return holders.getOrDefault(volume, List.of()).stream()
+                .map(Holder::description)
+                .collect(Collectors.joining(", "));
     }
 }

@@ -18,28 +18,24 @@ final class PortTable {
 
     private static final String PROGRAM = "gabconfig -a";
     private static final Pattern PORT = Pattern.compile("Port ([a-z]) gen\\s+[0-9a-f]+ membership ([0-9 ;]+)");
-    private static final Pattern BESIDE =
+    private static final Pattern REMARK =
             Pattern.compile("\\s*(?:Port [a-z] gen\\s+[0-9a-f]+\\s+)?(jeopardy|visible)\\b[0-9 ;]*");
 
     private PortTable() {}
 
     static GabPorts read(List<String> lines) {
         Printed printed = Printed.ascii(PROGRAM, lines);
-        List<String> filled = printed.filled();
-        if (filled.isEmpty() || !filled.get(0).strip().equals("GAB Port Memberships")) {
-            throw printed.lacks("'GAB Port Memberships' first");
-        }
         Map<String, Set<Integer>> members = new TreeMap<>();
         boolean jeopardy = false;
-        for (String line : filled.subList(1, filled.size())) {
+        for (String line : printed.linesBelow("GAB Port Memberships")) {
             Matcher port = PORT.matcher(line);
-            Matcher beside = BESIDE.matcher(line);
+            Matcher remark = REMARK.matcher(line);
             if (port.matches()) {
                 if (members.put(port.group(1), ids(printed, line, port.group(2))) != null) {
                     throw printed.refuse(line, "each port once");
                 }
-            } else if (beside.matches()) {
-                jeopardy |= beside.group(1).equals("jeopardy");
+            } else if (remark.matches()) {
+                jeopardy |= remark.group(1).equals("jeopardy");
             } else if (!line.matches("=+\\s*")) {
                 throw printed.refuse(line, "'Port a gen 967901 membership 01'");
             }
@@ -50,13 +46,13 @@ final class PortTable {
     private static Set<Integer> ids(Printed printed, String line, String places) {
         Set<Integer> ids = new TreeSet<>();
         for (int place = 0; place < places.length(); place++) {
-            char shown = places.charAt(place);
-            if (Character.isDigit(shown)) {
-                if (shown - '0' != place % 10) {
+            char mark = places.charAt(place);
+            if (Character.isDigit(mark)) {
+                if (mark - '0' != place % 10) {
                     throw printed.refuse(line, "each node's digit in its own place");
                 }
                 ids.add(place);
-            } else if (shown == ';' && place % 10 != 0) {
+            } else if (mark == ';' && place % 10 != 0) {
                 throw printed.refuse(line, "a semicolon in every tenth place only");
             }
         }

@@ -2,6 +2,8 @@ package io.quiesce.vxvm;
 
 import io.quiesce.command.Unreadable;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The output lines of a program. Creates parse errors that name the program.
@@ -32,6 +34,36 @@ record Printed(String program, List<String> lines) {
     /** The lines that are not blank. */
     List<String> filled() {
         return lines.stream().filter(line -> !line.isBlank()).toList();
+    }
+
+    /** Returns the filled lines after the first, which must be the header. */
+    List<String> linesBelow(Pattern header, String expected) {
+        List<String> filled = filled();
+        if (filled.isEmpty() || !header.matcher(filled.get(0)).matches()) {
+            throw lacks(expected);
+        }
+        return filled.subList(1, filled.size());
+    }
+
+    List<String> linesBelow(String title) {
+        return linesBelow(Pattern.compile("\\s*" + Pattern.quote(title) + "\\s*"), "'" + title + "' first");
+    }
+
+    /** Returns the only filled line, stripped. */
+    String onlyLine(Pattern form, String expected) {
+        List<String> filled = filled();
+        if (filled.size() != 1 || !form.matcher(filled.get(0).strip()).matches()) {
+            throw lacks(expected);
+        }
+        return filled.get(0).strip();
+    }
+
+    Matcher match(Pattern form, String line, String expected) {
+        Matcher matcher = form.matcher(line);
+        if (!matcher.matches()) {
+            throw refuse(line, expected);
+        }
+        return matcher;
     }
 
     Unreadable refuse(String line, String expected) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Builds one shell script from many probes. Each has a timeout of 15 seconds, because vxconfigd can hang during a
@@ -94,10 +95,10 @@ final class Probes {
     /**
      * Describes the first probe that timed out, or was required and failed; empty if there is none.
      *
-     * @param run the sections whose program must have run, with any exit code
-     * @param succeed the sections whose program must have exited with 0
+     * @param mustRun the sections whose program must have run, with any exit code
+     * @param mustSucceed the sections whose program must have exited with 0
      */
-    Optional<String> silent(Sections sections, Set<String> run, Set<String> succeed) {
+    Optional<String> firstFailure(Sections sections, Set<String> mustRun, Set<String> mustSucceed) {
         String group = "";
         for (Section section : sections.all()) {
             group = section.name().equals("group") ? section.firstLine() : group;
@@ -107,18 +108,19 @@ final class Probes {
                 return Optional.of("'" + program + "' did not answer within 15 s");
             }
             boolean absent = section.notInstalled() || section.code() == NOT_EXECUTABLE;
-            if (absent && (run.contains(section.name()) || succeed.contains(section.name()))) {
+            if (absent && (mustRun.contains(section.name()) || mustSucceed.contains(section.name()))) {
                 return Optional.of("'" + program + "' cannot be run: " + section.text());
             }
-            if (!section.ok() && succeed.contains(section.name())) {
+            if (!section.ok() && mustSucceed.contains(section.name())) {
                 return Optional.of("'" + program + "' ended with " + section.code() + ": " + section.text());
             }
         }
         return Optional.empty();
     }
 
-    static <T> Reading<T> notRead(String why, Exited exited) {
-        return new Reading.NotRead<>(why, exited);
+    /** Runs the parser only if there is no failure. */
+    static <T> Reading<T> readUnless(Optional<String> failure, Exited exited, Supplier<T> parser) {
+        return failure.isPresent() ? new Reading.NotRead<>(failure.get(), exited) : new Reading.Read<>(parser.get());
     }
 
     /** Returns the only section with this name. A duplicate means corrupt output, and the first copy may be empty. */

@@ -68,22 +68,22 @@ record RecordTable(boolean named, Set<String> volumes, Set<String> logged, Map<S
             List<String> rest = List.of((record.group(3) == null ? "" : record.group(3)).split("\\s+"));
             switch (record.group(1)) {
                 case "dg" -> named |= name.equals(group);
-                case "v" -> volume(line, name, rest);
-                case "vt" -> set(line, name, rest);
-                case "dc" -> log(line, rest);
+                case "v" -> takeVolume(line, name, rest);
+                case "vt" -> takeSet(line, name, rest);
+                case "dc" -> takeLog(line, rest);
                 default -> {
                     // plexes, disks and the like say nothing about who uses a volume
                 }
             }
         }
 
-        private void volume(String line, String name, List<String> rest) {
+        private void takeVolume(String line, String name, List<String> rest) {
             if (rest.size() < 4 || !KERNEL_STATES.contains(rest.get(1)) || owners.put(name, rest.get(0)) != null) {
                 throw printed.refuse(line, "'v NAME RVG KSTATE STATE LENGTH …', each volume once");
             }
         }
 
-        private void set(String line, String name, List<String> rest) {
+        private void takeSet(String line, String name, List<String> rest) {
             if (rest.size() != 4
                     || !rest.get(3).matches("\\d{1,6}")
                     || sizesOfSets.put(name, Integer.valueOf(rest.get(3))) != null) {
@@ -91,7 +91,7 @@ record RecordTable(boolean named, Set<String> volumes, Set<String> logged, Map<S
             }
         }
 
-        private void log(String line, List<String> rest) {
+        private void takeLog(String line, List<String> rest) {
             if (rest.size() != 2) {
                 throw printed.refuse(line, "'dc NAME PARENTVOL LOGVOL'");
             }

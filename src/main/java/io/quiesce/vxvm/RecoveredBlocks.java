@@ -48,9 +48,9 @@ public final class RecoveredBlocks {
 
     private static Reading<Map<String, Long>> blocks(Exited exited) {
         Sections sections = withoutEmptyGroups(Sections.read(WHAT, exited));
-        Optional<String> silent = PROBES.silent(sections, Set.of(), Set.of("dgs", "recovery"));
-        if (silent.isPresent()) {
-            return Probes.notRead(silent.get(), exited);
+        Optional<String> failure = PROBES.firstFailure(sections, Set.of(), Set.of("dgs", "recovery"));
+        if (failure.isPresent()) {
+            return new Reading.NotRead<>(failure.get(), exited);
         }
         List<String> groups = GroupList.readable(
                 GroupList.read(Probes.only(sections, WHAT, "dgs").lines()));

@@ -41,42 +41,35 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silent) {
     public static Recovery of(Map<String, Reading<Member>> members) {
         Map<String, String> silent = new TreeMap<>();
         Map<String, Recovering> volumes = new TreeMap<>();
-        new TreeMap<>(members).forEach((name, reading) -> {
-            Optional<String> cannotTell = cannotTell(reading);
-            cannotTell.or(() -> disabled(reading)).ifPresent(why -> silent.put(name, why));
-            if (cannotTell.isEmpty()) {
-                reading.asOptional().ifPresent(member -> Resync.of(member)
-                        .forEach((key, state) -> volumes.merge(key, seen(member, key, state), Recovery::together)));
+        members.forEach((name, reading) -> reasonForGaps(reading).ifPresent(reason -> silent.put(name, reason)));
+        for (Member member : Member.joinedAmong(members).values()) {
+            if (member.mode().configd()) {
+                Resync.of(member)
+                        .forEach((key, state) -> volumes.merge(key, report(member, key, state), Recovery::merge));
             }
-        });
+        }
         return new Recovery(List.copyOf(volumes.values()), silent);
     }
 
-    private static Optional<String> cannotTell(Reading<Member> reading) {
+    private static Optional<String> reasonForGaps(Reading<Member> reading) {
         if (reading instanceof NotRead<Member> failed) {
             return Optional.of(failed.why());
         }
-        return reading.asOptional().flatMap(member -> {
-            if (!member.membership().isMember()) {
-                return Optional.of("it is " + Witness.word(member.membership().state()));
-            }
-            return member.mode().configd() ? Optional.empty() : Optional.of("vxconfigd is disabled there");
-        });
-    }
-
-    /** A node reports no volumes for a disabled disk group, for example after the group's storage was lost. */
-    private static Optional<String> disabled(Reading<Member> reading) {
-        List<String> disabled = reading.asOptional().stream()
-                .flatMap(member -> member.groups().stream())
-                .filter(group -> group.shared() && !group.enabled())
-                .map(DiskGroup::name)
-                .toList();
+        Member member = reading.asOptional().orElseThrow();
+        if (!member.membership().isMember()) {
+            return Optional.of("it is " + member.membership().stateText());
+        }
+        if (!member.mode().configd()) {
+            return Optional.of("vxconfigd is disabled there");
+        }
+        // a node reports no volumes for a disabled disk group, for example after the group's storage was lost
+        List<String> disabled = member.disabledSharedGroups();
         return disabled.isEmpty()
                 ? Optional.empty()
                 : Optional.of("disabled there, with all their volumes: " + String.join(", ", disabled));
     }
 
-    private static Recovering seen(Member member, String key, String state) {
+    private static Recovering report(Member member, String key, String state) {
         Log log = member.volumes().stream()
                 .filter(volume -> volume.key().equals(key))
                 .map(SharedVolume::log)
@@ -87,7 +80,7 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silent) {
         return new Recovering(key, state, log, percent, blocks, source(percent, blocks));
     }
 
-    private static Recovering together(Recovering one, Recovering other) {
+    private static Recovering merge(Recovering one, Recovering other) {
         OptionalDouble percent = one.percent().isEmpty()
                 ? other.percent()
                 : OptionalDouble.of(
@@ -95,14 +88,14 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silent) {
         long blocks = Math.max(one.blocks(), other.blocks());
         return new Recovering(
                 one.key(),
-                saysMore(one.state()) >= saysMore(other.state()) ? one.state() : other.state(),
+                rank(one.state()) >= rank(other.state()) ? one.state() : other.state(),
                 one.log() == Log.NONE ? other.log() : one.log(),
                 percent,
                 blocks,
                 source(percent, blocks));
     }
 
-    private static int saysMore(String state) {
+    private static int rank(String state) {
         return List.of("NEEDSYNC", "REPLAY", "SYNC").indexOf(state);
     }
 

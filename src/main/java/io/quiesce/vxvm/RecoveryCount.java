@@ -27,36 +27,31 @@ final class RecoveryCount {
     static Map<String, Long> read(String group, List<String> lines) {
         Printed printed = Printed.ascii("vxstat -g " + group + " -f b", lines);
         Map<String, Long> blocks = new TreeMap<>();
-        boolean headed = false;
-        for (String line : printed.filled()) {
-            if (!headed) {
-                headed = HEADER.matcher(line).matches();
-                if (!headed && !TITLE.matcher(line).matches()) {
-                    throw printed.refuse(line, "'TYP NAME …'");
-                }
-                continue;
-            }
-            Matcher three = SHORT.matcher(line);
-            Matcher six = LONG.matcher(line);
-            if (three.matches()) {
-                put(printed, blocks, line, group + "/" + three.group(1), Long.parseLong(three.group(2)));
-            } else if (six.matches()) {
-                long sum = Long.parseLong(six.group(2)) + Long.parseLong(six.group(3));
-                put(printed, blocks, line, group + "/" + six.group(1), sum);
+        for (String line : linesBelowHeader(printed)) {
+            Matcher row = LONG.matcher(line);
+            long written = 0;
+            if (row.matches()) {
+                written = Long.parseLong(row.group(3));
             } else {
-                throw printed.refuse(
-                        line, "'vol NAME operations blocks', with or without a time, or each of them twice");
+                row = printed.match(
+                        SHORT, line, "'vol NAME operations blocks', with or without a time, or each of them twice");
             }
-        }
-        if (!headed) {
-            throw printed.lacks("'TYP NAME …' and a row for each volume");
+            if (blocks.put(group + "/" + row.group(1), Long.parseLong(row.group(2)) + written) != null) {
+                throw printed.refuse(line, "each volume once");
+            }
         }
         return blocks;
     }
 
-    private static void put(Printed printed, Map<String, Long> blocks, String line, String key, long count) {
-        if (blocks.put(key, count) != null) {
-            throw printed.refuse(line, "each volume once");
+    /** Only titles may stand above the header. */
+    private static List<String> linesBelowHeader(Printed printed) {
+        List<String> filled = printed.filled();
+        for (int i = 0; i < filled.size(); i++) {
+            if (HEADER.matcher(filled.get(i)).matches()) {
+                return filled.subList(i + 1, filled.size());
+            }
+            printed.match(TITLE, filled.get(i), "'TYP NAME …'");
         }
+        throw printed.lacks("'TYP NAME …' and a row for each volume");
     }
 }

@@ -30,9 +30,9 @@ final class Resync {
         }
         for (RecoveryTask task : member.tasks()) {
             if (isOfMirrors(task)) {
-                List<SharedVolume> named = named(member, task);
-                named.forEach(volume -> states.putIfAbsent(volume.key(), volume.state()));
-                if (named.isEmpty()) {
+                List<SharedVolume> candidates = candidates(member, task);
+                candidates.forEach(volume -> states.putIfAbsent(volume.key(), volume.state()));
+                if (candidates.isEmpty()) {
                     states.putIfAbsent(task.object().isBlank() ? "task " + task.id() : task.object(), task.type());
                 }
             }
@@ -45,10 +45,10 @@ final class Resync {
         return member.tasks().stream()
                 .filter(Resync::isOfMirrors)
                 .filter(task -> {
-                    List<SharedVolume> named = named(member, task);
-                    return named.isEmpty()
+                    List<SharedVolume> candidates = candidates(member, task);
+                    return candidates.isEmpty()
                             ? task.object().equals(key)
-                            : named.size() == 1 && named.get(0).key().equals(key);
+                            : candidates.size() == 1 && candidates.get(0).key().equals(key);
                 })
                 .mapToDouble(RecoveryTask::percent)
                 .max();
@@ -62,21 +62,21 @@ final class Resync {
      * Returns the volumes that a task may refer to. A task seldom names the disk group, so volumes of several groups
      * can match. In that case, volumes that need recovery are preferred.
      */
-    private static List<SharedVolume> named(Member member, RecoveryTask task) {
+    private static List<SharedVolume> candidates(Member member, RecoveryTask task) {
         Set<String> words = new HashSet<>(List.of(task.object().strip().split("\\s+")));
-        List<SharedVolume> named = new ArrayList<>();
+        List<SharedVolume> candidates = new ArrayList<>();
         for (SharedVolume volume : member.volumes()) {
             if (words.contains(volume.key()) || words.contains(volume.name())) {
-                named.add(volume);
+                candidates.add(volume);
             }
         }
-        return narrowed(
-                narrowed(named, v -> words.contains(v.key()) || words.contains(v.group())),
+        return preferring(
+                preferring(candidates, volume -> words.contains(volume.key()) || words.contains(volume.group())),
                 SharedVolume::needsRecovery);
     }
 
-    private static List<SharedVolume> narrowed(List<SharedVolume> all, Predicate<SharedVolume> to) {
-        List<SharedVolume> fewer = all.stream().filter(to).toList();
+    private static List<SharedVolume> preferring(List<SharedVolume> all, Predicate<SharedVolume> preferred) {
+        List<SharedVolume> fewer = all.stream().filter(preferred).toList();
         return fewer.isEmpty() ? all : fewer;
     }
 }

@@ -52,7 +52,14 @@ public record ServiceGroup(
      * in one operation, so the run cannot probe in between.
      */
     public boolean mixesProgramsAndMounts() {
-        return mounts() && !types.stream().allMatch(type -> type.startsWith("CVM") || type.startsWith("CFS"));
+        return mounts() && !programTypes().isEmpty();
+    }
+
+    List<String> programTypes() {
+        return types.stream()
+                .filter(type -> !type.startsWith("CVM") && !type.startsWith("CFS"))
+                .sorted()
+                .toList();
     }
 
     public boolean mayRunOn(String system) {

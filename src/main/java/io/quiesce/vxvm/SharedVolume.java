@@ -46,4 +46,12 @@ public record SharedVolume(String group, String name, boolean open, String kerne
     public boolean isDetached() {
         return !kernelState.equals("ENABLED");
     }
+
+    SharedVolume asOpen() {
+        return new SharedVolume(group, name, true, kernelState, state, log);
+    }
+
+    SharedVolume withLog(Log kind) {
+        return new SharedVolume(group, name, open, kernelState, state, kind);
+    }
 }

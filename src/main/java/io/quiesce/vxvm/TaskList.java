@@ -21,12 +21,8 @@ final class TaskList {
 
     static List<RecoveryTask> read(List<String> lines) {
         Printed printed = Printed.ascii(PROGRAM, lines);
-        List<String> filled = printed.filled();
-        if (filled.isEmpty() || !HEADER.matcher(filled.get(0)).matches()) {
-            throw printed.lacks("'TASKID PTID TYPE/STATE PCT PROGRESS'");
-        }
         List<RecoveryTask> tasks = new ArrayList<>();
-        for (String line : filled.subList(1, filled.size())) {
+        for (String line : printed.linesBelow(HEADER, "'TASKID PTID TYPE/STATE PCT PROGRESS'")) {
             Matcher row = ROW.matcher(line);
             double percent = row.matches() ? Double.parseDouble(row.group(4)) : -1;
             if (percent < 0 || percent > 100) {

@@ -7,7 +7,6 @@ import io.quiesce.plan.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * VCS as one node sees it.
@@ -26,7 +25,7 @@ public record Vcs(
         List<String> deporting) {
 
     public Vcs {
-        systems = Map.copyOf(new TreeMap<>(systems));
+        systems = Map.copyOf(systems);
         groups = List.copyOf(groups);
         troubles = List.copyOf(troubles);
         deporting = List.copyOf(deporting);
@@ -41,18 +40,12 @@ public record Vcs(
 
         Finding finding() {
             return AttributeTable.isKnownFlag(state)
-                    ? blocks(
-                            resource,
-                            "VCS has given up on this resource on %s (%s): it refuses requests until a person has cleared that."
-                                    .formatted(system, state))
-                    : needsConsent(
-                            resource,
-                            "VCS says of this resource on %s that it is %s. What that means is not known here."
-                                    .formatted(system, state));
+                    ? blocks(resource, VcsSentences.givenUp(system, state))
+                    : needsConsent(resource, VcsSentences.unknownFlag(system, state));
         }
 
         /** Describes the trouble as a clause for a longer sentence. */
-        String words() {
+        String clause() {
             return AttributeTable.isKnownFlag(state)
                     ? "VCS has given up on %s on %s (%s)".formatted(resource, system, state)
                     : "VCS says that %s on %s is %s".formatted(resource, system, state);
@@ -66,5 +59,14 @@ public record Vcs(
     /** Returns the service group that holds the CVMCluster resource. */
     public Optional<ServiceGroup> cvm() {
         return groups.stream().filter(ServiceGroup::isCvm).findFirst();
+    }
+
+    /** False for a group that VCS does not know. */
+    public boolean isOffline(String name, String system) {
+        return group(name).filter(group -> group.isOffline(system)).isPresent();
+    }
+
+    public boolean isMoving(String name, String system) {
+        return group(name).filter(group -> group.isMoving(system)).isPresent();
     }
 }

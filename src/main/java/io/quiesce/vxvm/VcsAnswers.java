@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Builds a {@link Vcs} from the output of the VCS probes. Each group needs a state on each of its systems, and each
@@ -43,7 +44,7 @@ final class VcsAnswers {
     }
 
     /** Returns the sections that must have exit code 0 if VCS answers. A cluster without groups needs fewer. */
-    static Set<String> needed(Section summary) {
+    static Set<String> requiredSections(Section summary) {
         return SystemSummary.hasGroups(summary.lines())
                 ? Set.of("states", "attributes", "resources", "engine")
                 : Set.of("engine");
@@ -98,11 +99,11 @@ final class VcsAnswers {
             throw states.printed().lacks("the groups " + byGroup.keySet());
         }
         for (String resource : objects(resources)) {
-            List<String> known = byGroup.get(resources.value(resource, "Group"));
-            if (known == null) {
+            List<String> siblings = byGroup.get(resources.value(resource, "Group"));
+            if (siblings == null) {
                 throw resources.printed().lacks("known groups, such as " + byGroup.keySet());
             }
-            known.add(resource);
+            siblings.add(resource);
         }
         requires.forEach((parent, children) -> {
             if (!byGroup.containsKey(parent) || !byGroup.keySet().containsAll(children)) {
@@ -112,26 +113,16 @@ final class VcsAnswers {
         return byGroup;
     }
 
-    private ServiceGroup group(String name, List<String> own) {
+    private ServiceGroup group(String name, List<String> ownResources) {
         List<String> systems = systems(name);
-        Map<String, Set<String>> flags = new TreeMap<>();
-        for (Row row : states.of(name, "State")) {
-            Set<String> found = states.flags(row);
-            if (found.isEmpty()) {
-                throw states.printed().refuse(row.line(), "a state");
-            }
-            flags.put(row.system(), found);
-        }
-        if (!flags.keySet().equals(new TreeSet<>(systems))) {
-            throw states.printed().lacks("a state of " + name + " on each of " + systems);
-        }
+        Map<String, Set<String>> flags = flagsBySystem(name, systems);
         Set<String> types = new TreeSet<>();
         Set<String> points = new TreeSet<>();
-        for (String resource : own) {
-            String type = word(resources, resource, "Type");
+        for (String resource : ownResources) {
+            String type = requiredValue(resources, resource, "Type");
             types.add(type);
             if (type.equals("CFSMount")) {
-                points.add(word(resources, resource, "MountPoint"));
+                points.add(requiredValue(resources, resource, "MountPoint"));
             }
         }
         return new ServiceGroup(
@@ -143,6 +134,21 @@ final class VcsAnswers {
                 types,
                 points,
                 requires.getOrDefault(name, Set.of()));
+    }
+
+    private Map<String, Set<String>> flagsBySystem(String name, List<String> systems) {
+        Map<String, Set<String>> flags = new TreeMap<>();
+        for (Row row : states.of(name, "State")) {
+            Set<String> state = states.flags(row);
+            if (state.isEmpty()) {
+                throw states.printed().refuse(row.line(), "a state");
+            }
+            flags.put(row.system(), state);
+        }
+        if (!flags.keySet().equals(new TreeSet<>(systems))) {
+            throw states.printed().lacks("a state of " + name + " on each of " + systems);
+        }
+        return flags;
     }
 
     /** 0 for a failover group, 1 for a parallel one, 2 for a hybrid. */
@@ -167,14 +173,14 @@ final class VcsAnswers {
     }
 
     private List<Trouble> troubles(String resource) {
-        List<Row> found = resources.of(resource, "State");
+        List<Row> stateRows = resources.of(resource, "State");
         List<Row> flags = resources.of(resource, "Flags");
-        if (found.isEmpty() || !systemsOf(found).equals(systemsOf(flags))) {
+        if (stateRows.isEmpty() || !systemsOf(stateRows).equals(systemsOf(flags))) {
             throw resources.printed().lacks("State and Flags of " + resource + " on the same systems");
         }
         Map<String, Set<String>> bySystem = new TreeMap<>();
-        found.forEach(row -> bySystem.put(row.system(), resources.flags(row)));
-        flags.forEach(row -> bySystem.merge(row.system(), resources.flags(row), VcsAnswers::both));
+        stateRows.forEach(row -> bySystem.put(row.system(), resources.flags(row)));
+        flags.forEach(row -> bySystem.merge(row.system(), resources.flags(row), VcsAnswers::union));
         List<Trouble> troubles = new ArrayList<>();
         bySystem.forEach((system, all) -> all.stream()
                 .filter(state -> TROUBLES.contains(state) || !AttributeTable.isKnownFlag(state))
@@ -182,25 +188,21 @@ final class VcsAnswers {
         return troubles;
     }
 
-    private static Set<String> both(Set<String> one, Set<String> other) {
+    private static Set<String> union(Set<String> one, Set<String> other) {
         Set<String> all = new TreeSet<>(one);
         all.addAll(other);
         return all;
     }
 
     private static Set<String> systemsOf(List<Row> rows) {
-        Set<String> systems = new TreeSet<>();
-        rows.forEach(row -> systems.add(row.system()));
-        return systems;
+        return rows.stream().map(Row::system).collect(Collectors.toSet());
     }
 
     private static Set<String> objects(AttributeTable table) {
-        Set<String> objects = new TreeSet<>();
-        table.rows().forEach(row -> objects.add(row.object()));
-        return objects;
+        return table.rows().stream().map(Row::object).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static String word(AttributeTable table, String object, String attribute) {
+    private static String requiredValue(AttributeTable table, String object, String attribute) {
         String value = table.value(object, attribute);
         if (value.isEmpty()) {
             throw table.printed().lacks("a value of " + attribute + " of " + object);
@@ -217,11 +219,6 @@ final class VcsAnswers {
     }
 
     static String engineShutdown(List<String> lines) {
-        Printed printed = Printed.ascii(ENGINE, lines);
-        List<String> filled = printed.filled();
-        if (filled.size() != 1 || !SHUTDOWN_WORD.matcher(filled.get(0).strip()).matches()) {
-            throw printed.lacks("one word such as Enable");
-        }
-        return filled.get(0).strip();
+        return Printed.ascii(ENGINE, lines).onlyLine(SHUTDOWN_WORD, "one word such as Enable");
     }
 }

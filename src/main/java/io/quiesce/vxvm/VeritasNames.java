@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 final class VeritasNames {
 
     private static final Pattern OF_VCS = Pattern.compile("[A-Za-z][A-Za-z0-9_.-]*");
-    private static final Pattern OF_HOST = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]*");
+    static final Pattern OF_HOST = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]*");
     private static final Pattern MOUNT_POINT = Pattern.compile("/[^\\p{Cntrl}]*");
 
     private static final Pattern MOUNT_OPTIONS = Pattern.compile("[^\\p{Cntrl}-][^\\p{Cntrl}]*");

@@ -6,21 +6,16 @@ import static io.quiesce.plan.Finding.needsConsent;
 
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Naming;
 import io.quiesce.vxvm.LeavePlan.Primary;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Makes the findings about a leaving node's open volumes, their holders and its mounts. */
 final class VolumeFindings {
 
     /** The key with which VCS locks its own mounts. */
     private static final String KEY_OF_VCS = "VCS";
-
-    private static final int NAMED = 5;
 
     private final LeaveSurvey survey;
     private final LeavePlan plan;
@@ -35,35 +30,29 @@ final class VolumeFindings {
 
     List<Finding> all() {
         if (survey.openness() instanceof NotRead<Openness> failed) {
-            findings.add(
-                    blocks(plan.node(), "Which shared volumes are open here could not be read: " + failed.why() + "."));
+            findings.add(blocks(plan.node(), OpenVolumeSentences.unreadable(failed.why())));
         }
         survey.openness().asOptional().ifPresent(openness -> {
-            everyGroup(openness);
-            openness.open().forEach(volume -> open(openness, volume));
-            openness.mounts().forEach(this::mount);
+            checkEveryGroupWasRead(openness);
+            openness.open().forEach(volume -> checkHolders(openness, volume));
+            openness.mounts().forEach(this::checkMount);
         });
         return findings;
     }
 
     /** Blocks unless every shared disk group was read. Missing output must not count as "nothing is open". */
-    private void everyGroup(Openness openness) {
+    private void checkEveryGroupWasRead(Openness openness) {
         long listed = member.groups().stream().filter(DiskGroup::shared).count();
         if (listed != openness.groups()) {
-            findings.add(blocks(
-                    plan.node(),
-                    "%d of %d shared disk groups were read volume by volume.".formatted(openness.groups(), listed)));
+            findings.add(blocks(plan.node(), OpenVolumeSentences.groupsMissing(openness.groups(), listed)));
         }
     }
 
-    private void open(Openness openness, SharedVolume volume) {
+    private void checkHolders(Openness openness, SharedVolume volume) {
         List<Holder> holders = openness.holders().getOrDefault(volume.key(), List.of());
         boolean unknown = holders.isEmpty() || holders.stream().anyMatch(it -> it.kind() == Holder.Kind.UNKNOWN);
         if (unknown) {
-            findings.add(
-                    blocks(
-                            volume.key(),
-                            "The volume is open and nobody was found who holds it: kernel opener unknown. Waiting does not close it."));
+            findings.add(blocks(volume.key(), OpenVolumeSentences.KERNEL_OPENER));
             return;
         }
         List<String> programs = holders.stream()
@@ -72,82 +61,63 @@ final class VolumeFindings {
                 .toList();
         findings.add(
                 programs.isEmpty()
-                        ? informs(
-                                volume.key(), "The volume is open: " + LeaveWait.holders(openness, volume.key()) + ".")
-                        : used(volume.key(), programs));
-        Set<Holder> kinds = new LinkedHashSet<>(holders);
-        kinds.forEach(holder -> toDo(holder)
-                .ifPresent(what -> findings.add(needsConsent(
-                        volume.key(),
-                        "No run lets go of the " + holder.kind().word() + " " + holder.name() + ": " + what))));
+                        ? informs(volume.key(), OpenVolumeSentences.heldBy(openness.holdersText(volume.key())))
+                        : programsFinding(volume.key(), programs));
+        holders.forEach(holder -> checkReleasedByRun(volume.key(), holder));
+    }
+
+    private void checkReleasedByRun(String volume, Holder holder) {
+        advice(holder)
+                .ifPresent(advice -> findings.add(
+                        needsConsent(volume, OpenVolumeSentences.releaseByHand(holder.description(), advice))));
     }
 
     /**
      * The run cannot tell which processes VCS or the inventory manages. An unmanaged process keeps the node in the
      * cluster after the service groups have moved. Processes come and go, so the consent applies to the volume.
      */
-    private static Finding used(String volume, List<String> programs) {
-        int count = programs.size();
-        return needsConsent(
-                        volume,
-                        "%s the volume: %s. The node does not leave before %s let go. The run stops only the service groups and"
-                                        .formatted(
-                                                count == 1 ? "A program uses" : count + " programs use",
-                                                Naming.some(programs, NAMED),
-                                                Naming.verb(count, "it has", "they have"))
-                                + " applications of this plan: stop any other program yourself.")
-                .ofKind("used by programs");
+    private static Finding programsFinding(String volume, List<String> programs) {
+        return needsConsent(volume, OpenVolumeSentences.usedBy(programs)).ofKind("used by programs");
     }
 
     /** Tells the operator how to release a holder; empty if the run releases it or the drain waits for it. */
-    private Optional<String> toDo(Holder holder) {
+    private Optional<String> advice(Holder holder) {
         return switch (holder.kind()) {
-            case NFS_EXPORT -> Optional.of("unexport it while the run drains, or its file system cannot be unmounted.");
-            case SWAP -> Optional.of("take it out of use (swapoff) while the run drains.");
-            case LOOP -> Optional.of("detach it (losetup -d) while the run drains.");
+            case NFS_EXPORT -> Optional.of(OpenVolumeSentences.UNEXPORT);
+            case SWAP -> Optional.of(OpenVolumeSentences.SWAP_OFF);
+            case LOOP -> Optional.of(OpenVolumeSentences.DETACH);
             case CHECKPOINT ->
                 plan.mounts().stream().map(Holder::of).anyMatch(holder::equals)
                         ? Optional.empty()
-                        : Optional.of("unmount it while the run drains, or its file system cannot be unmounted.");
+                        : Optional.of(OpenVolumeSentences.UNMOUNT);
             case PROCESS, MOUNT, UNKNOWN -> Optional.empty();
         };
     }
 
-    private void mount(ClusterMount mount) {
-        boolean byHand = plan.mounts().contains(mount);
-        String what = mount.isCheckpoint() ? "The checkpoint " + mount.checkpoint() + " at " : "The file system at ";
-        if (byHand) {
-            findings.add(informs(plan.node(), what + mount.point() + " is in no group of VCS: the run unmounts it."));
-        }
-        if (byHand && mount.lock()) {
-            findings.add(
-                    Mounts.canUnmount(mount)
-                            ? informs(plan.node(), what + mount.point() + " is locked; it is unlocked with its key.")
-                            : blocks(
-                                    plan.node(),
-                                    what + mount.point()
-                                            + " is locked with a key that is not known or cannot be given."));
-        }
-        if (!byHand && !mount.lockKey().isEmpty() && !mount.lockKey().equals(KEY_OF_VCS)) {
-            findings.add(needsConsent(
-                    plan.node(),
-                    what + mount.point()
-                            + " is locked with a key that is not VCS's own: its group does not go offline until somebody has"
-                            + " unlocked it."));
+    private void checkMount(ClusterMount mount) {
+        if (plan.mounts().contains(mount)) {
+            findings.add(informs(plan.node(), OpenVolumeSentences.unmountedByRun(mount)));
+            checkLock(mount);
+        } else if (!mount.lockKey().isEmpty() && !mount.lockKey().equals(KEY_OF_VCS)) {
+            findings.add(needsConsent(plan.node(), OpenVolumeSentences.foreignKey(mount)));
         }
         if (!mount.isCheckpoint() && mount.primary().equals(plan.host())) {
-            primary(mount);
+            findings.add(informs(plan.node(), OpenVolumeSentences.primary(mount, nextPrimary(mount))));
         }
     }
 
-    private void primary(ClusterMount mount) {
-        String here = "The node is the primary of the file system at " + mount.point();
-        Optional<Primary> moves = plan.primaries().stream()
+    private void checkLock(ClusterMount mount) {
+        if (!Mounts.canUnmount(mount)) {
+            findings.add(blocks(plan.node(), OpenVolumeSentences.unusableKey(mount)));
+        } else if (mount.lock()) {
+            findings.add(informs(plan.node(), OpenVolumeSentences.unlocked(mount)));
+        }
+    }
+
+    private Optional<String> nextPrimary(ClusterMount mount) {
+        return plan.primaries().stream()
                 .filter(primary -> primary.point().equals(mount.point()))
+                .map(Primary::toNode)
                 .findFirst();
-        findings.add(informs(
-                plan.node(),
-                moves.map(to -> here + "; " + to.toNode() + " takes that over.")
-                        .orElse(here + ", which VCS has mounted nowhere else: nobody has to take that over.")));
     }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads {@code vxprint -g DG -lv}: one record for each volume, a line for each group of its attributes. Each volume
@@ -25,21 +26,21 @@ import java.util.regex.Pattern;
 final class VolumeRecords {
 
     private static final Pattern LINE = Pattern.compile("([A-Za-z][A-Za-z_]*(?: group)?):(?:\\s+(\\S|\\S.*\\S))?\\s*");
-    private static final Pattern OTHER = Pattern.compile("recov_id=\\d+\\s*");
+    private static final Pattern IGNORED = Pattern.compile("recov_id=\\d+\\s*");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]+");
     private static final Pattern STATE =
-            Pattern.compile("state=([A-Z]+)\\s+" + "kernel=(ENABLED|DETACHED|DISABLED)(?:\\s.*)?");
+            Pattern.compile("state=([A-Z]+)\\s+kernel=(ENABLED|DETACHED|DISABLED)(?:\\s.*)?");
     private static final Pattern FLAGS = Pattern.compile("(open|closed)(?:\\s.*)?");
     private static final Pattern DRL = Pattern.compile("type=REGION\\s.*\\(enabled\\)");
-    private static final Set<String> READ = Set.of("state", "flags", "logging");
+    private static final Set<String> USED_KEYS = Set.of("state", "flags", "logging");
 
     private final String group;
     private final Printed printed;
     private final List<SharedVolume> volumes = new ArrayList<>();
     private final Set<String> names = new HashSet<>();
-    private final Map<String, String> record = new HashMap<>();
-    private String name = "";
-    private String last = "";
+    private final Map<String, String> attributes = new HashMap<>();
+    private @Nullable String name;
+    private @Nullable String lastKey;
 
     private VolumeRecords(String group, Printed printed) {
         this.group = group;
@@ -51,69 +52,72 @@ final class VolumeRecords {
         String program = "vxprint -g " + group + " -lv";
         VolumeRecords records = new VolumeRecords(group, Printed.ascii(program, lines));
         records.printed.filled().forEach(records::take);
-        records.close();
+        records.endVolume();
         return records.volumes;
     }
 
     private void take(String line) {
         Matcher matcher = LINE.matcher(line);
-        if (!matcher.matches()) {
-            if (!name.isEmpty() && OTHER.matcher(line).matches()) {
-                return;
-            }
-            if (!Character.isWhitespace(line.charAt(0)) || last.isEmpty()) {
-                throw printed.refuse(line, "a line such as 'flags:    closed writecopy'");
-            }
-            record.merge(last, line.strip(), (begun, rest) -> begun + " " + rest);
-            return;
+        if (matcher.matches()) {
+            takeAttribute(line, matcher.group(1), matcher.group(2) == null ? "" : matcher.group(2));
+        } else if (name == null || !IGNORED.matcher(line).matches()) {
+            takeContinuation(line);
         }
-        String key = matcher.group(1);
-        String value = matcher.group(2) == null ? "" : matcher.group(2);
+    }
+
+    private void takeContinuation(String line) {
+        if (!Character.isWhitespace(line.charAt(0)) || lastKey == null) {
+            throw printed.refuse(line, "a line such as 'flags:    closed writecopy'");
+        }
+        attributes.merge(lastKey, line.strip(), (begun, rest) -> begun + " " + rest);
+    }
+
+    private void takeAttribute(String line, String key, String value) {
         switch (key) {
             case "Disk group" -> {
-                if (!value.equals(group) || !name.isEmpty()) {
+                if (!value.equals(group) || name != null) {
                     throw printed.refuse(line, "the group that was asked for, first");
                 }
             }
-            case "Volume" -> open(line, value);
+            case "Volume" -> beginVolume(line, value);
             default -> {
-                if (name.isEmpty() || record.put(key, value) != null && READ.contains(key)) {
+                if (name == null || attributes.put(key, value) != null && USED_KEYS.contains(key)) {
                     throw printed.refuse(line, "'Volume: …' first, and each line once for it");
                 }
-                last = key;
+                lastKey = key;
             }
         }
     }
 
-    private void open(String line, String value) {
-        close();
+    private void beginVolume(String line, String value) {
+        endVolume();
         if (!NAME.matcher(value).matches() || !names.add(value)) {
             throw printed.refuse(line, "the name of a volume, each once");
         }
         name = value;
-        last = "";
-        record.clear();
+        lastKey = null;
+        attributes.clear();
     }
 
-    private void close() {
-        if (name.isEmpty()) {
+    private void endVolume() {
+        if (name == null) {
             return;
         }
-        Matcher state = STATE.matcher(record.getOrDefault("state", ""));
+        Matcher state = STATE.matcher(attributes.getOrDefault("state", ""));
         if (!state.matches()) {
-            throw printed.refuse(said("state"), "'state: state=ACTIVE kernel=ENABLED …'");
+            throw printed.refuse(excerpt("state"), "'state: state=ACTIVE kernel=ENABLED …'");
         }
-        Matcher flags = FLAGS.matcher(record.getOrDefault("flags", ""));
+        Matcher flags = FLAGS.matcher(attributes.getOrDefault("flags", ""));
         if (!flags.matches()) {
-            throw printed.refuse(said("flags"), "'flags: open …' or 'flags: closed …'");
+            throw printed.refuse(excerpt("flags"), "'flags: open …' or 'flags: closed …'");
         }
-        boolean drl = DRL.matcher(record.getOrDefault("logging", "")).matches();
+        boolean drl = DRL.matcher(attributes.getOrDefault("logging", "")).matches();
         volumes.add(new SharedVolume(
                 group, name, flags.group(1).equals("open"), state.group(2), state.group(1), drl ? Log.DRL : Log.NONE));
     }
 
-    private String said(String key) {
-        String value = record.get(key);
+    private String excerpt(String key) {
+        String value = attributes.get(key);
         return "Volume: " + name + (value == null ? " without a line " + key + ":" : " " + key + ": " + value);
     }
 }

@@ -18,34 +18,25 @@ import java.util.stream.Collectors;
  * The members that can confirm a leave or a join, and the reasons why the other nodes cannot.
  *
  * @param fit the members whose view can be trusted, sorted by name
- * @param mute the reason for each other node, as a clause
+ * @param excuses the reason for each other node, as a clause
  */
-record Witnesses(List<Witness> fit, List<String> mute) {
+record Witnesses(List<Witness> fit, List<String> excuses) {
 
     /** The number of members that must agree, unless the cluster has fewer. */
     private static final int NEEDED = 2;
 
-    Witnesses {
-        fit = List.copyOf(fit);
-        mute = List.copyOf(mute);
-    }
-
     static Witnesses of(Map<String, Reading<Member>> nodes) {
         List<Witness> fit = new ArrayList<>();
-        List<String> mute = new ArrayList<>();
+        List<String> excuses = new ArrayList<>();
         new TreeMap<>(nodes).forEach((name, reading) -> {
             if (reading instanceof NotRead<Member> failed) {
-                mute.add(name + " could not be read: " + failed.why());
+                excuses.add(name + " could not be read: " + failed.why());
+            } else {
+                Witness witness = new Witness(name, reading.asOptional().orElseThrow());
+                witness.reasonToDistrust().ifPresentOrElse(excuses::add, () -> fit.add(witness));
             }
-            reading.asOptional().map(member -> new Witness(name, member)).ifPresent(witness -> {
-                Optional<String> unfit = witness.unfit();
-                unfit.ifPresent(mute::add);
-                if (unfit.isEmpty()) {
-                    fit.add(witness);
-                }
-            });
         });
-        return new Witnesses(fit, mute);
+        return new Witnesses(List.copyOf(fit), List.copyOf(excuses));
     }
 
     /** Whether there are enough fit witnesses, given the number of other members. */
@@ -58,14 +49,14 @@ record Witnesses(List<Witness> fit, List<String> mute) {
     }
 
     /** Describes how many of the required witnesses are fit, and why the others are not. */
-    String tooFew(int members) {
+    String shortfall(int members) {
         String heard = "%d of the %d members that are needed can bear it out".formatted(fit.size(), needed(members));
-        return mute.isEmpty() ? heard : heard + ": " + String.join("; ", mute);
+        return excuses.isEmpty() ? heard : heard + ": " + String.join("; ", excuses);
     }
 
     /** Returns the names of the matching witnesses, then the singular or plural verb; empty if none matches. */
-    Optional<String> who(Predicate<Witness> is, String ofOne, String ofMany) {
-        List<String> names = fit.stream().filter(is).map(Witness::name).toList();
+    Optional<String> subjectAndVerb(Predicate<Witness> matches, String ofOne, String ofMany) {
+        List<String> names = fit.stream().filter(matches).map(Witness::name).toList();
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(String.join(", ", names) + " " + Naming.verb(names.size(), ofOne, ofMany));
@@ -97,7 +88,7 @@ record Witnesses(List<Witness> fit, List<String> mute) {
         }
         Map<String, String> members = new TreeMap<>();
         witnesses.forEach(witness -> members.put(
-                witness.name(), witness.hosts(witness.says().membership().members())));
+                witness.name(), witness.hosts(witness.view().membership().members())));
         return new TreeSet<>(members.values()).size() < 2
                 ? Optional.empty()
                 : Optional.of(members.entrySet().stream()

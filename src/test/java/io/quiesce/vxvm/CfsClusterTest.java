@@ -1,12 +1,11 @@
 package io.quiesce.vxvm;
 
+import static io.quiesce.vxvm.Fixtures.assertUnreadable;
 import static io.quiesce.vxvm.Mutations.hasLine;
 import static io.quiesce.vxvm.Mutations.hold;
 import static io.quiesce.vxvm.Samples.lines;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.command.Unreadable;
 import io.quiesce.vxvm.CfsStatus.Entry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -70,9 +69,7 @@ class CfsClusterTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "\n \n", "  NODE         CLUSTER MANAGER STATE            CVM STATE\n"})
     void refusesAnAnswerWithoutANode(String text) {
-        assertThatThrownBy(() -> read(text))
-                .isInstanceOf(Unreadable.class)
-                .hasMessageContaining("a table or blocks with at least one node");
+        assertUnreadable(() -> read(text)).hasMessageContaining("a table or blocks with at least one node");
     }
 
     @ParameterizedTest
@@ -92,9 +89,7 @@ class CfsClusterTest {
     void refusesARowThatIsNotWholeOrNotKnown(String row) {
         String text = Samples.CFS_TABLE.substring(0, Samples.CFS_TABLE.indexOf("serverD")) + row + "\n";
 
-        assertThatThrownBy(() -> read(text))
-                .isInstanceOf(Unreadable.class)
-                .hasMessageStartingWith("cfscluster status printed '" + row + "'");
+        assertUnreadable(() -> read(text)).hasMessageStartingWith("cfscluster status printed '" + row + "'");
     }
 
     @ParameterizedTest
@@ -116,13 +111,12 @@ class CfsClusterTest {
         String text =
                 Samples.CFS_BLOCKS.substring(0, Samples.CFS_BLOCKS.indexOf("  Node             :  serverD")) + block;
 
-        assertThatThrownBy(() -> read(text)).isInstanceOf(Unreadable.class).hasMessageStartingWith("cfscluster status");
+        assertUnreadable(() -> read(text)).hasMessageStartingWith("cfscluster status");
     }
 
     @Test
     void refusesMountsOfNobody() {
-        assertThatThrownBy(() -> read("/data oravol mysharedg MOUNTED\n" + Samples.CFS_BLOCKS))
-                .isInstanceOf(Unreadable.class)
+        assertUnreadable(() -> read("/data oravol mysharedg MOUNTED\n" + Samples.CFS_BLOCKS))
                 .hasMessageContaining("/data oravol mysharedg MOUNTED");
     }
 

@@ -1,12 +1,12 @@
 package io.quiesce.vxvm;
 
+import static io.quiesce.vxvm.Fixtures.assertUnreadable;
 import static io.quiesce.vxvm.Samples.answered;
 import static io.quiesce.vxvm.Samples.ended;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.command.Unreadable;
 import io.quiesce.vxvm.Mode.Role;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterModeTest {
 
-    private static final Mode KNOWS_NOTHING = new Mode(false, Role.OUT, "", "");
+    private static final Mode KNOWS_NOTHING = new Mode(false, Role.OUT, Optional.empty(), Optional.empty());
 
     @ParameterizedTest
     @CsvSource({
@@ -28,17 +28,18 @@ class ClusterModeTest {
     })
     void readsTheWordsOfAllVersions(String word, Role role) {
         assertThat(ClusterMode.read(answered("mode: enabled: cluster active - " + word + "\nmaster: mozart\n")))
-                .isEqualTo(new Mode(true, role, "mozart", ""));
+                .isEqualTo(new Mode(true, role, Optional.of("mozart"), Optional.empty()));
     }
 
     @Test
     void readsWhatIsGoingOn() {
         assertThat(ClusterMode.read(answered(Samples.MODE_JOINING)))
-                .isEqualTo(new Mode(true, Role.NOT_SET, "mozart", "joining"));
+                .isEqualTo(new Mode(true, Role.NOT_SET, Optional.of("mozart"), Optional.of("joining")));
         assertThat(ClusterMode.read(answered("mode: enabled: cluster active - PRIMARY\nprimary: mozart\n"))
                         .master())
-                .isEqualTo("mozart");
-        assertThat(ClusterMode.read(answered(Samples.MODE_OUT))).isEqualTo(new Mode(true, Role.OUT, "", ""));
+                .hasValue("mozart");
+        assertThat(ClusterMode.read(answered(Samples.MODE_OUT)))
+                .isEqualTo(new Mode(true, Role.OUT, Optional.empty(), Optional.empty()));
     }
 
     @ParameterizedTest
@@ -49,14 +50,12 @@ class ClusterModeTest {
 
     @Test
     void refusesHalfAnAnswer() {
-        assertThatThrownBy(() -> ClusterMode.read(answered("mode: enabled"))).isInstanceOf(Unreadable.class);
-        assertThatThrownBy(() -> ClusterMode.read(answered("mode: enabled: cluster active")))
-                .isInstanceOf(Unreadable.class);
-        assertThatThrownBy(() -> ClusterMode.read(answered("mode: enabled: cluster active - MASTER")))
-                .isInstanceOf(Unreadable.class)
+        assertUnreadable(() -> ClusterMode.read(answered("mode: enabled")));
+        assertUnreadable(() -> ClusterMode.read(answered("mode: enabled: cluster active")));
+        assertUnreadable(() -> ClusterMode.read(answered("mode: enabled: cluster active - MASTER")))
                 .hasMessageContaining("master: …");
-        assertThatThrownBy(() -> ClusterMode.read(ended(1, ""))).isInstanceOf(Unreadable.class);
-        assertThatThrownBy(() -> ClusterMode.read(ended(1, Samples.MODE_OUT))).isInstanceOf(Unreadable.class);
+        assertUnreadable(() -> ClusterMode.read(ended(1, "")));
+        assertUnreadable(() -> ClusterMode.read(ended(1, Samples.MODE_OUT)));
     }
 
     @Test
@@ -66,7 +65,6 @@ class ClusterModeTest {
         assertThat(ClusterMode.protocol(answered(""))).isEmpty();
         assertThat(ClusterMode.protocol(ended(1, "usage: vxdctl …".replace('…', '.'))))
                 .isEmpty();
-        assertThatThrownBy(() -> ClusterMode.protocol(answered("Cluster running at protocol")))
-                .isInstanceOf(Unreadable.class);
+        assertUnreadable(() -> ClusterMode.protocol(answered("Cluster running at protocol")));
     }
 }

@@ -1,10 +1,9 @@
 package io.quiesce.vxvm;
 
+import static io.quiesce.vxvm.Fixtures.assertUnreadable;
 import static io.quiesce.vxvm.Samples.lines;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.command.Unreadable;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -39,9 +38,7 @@ class ClusterTablesTest {
     void refusesHalfARowAndAnOldName(String row) {
         String text = Samples.NIDMAP.substring(0, Samples.NIDMAP.indexOf("serverB")) + row + "\n";
 
-        assertThatThrownBy(() -> IdMap.read(lines(text)))
-                .isInstanceOf(Unreadable.class)
-                .hasMessageContaining(row);
+        assertUnreadable(() -> IdMap.read(lines(text))).hasMessageContaining(row);
     }
 
     @Test
@@ -82,9 +79,7 @@ class ClusterTablesTest {
                 "VxVM vxdg ERROR V-5-1-684 IPC failure: Configuration daemon is not accessible"
             })
     void refusesAnUnknownDiskGroup(String row) {
-        assertThatThrownBy(() -> GroupList.read(List.of(row)))
-                .isInstanceOf(Unreadable.class)
-                .hasMessageContaining(row);
+        assertUnreadable(() -> GroupList.read(List.of(row))).hasMessageContaining(row);
     }
 
     @Test
@@ -109,8 +104,7 @@ class ClusterTablesTest {
                 "GAB gabconfig ERROR V-15-2-25022 unknown error"
             })
     void refusesAPortThatIsNotInItsPlace(String row) {
-        assertThatThrownBy(() -> PortTable.read(List.of("GAB Port Memberships", row)))
-                .isInstanceOf(Unreadable.class)
+        assertUnreadable(() -> PortTable.read(List.of("GAB Port Memberships", row)))
                 .hasMessageContaining(row);
     }
 
@@ -119,9 +113,8 @@ class ClusterTablesTest {
         assertThat(FencingState.isUnsettled(lines(Samples.FENCING))).isFalse();
         assertThat(FencingState.isUnsettled(lines(Samples.FENCING.replaceFirst("\\(running\\)", "(joining)"))))
                 .isTrue();
-        assertThatThrownBy(() -> FencingState.isUnsettled(
-                        lines(Samples.FENCING.replace("        node   1 in state  8 (running)\n", ""))))
-                .isInstanceOf(Unreadable.class);
+        assertUnreadable(() -> FencingState.isUnsettled(
+                lines(Samples.FENCING.replace("        node   1 in state  8 (running)\n", ""))));
     }
 
     @Test
@@ -131,7 +124,6 @@ class ClusterTablesTest {
                 .containsEntry("serverB", "LEAVING");
         assertThat(SystemSummary.read(lines(Samples.SUMMARY.replace("LEAVING", "NEW_STATE"))))
                 .containsEntry("serverB", "NEW_STATE");
-        assertThatThrownBy(() -> SystemSummary.read(lines(Samples.SUMMARY.replace("-- SYSTEM STATE", ""))))
-                .isInstanceOf(Unreadable.class);
+        assertUnreadable(() -> SystemSummary.read(lines(Samples.SUMMARY.replace("-- SYSTEM STATE", ""))));
     }
 }

@@ -1,8 +1,11 @@
 package io.quiesce.vxvm;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Reading;
+import io.quiesce.command.Unreadable;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
@@ -23,11 +26,17 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.assertj.core.api.AbstractThrowableAssert;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /** Whole clusters that a test changes in one place. */
 final class Fixtures {
 
     private Fixtures() {}
+
+    static AbstractThrowableAssert<?, ?> assertUnreadable(ThrowingCallable parsing) {
+        return assertThatThrownBy(parsing).isInstanceOf(Unreadable.class);
+    }
 
     static <T> Reading<T> read(T value) {
         return new Reading.Read<>(value);
@@ -152,11 +161,11 @@ final class Fixtures {
         }
 
         void says(Mode.Role role) {
-            mode = new Mode(true, role, mode.master(), "");
+            mode = new Mode(true, role, mode.master(), Optional.empty());
         }
 
         void configdIsDisabled() {
-            mode = new Mode(false, Mode.Role.OUT, "", "");
+            mode = new Mode(false, Mode.Role.OUT, Optional.empty(), Optional.empty());
             groups = List.of();
             volumes = List.of();
         }
@@ -170,7 +179,7 @@ final class Fixtures {
             members = Set.of();
             sequence = "";
             ids.clear();
-            mode = new Mode(true, Mode.Role.OUT, "", "");
+            mode = new Mode(true, Mode.Role.OUT, Optional.empty(), Optional.empty());
             groups = List.of(new DiskGroup("rootdg", true, false));
             volumes = List.of();
             Set.of("u", "v", "w").forEach(ports::remove);
@@ -208,7 +217,8 @@ final class Fixtures {
                 NodeBuilder node = new NodeBuilder("vx" + (i + 1));
                 node.id = OptionalInt.of(i);
                 node.members = ids;
-                node.mode = new Mode(true, i == 0 ? Mode.Role.MASTER : Mode.Role.SLAVE, host("vx1"), "");
+                node.mode = new Mode(
+                        true, i == 0 ? Mode.Role.MASTER : Mode.Role.SLAVE, Optional.of(host("vx1")), Optional.empty());
                 for (int j = 0; j < size; j++) {
                     String host = host("vx" + (j + 1));
                     node.ids.put(host, new NodeIds.Entry(host, j, j + 1, j == 0 ? "Joined: Master" : "Joined: Slave"));

@@ -1,10 +1,9 @@
 package io.quiesce.vxvm;
 
+import static io.quiesce.vxvm.Fixtures.assertUnreadable;
 import static io.quiesce.vxvm.Samples.lines;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.command.Unreadable;
 import io.quiesce.vxvm.HostUses.Export;
 import io.quiesce.vxvm.HostUses.Loop;
 import java.util.List;
@@ -35,10 +34,16 @@ class HostUsesTest {
         assertThat(table.rows().get(3).point()).isEqualTo("/data/monday 100%");
         assertThat(table.rows().get(3).checkpoint()).isEqualTo("monday");
         assertThat(table.rows()).filteredOn(MountTable.Row::isVolume).hasSize(3);
-        assertThat(table.above("/data/monday 100%/x").orElseThrow().checkpoint())
+    }
+
+    @Test
+    void findsTheMountOfAPathByWholeFolderNames() {
+        MountTable table = MountTable.read(lines(Samples.MOUNTS));
+
+        assertThat(table.mountOf("/data/monday 100%/x").orElseThrow().checkpoint())
                 .isEqualTo("monday");
-        assertThat(table.above("/data/mondays").orElseThrow().point()).isEqualTo("/data");
-        assertThat(table.above("/database").orElseThrow().point()).isEqualTo("/");
+        assertThat(table.mountOf("/data/mondays").orElseThrow().point()).isEqualTo("/data");
+        assertThat(table.mountOf("/database").orElseThrow().point()).isEqualTo("/");
     }
 
     @ParameterizedTest
@@ -70,14 +75,12 @@ class HostUsesTest {
                 "cat: /proc/mounts: Input/output error"
             })
     void refusesAnUnknownMount(String row) {
-        assertThatThrownBy(() -> MountTable.read(List.of(row)))
-                .isInstanceOf(Unreadable.class)
-                .hasMessageContaining(row);
+        assertUnreadable(() -> MountTable.read(List.of(row))).hasMessageContaining(row);
     }
 
     @Test
     void noMountAtAllIsUnreadable() {
-        assertThatThrownBy(() -> MountTable.read(List.of())).isInstanceOf(Unreadable.class);
+        assertUnreadable(() -> MountTable.read(List.of()));
     }
 
     @Test
@@ -89,7 +92,7 @@ class HostUsesTest {
                 .containsExactly(new Loop("/dev/loop0", "/home/image.iso"), new Loop("/dev/loop1", "/data/image.img"));
         assertThat(HostUses.loops(List.of("/dev/loop2: [0045]:7 (/data/gone (deleted))")))
                 .containsExactly(new Loop("/dev/loop2", "/data/gone"));
-        assertThatThrownBy(() -> HostUses.swaps(List.of())).isInstanceOf(Unreadable.class);
+        assertUnreadable(() -> HostUses.swaps(List.of()));
     }
 
     @Test
@@ -114,6 +117,6 @@ class HostUsesTest {
                 "lsof: illegal option character: F"
             })
     void refusesHalfAProcess(String text) {
-        assertThatThrownBy(() -> OpenFiles.read(lines(text))).isInstanceOf(Unreadable.class);
+        assertUnreadable(() -> OpenFiles.read(lines(text)));
     }
 }

@@ -17,18 +17,13 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class JoinFindingsTest {
+class JoinFindingsTest extends VxvmFindingAssertions {
 
     private Cvm cvm = Cvm.ofFour().left("vx2");
 
-    private List<Finding> findings() {
+    @Override
+    List<Finding> findings() {
         return JoinFindings.of(cvm.cluster(), "vx2", cvm.all(), false);
-    }
-
-    private List<Finding> graver() {
-        return findings().stream()
-                .filter(finding -> finding.severity() != Severity.INFORMS)
-                .toList();
     }
 
     @Test
@@ -86,11 +81,9 @@ class JoinFindingsTest {
     void blocksUnderServiceguard() {
         cvm.bare().nodes.values().forEach(node -> node.actor = Actor.SERVICEGUARD);
 
-        assertThat(graver())
-                .containsExactly(
-                        blocks(
-                                "vx2",
-                                "Serviceguard controls CVM here: it starts the node itself, and nobody may act behind its back."));
+        assertOnlyBlocks(
+                "vx2",
+                "Serviceguard controls CVM here: it starts the node itself, and nobody may act behind its back.");
     }
 
     @Test
@@ -98,19 +91,17 @@ class JoinFindingsTest {
         cvm.node("vx2").actor = Actor.NONE;
         cvm.node("vx2").vcsAnswers = false;
 
-        assertThat(graver())
-                .containsExactly(blocks(
-                        "vx2",
-                        "No cluster monitor is seen here, but one is on the members: it is not clear who may let the"
-                                + " node join."));
+        assertOnlyBlocks(
+                "vx2",
+                "No cluster monitor is seen here, but one is on the members: it is not clear who may let the"
+                        + " node join.");
     }
 
     @Test
     void blocksWhenTheNodeCannotBeSeen() {
         cvm.silent.add("vx2");
 
-        assertThat(graver())
-                .containsExactly(blocks("vx2", "The node could not be looked at: nothing was sent: no route."));
+        assertOnlyBlocks("vx2", "The node could not be looked at: nothing was sent: no route.");
     }
 
     @Test
@@ -123,39 +114,37 @@ class JoinFindingsTest {
     void blocksWhenItIsAMemberAlready() {
         cvm = Cvm.ofFour();
 
-        assertThat(graver()).containsExactly(blocks("vx2", "The node is a member already."));
+        assertOnlyBlocks("vx2", "The node is a member already.");
     }
 
     @Test
     void blocksWhileItIsJoiningAlready() {
         cvm.node("vx2").state = State.JOINING;
 
-        assertThat(graver()).containsExactly(blocks("vx2", "The node is joining just now."));
+        assertOnlyBlocks("vx2", "The node is joining just now.");
     }
 
     @Test
     void blocksWhenItsVxconfigdIsDisabled() {
         cvm.node("vx2").configdIsDisabled();
 
-        assertThat(graver())
-                .containsExactly(
-                        blocks(
-                                "vx2",
-                                "vxconfigd is disabled here: what it would say of disk groups, volumes and tasks cannot be seen."));
+        assertOnlyBlocks(
+                "vx2",
+                "vxconfigd is disabled here: what it would say of disk groups, volumes and tasks cannot be seen.");
     }
 
     @Test
     void blocksWhileANodeIsFencedOut() {
         cvm.node("vx2").fencing = true;
 
-        assertThat(graver()).containsExactly(blocks("vx", "The cluster is not quiet: a node is being fenced out."));
+        assertOnlyBlocks("vx", "The cluster is not quiet: a node is being fenced out.");
     }
 
     @Test
     void blocksWhileAnotherReconfigurationIsUnderWay() {
         cvm.node("vx1").joiners = Set.of(3);
 
-        assertThat(graver()).containsExactly(blocks("vx", "The cluster is not quiet: vx4.lab is joining."));
+        assertOnlyBlocks("vx", "The cluster is not quiet: vx4.lab is joining.");
     }
 
     @Test
@@ -174,29 +163,24 @@ class JoinFindingsTest {
         cvm = Cvm.ofFour();
         cvm.node("vx2").isOut("recovery in progress");
 
-        assertThat(graver())
-                .containsExactly(
-                        blocks("vx2", "The node says that it is out of the cluster; vx1 counts it as a member."));
+        assertOnlyBlocks("vx2", "The node says that it is out of the cluster; vx1 counts it as a member.");
     }
 
     @Test
     void blocksWhenCfsclusterSaysThatCvmRunsOnItAlready() {
         cvm.node("vx1").cvmByCfs.put("vx2", true);
 
-        assertThat(graver())
-                .containsExactly(blocks(
-                        "vx2", "vx1 does not count the node as a member; cfscluster there says that CVM runs on it."));
+        assertOnlyBlocks("vx2", "vx1 does not count the node as a member; cfscluster there says that CVM runs on it.");
     }
 
     @Test
     void blocksWhenThereIsNobodyToJoin() {
         cvm.left("vx1").left("vx3").left("vx4");
 
-        assertThat(graver())
-                .containsExactly(blocks(
-                        "vx",
-                        "No member was seen: the node would start a cluster of its own, beside one that nobody sees"
-                                + " perhaps."));
+        assertOnlyBlocks(
+                "vx",
+                "No member was seen: the node would start a cluster of its own, beside one that nobody sees"
+                        + " perhaps.");
     }
 
     @Test

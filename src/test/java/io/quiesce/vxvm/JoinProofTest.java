@@ -11,6 +11,7 @@ import io.quiesce.vxvm.JoinProof.Verdict.Unknown;
 import io.quiesce.vxvm.JoinProof.Verdict.Waiting;
 import io.quiesce.vxvm.Membership.State;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,7 +127,7 @@ class JoinProofTest {
         cvm.node("vx2").state = State.JOINING;
         assertThat(verdict()).isEqualTo(new Waiting("the node is joining"));
 
-        cvm.node("vx2").mode = new Mode(true, Mode.Role.SLAVE, host("vx1"), "master update");
+        cvm.node("vx2").mode = new Mode(true, Mode.Role.SLAVE, Optional.of(host("vx1")), Optional.of("master update"));
         assertThat(verdict()).isEqualTo(new Waiting("the node is joining (master update)"));
     }
 

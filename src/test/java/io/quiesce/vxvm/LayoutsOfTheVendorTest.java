@@ -9,6 +9,7 @@ import io.quiesce.vxvm.Mode.Role;
 import io.quiesce.vxvm.SharedVolume.Log;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,14 +101,14 @@ class LayoutsOfTheVendorTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "cluster active - MASTER~master: amber | MASTER | amber | ''",
-                "cluster active - MASTER~~master:amber | MASTER | amber | ''",
+                "cluster active - MASTER~master: amber | MASTER | amber |",
+                "cluster active - MASTER~~master:amber | MASTER | amber |",
                 "cluster active - role not set~master: amber~state: joining~reconfig: master update | NOT_SET | amber | joining",
-                "cluster inactive | OUT | '' | ''"
+                "cluster inactive | OUT | |"
             })
     void clusterModeOfVxdctl(String said, Role role, String master, String state) {
         assertThat(ClusterMode.read(answered("mode: enabled: " + said.replace('~', '\n'))))
-                .isEqualTo(new Mode(true, role, master, state));
+                .isEqualTo(new Mode(true, role, Optional.ofNullable(master), Optional.ofNullable(state)));
     }
 
     @ParameterizedTest

@@ -97,7 +97,7 @@ class LeavePlanTest {
     }
 
     @Test
-    void haltsAGroupOfProgramsAndMountsBeforeTheDrainThatWouldWaitForIt() {
+    void haltsAGroupOfProgramsAndMountsBeforeTheDrain() {
         cvm.group("mix_sg").types("CFSMount", "Application").points("/mix");
 
         assertThat(cvm.plan().moves())
@@ -160,7 +160,7 @@ class LeavePlanTest {
     }
 
     @Test
-    void unmountsByHandWhatNoGroupMountsCheckpointsFirstAndInnerOnesBeforeOuterOnes() {
+    void unmountsCheckpointsThenInnerThenOuterMountsByHand() {
         ClusterMount checkpoint = new ClusterMount("dg1/vol2", "/z/check", "monday", false, "", "", "");
         cvm.mounts.add(mounted("dg1/vol2", "/b"));
         cvm.mounts.add(mounted("dg1/vol3", "/a"));

@@ -417,7 +417,7 @@ class LeaveProofTest {
                 cvm -> cvm.node("vx2").state = State.MEMBER,
                 cvm -> cvm.node("vx2").reason = "user initiated abort",
                 cvm -> cvm.node("vx2").groups = List.of(new DiskGroup("dg1", true, true)),
-                cvm -> cvm.node("vx2").mode = new Mode(false, Mode.Role.OUT, "", ""),
+                cvm -> cvm.node("vx2").mode = new Mode(false, Mode.Role.OUT, Optional.empty(), Optional.empty()),
                 cvm -> cvm.node("vx2").ports.put("w", Set.of(LLT_OF_VX2)),
                 cvm -> cvm.node("vx1").leavers = Set.of(1),
                 cvm -> cvm.node("vx1").joiners = Set.of(1),
@@ -432,7 +432,8 @@ class LeaveProofTest {
                 },
                 cvm -> cvm.node("vx1").volumes = List.of(ill("dg1/vol1", "REPLAY")),
                 cvm -> cvm.node("vx1").tasks = List.of(resync(0, "vol1")),
-                cvm -> cvm.node("vx1").mode = new Mode(true, Mode.Role.MASTER, host("vx1"), "joining"));
+                cvm -> cvm.node("vx1").mode =
+                        new Mode(true, Mode.Role.MASTER, Optional.of(host("vx1")), Optional.of("joining")));
     }
 
     @ParameterizedTest
@@ -450,7 +451,7 @@ class LeaveProofTest {
     class Waits {
 
         private String why() {
-            return LeaveProof.waitsFor(plan, cvm.look("vx2"), cvm.opened(), cvm.others());
+            return LeaveWait.explanation(plan, cvm.look("vx2"), cvm.opened(), cvm.others());
         }
 
         @Test

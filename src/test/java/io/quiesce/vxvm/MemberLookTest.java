@@ -1,7 +1,7 @@
 package io.quiesce.vxvm;
 
+import static io.quiesce.vxvm.Fixtures.assertUnreadable;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.command.Command;
 import io.quiesce.command.Reading;
@@ -9,13 +9,13 @@ import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Sections;
 import io.quiesce.command.Target;
-import io.quiesce.command.Unreadable;
 import io.quiesce.vxvm.Membership.State;
 import io.quiesce.vxvm.Mode.Role;
 import io.quiesce.vxvm.Vcs.Trouble;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -82,7 +82,7 @@ class MemberLookTest {
         assertThat(member.membership().isMember()).isTrue();
         assertThat(member.membership().members()).containsExactlyInAnyOrder(0, 1, 2, 3);
         assertThat(member.ids().of("serverA")).map(NodeIds.Entry::state).contains("Joined: Master");
-        assertThat(member.mode()).isEqualTo(new Mode(true, Role.SLAVE, "mozart", ""));
+        assertThat(member.mode()).isEqualTo(new Mode(true, Role.SLAVE, Optional.of("mozart"), Optional.empty()));
         assertThat(member.protocol()).hasValue(60);
         assertThat(member.fencing()).isFalse();
         assertThat(member.ports().members())
@@ -107,7 +107,7 @@ class MemberLookTest {
     }
 
     @Test
-    void readsVcs() {
+    void readsTheSystemsOfVcsAndItsGroupOfCvm() {
         Vcs vcs = read().vcs().orElseThrow();
 
         assertThat(vcs.systems()).containsOnly(Map.entry("serverA", "RUNNING"), Map.entry("serverB", "LEAVING"));
@@ -121,13 +121,24 @@ class MemberLookTest {
                         Set.of("CVMCluster"),
                         Set.of(),
                         Set.of()));
-        ServiceGroup ora = vcs.group("ora_sg").orElseThrow();
+    }
+
+    @Test
+    void readsAFailoverGroup() {
+        ServiceGroup ora = read().vcs().orElseThrow().group("ora_sg").orElseThrow();
+
         assertThat(ora.frozen()).isTrue();
         assertThat(ora.parallel()).isFalse();
         assertThat(ora.systems()).containsExactly("serverB", "serverA");
         assertThat(ora.states().get("serverA")).containsExactlyInAnyOrder("ONLINE", "STOPPING");
         assertThat(ora.mountPoints()).containsExactly("/data");
         assertThat(ora.requires()).containsExactly("cvm");
+    }
+
+    @Test
+    void readsWhatInVcsMayDisturbALeave() {
+        Vcs vcs = read().vcs().orElseThrow();
+
         assertThat(vcs.troubles())
                 .containsExactlyInAnyOrder(
                         new Trouble("cvm_clus", "serverA", "UNABLE_TO_OFFLINE"),
@@ -196,17 +207,16 @@ class MemberLookTest {
     @Test
     void everyJoinedNodeIsShownByCfscluster() {
         node.part("cfs", Samples.CFS_BLOCKS.substring(0, Samples.CFS_BLOCKS.indexOf("  Node             :  serverD")));
-        assertThatThrownBy(this::look)
-                .isInstanceOf(Unreadable.class)
+        assertUnreadable(this::look)
                 .hasMessageContaining("cfscluster status printed", "Node             :  serverA")
                 .hasMessageContaining("expected the nodes [serverA, serverB, serverC, serverD]");
 
         node.part("cfs", Samples.CFS_TABLE.substring(0, Samples.CFS_TABLE.indexOf("serverD")));
-        assertThatThrownBy(this::look).isInstanceOf(Unreadable.class);
+        assertUnreadable(this::look);
     }
 
     @Test
-    void everySystemOnWhichTheGroupOfCvmMayRunIsShownByCfsclusterIfVcsRunsThere() {
+    void cfsclusterMustShowEverySystemOfCvmOnWhichVcsRuns() {
         noGroup()
                 .part("nodestate", Samples.NODESTATE_OUT)
                 .part("nidmap", 1, Samples.NIDMAP_OUT)
@@ -217,9 +227,7 @@ class MemberLookTest {
         assertThat(read().cfs().orElseThrow().showsCvmOn("serverB")).isTrue();
 
         node.part("cfs", one);
-        assertThatThrownBy(this::look)
-                .isInstanceOf(Unreadable.class)
-                .hasMessageContaining("expected the nodes [serverA, serverB]");
+        assertUnreadable(this::look).hasMessageContaining("expected the nodes [serverA, serverB]");
 
         node.part("summary", Samples.SUMMARY.replace("LEAVING", "FAULTED"));
         assertThat(read().cfs().orElseThrow().entries()).hasSize(1);
@@ -229,14 +237,14 @@ class MemberLookTest {
     void aNodeThatNobodyKnowsIsDamage() {
         node.part("cfs", Samples.CFS_TABLE + "serverE        running                        running\n");
 
-        assertThatThrownBy(this::look).isInstanceOf(Unreadable.class).hasMessageContaining("and none but");
+        assertUnreadable(this::look).hasMessageContaining("and none but");
     }
 
     @Test
     void whereVcsDoesNotAnswerNoAnswerOfCfsclusterIsExpected() {
         node.part("summary", 1, "VCS ERROR V-16-1-10600 Cannot connect to VCS engine");
 
-        assertThatThrownBy(this::look).isInstanceOf(Unreadable.class).hasMessageContaining("cfscluster status");
+        assertUnreadable(this::look).hasMessageContaining("cfscluster status");
     }
 
     @Test
@@ -304,7 +312,7 @@ class MemberLookTest {
 
         Member member = read();
 
-        assertThat(member.mode()).isEqualTo(new Mode(false, Role.OUT, "", ""));
+        assertThat(member.mode()).isEqualTo(new Mode(false, Role.OUT, Optional.empty(), Optional.empty()));
         assertThat(member.membership().isMember()).isTrue();
         assertThat(member.groups()).isEmpty();
         assertThat(member.isMaster()).isFalse();
@@ -354,7 +362,7 @@ class MemberLookTest {
     void everyMemberHasAName() {
         node.part("nidmap", Samples.NIDMAP.substring(0, Samples.NIDMAP.indexOf("serverD")));
 
-        assertThatThrownBy(this::look).isInstanceOf(Unreadable.class).hasMessageContaining("the members [0, 1, 2, 3]");
+        assertUnreadable(this::look).hasMessageContaining("the members [0, 1, 2, 3]");
     }
 
     @Test
@@ -385,7 +393,7 @@ class MemberLookTest {
                 .part("nodestate", Samples.NODESTATE.substring(0, Samples.NODESTATE.indexOf("leavers[1]")))
                 .runner();
 
-        assertThatThrownBy(() -> new MemberLook(cut).membership(N1)).isInstanceOf(Unreadable.class);
+        assertUnreadable(() -> new MemberLook(cut).membership(N1));
     }
 
     @Test

@@ -1,10 +1,9 @@
 package io.quiesce.vxvm;
 
+import static io.quiesce.vxvm.Fixtures.assertUnreadable;
 import static io.quiesce.vxvm.Samples.lines;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.command.Unreadable;
 import io.quiesce.vxvm.Membership.State;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,24 +96,19 @@ class NodeStateTest {
                 "state: out of cluster\nVxVM vxclustadm ERROR V-5-1-1 no\n"
             })
     void refusesWhatIsNotWhole(String text) {
-        assertThatThrownBy(() -> read(text)).isInstanceOf(Unreadable.class).hasMessageContaining("nodestate");
+        assertUnreadable(() -> read(text)).hasMessageContaining("nodestate");
     }
 
     @Test
     void refusesWhatContradictsItself() {
-        assertThatThrownBy(() -> read(Samples.NODESTATE_OLD.replace("cluster member", "out of cluster")))
-                .isInstanceOf(Unreadable.class)
+        assertUnreadable(() -> read(Samples.NODESTATE_OLD.replace("cluster member", "out of cluster")))
                 .hasMessageContaining("out of the cluster");
-        assertThatThrownBy(() -> read(Samples.NODESTATE_OLD.replace("members=0xf", "members=0xe")))
-                .isInstanceOf(Unreadable.class)
+        assertUnreadable(() -> read(Samples.NODESTATE_OLD.replace("members=0xf", "members=0xe")))
                 .hasMessageContaining("the node itself");
-        assertThatThrownBy(() -> read(Samples.NODESTATE + "members=0xf\n"))
-                .isInstanceOf(Unreadable.class)
+        assertUnreadable(() -> read(Samples.NODESTATE + "members=0xf\n"))
                 .hasMessageContaining("with or without an index");
-        assertThatThrownBy(() -> read(Samples.NODESTATE.replace("leavers[0]=0x0\n", "")))
-                .isInstanceOf(Unreadable.class)
+        assertUnreadable(() -> read(Samples.NODESTATE.replace("leavers[0]=0x0\n", "")))
                 .hasMessageContaining("leavers[0]");
-        assertThatThrownBy(() -> read(Samples.NODESTATE.replace("members[0]=0xf", "members[0]=0x1ffffffff")))
-                .isInstanceOf(Unreadable.class);
+        assertUnreadable(() -> read(Samples.NODESTATE.replace("members[0]=0xf", "members[0]=0x1ffffffff")));
     }
 }

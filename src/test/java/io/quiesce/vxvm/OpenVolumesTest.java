@@ -1,7 +1,7 @@
 package io.quiesce.vxvm;
 
+import static io.quiesce.vxvm.Fixtures.assertUnreadable;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Reason;
@@ -9,7 +9,6 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
-import io.quiesce.command.Unreadable;
 import io.quiesce.vxvm.Holder.Kind;
 import java.util.List;
 import java.util.Map;
@@ -311,32 +310,28 @@ class OpenVolumesTest {
     void aGroupThatTheShellPassedOverIsUnreadable() {
         node.part("dgs", Samples.GROUPS);
 
-        assertThatThrownBy(this::look)
-                .isInstanceOf(Unreadable.class)
-                .hasMessageContaining("the shared disk groups [mysharedg, oldshared]");
+        assertUnreadable(this::look).hasMessageContaining("the shared disk groups [mysharedg, oldshared]");
     }
 
     @Test
     void aVolumeWithoutItsFlagsIsUnreadable() {
         node.part("volumes", Samples.VOLUMES.replace("flags:    open writecopy writeback\n", ""));
 
-        assertThatThrownBy(this::look)
-                .isInstanceOf(Unreadable.class)
-                .hasMessageContaining("oravol without a line flags:");
+        assertUnreadable(this::look).hasMessageContaining("oravol without a line flags:");
     }
 
     @Test
     void aVolumeThatIsInOneListOnlyIsUnreadable() {
         node.part("volumes", Samples.VOLUMES.substring(0, Samples.VOLUMES.indexOf("Volume:   oravol")));
 
-        assertThatThrownBy(this::look).isInstanceOf(Unreadable.class).hasMessageContaining("volumes [oravol]");
+        assertUnreadable(this::look).hasMessageContaining("volumes [oravol]");
     }
 
     @Test
     void aMountOfAGroupThatIsNotListedIsUnreadable() {
         node.part("mounts", Samples.MOUNTS + "/dev/vx/dsk/otherdg/vol1 /x vxfs rw,cluster 0 0\n");
 
-        assertThatThrownBy(this::look).isInstanceOf(Unreadable.class).hasMessageContaining("otherdg/vol1");
+        assertUnreadable(this::look).hasMessageContaining("otherdg/vol1");
     }
 
     @Test

@@ -19,7 +19,7 @@ class RecoveredBlocksTest {
     }
 
     @Test
-    void nothingIsSaidOfAGroupThatWasNotCountedBeforeOrWhoseCounterWasReset() {
+    void ignoresAGroupWithoutAComparableEarlierCount() {
         assertThat(grown(Map.of("dg1", 512L), Map.of("dg1", 8L, "dg2", 512L))).isEmpty();
         assertThat(grown(Map.of(), Map.of("dg1", 8L))).isEmpty();
     }

@@ -1,10 +1,9 @@
 package io.quiesce.vxvm;
 
+import static io.quiesce.vxvm.Fixtures.assertUnreadable;
 import static io.quiesce.vxvm.Samples.lines;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.command.Unreadable;
 import io.quiesce.plan.Finding;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +63,7 @@ class VcsAnswersTest {
     void refusesHalfAFlag(String value) {
         states = states.replace("|ONLINE|STOPPING|", value);
 
-        assertThatThrownBy(this::read).isInstanceOf(Unreadable.class).hasMessageContaining(value);
+        assertUnreadable(this::read).hasMessageContaining(value);
     }
 
     @Test
@@ -121,7 +120,7 @@ class VcsAnswersTest {
         groups = groups.replace(row, "");
         resources = resources.replace(row, "");
 
-        assertThatThrownBy(this::read).isInstanceOf(Unreadable.class);
+        assertUnreadable(this::read);
     }
 
     @Test
@@ -130,17 +129,16 @@ class VcsAnswersTest {
         assertThat(read().group("ora_sg").orElseThrow().requires()).isEmpty();
 
         dependencies = "#Parent Child Relationship\nora_sg other online global soft\n";
-        assertThatThrownBy(this::read).isInstanceOf(Unreadable.class).hasMessageContaining("other");
+        assertUnreadable(this::read).hasMessageContaining("other");
 
         dependencies = "VCS ERROR V-16-1-10600 Cannot connect to VCS engine";
-        assertThatThrownBy(this::read).isInstanceOf(Unreadable.class);
+        assertUnreadable(this::read);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Enable", "Disable", "DisableClusStop", "PromptClusStop", "PromptLocal", "PromptAlways"})
     void knowsTheWordsOfEngineShutdown(String word) {
         assertThat(VcsAnswers.engineShutdown(List.of(word))).isEqualTo(word);
-        assertThatThrownBy(() -> VcsAnswers.engineShutdown(List.of("VCS ERROR")))
-                .isInstanceOf(Unreadable.class);
+        assertUnreadable(() -> VcsAnswers.engineShutdown(List.of("VCS ERROR")));
     }
 }

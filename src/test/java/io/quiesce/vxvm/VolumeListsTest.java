@@ -1,10 +1,9 @@
 package io.quiesce.vxvm;
 
+import static io.quiesce.vxvm.Fixtures.assertUnreadable;
 import static io.quiesce.vxvm.Samples.lines;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.command.Unreadable;
 import io.quiesce.vxvm.SharedVolume.Log;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +49,7 @@ class VolumeListsTest {
                 "VxVM vxprint ERROR V-5-1-684 IPC failure"
             })
     void refusesALineThatDoesNotBelongThere(String line) {
-        assertThatThrownBy(() -> VolumeRecords.read("mysharedg", lines(Samples.VOLUMES + line + "\n")))
-                .isInstanceOf(Unreadable.class)
+        assertUnreadable(() -> VolumeRecords.read("mysharedg", lines(Samples.VOLUMES + line + "\n")))
                 .hasMessageContaining("vxprint -g mysharedg -lv");
     }
 
@@ -70,9 +68,7 @@ class VolumeListsTest {
     void refusesHalfAState(String state) {
         String text = "Volume: v\nstate: " + state + "\nflags: closed\n";
 
-        assertThatThrownBy(() -> VolumeRecords.read("dg", lines(text)))
-                .isInstanceOf(Unreadable.class)
-                .hasMessageContaining("Volume: v state: " + state);
+        assertUnreadable(() -> VolumeRecords.read("dg", lines(text))).hasMessageContaining("Volume: v state: " + state);
     }
 
     @Test
@@ -84,19 +80,16 @@ class VolumeListsTest {
 
     @Test
     void refusesAVolumeSetOfWhichAVolumeIsMissing() {
-        assertThatThrownBy(
+        assertUnreadable(
                         () -> RecordTable.read("dg", lines("v y1 set1 ENABLED ACTIVE 1\nvt set1 - ENABLED ACTIVE 2\n")))
-                .isInstanceOf(Unreadable.class)
                 .hasMessageContaining("the 2 volumes of the volume set set1");
     }
 
     @Test
     void refusesAVolumeThatOnlyOneListKnows() {
-        assertThatThrownBy(() -> GroupVolumes.read("mysharedg", List.of(), lines(Samples.RECORDS)))
-                .isInstanceOf(Unreadable.class)
+        assertUnreadable(() -> GroupVolumes.read("mysharedg", List.of(), lines(Samples.RECORDS)))
                 .hasMessageContaining("[drlvol, oravol]");
-        assertThatThrownBy(() -> GroupVolumes.read("mysharedg", lines(Samples.VOLUMES), List.of()))
-                .isInstanceOf(Unreadable.class)
+        assertUnreadable(() -> GroupVolumes.read("mysharedg", lines(Samples.VOLUMES), List.of()))
                 .hasMessageContaining("a 'v' record");
     }
 
@@ -112,15 +105,14 @@ class VolumeListsTest {
     void aListThatDoesNotCoverSharedGroupsIsEmpty() {
         assertThat(TaskList.read(lines("TASKID  PTID TYPE/STATE    PCT   PROGRESS\n")))
                 .isEmpty();
-        assertThatThrownBy(() -> TaskList.read(List.of())).isInstanceOf(Unreadable.class);
+        assertUnreadable(() -> TaskList.read(List.of()));
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"198 RDWRBACK/R 58.48%", "198 RDWRBACK 58.48% 0/2/1", "198 RDWRBACK/R 158.48% 0/2/1", "198"})
     void refusesHalfATask(String row) {
-        assertThatThrownBy(() -> TaskList.read(List.of("TASKID PTID TYPE/STATE PCT PROGRESS", row)))
-                .isInstanceOf(Unreadable.class)
+        assertUnreadable(() -> TaskList.read(List.of("TASKID PTID TYPE/STATE PCT PROGRESS", row)))
                 .hasMessageContaining(row);
     }
 
@@ -139,8 +131,6 @@ class VolumeListsTest {
     void refusesHalfACount(String row) {
         String text = "TYP NAME OPS BLOCKS AVG\nvol drlvol 0 0 0.0\n" + row + "\n";
 
-        assertThatThrownBy(() -> RecoveryCount.read("dg", lines(text)))
-                .isInstanceOf(Unreadable.class)
-                .hasMessageContaining(row);
+        assertUnreadable(() -> RecoveryCount.read("dg", lines(text))).hasMessageContaining(row);
     }
 }

@@ -50,18 +50,10 @@ final class AssessRecovery implements Step {
     public Outcome run(Assignment assignment) {
         Cluster cluster = inventory.require(leases.ofRun(assignment.rootId()).cluster());
         List<String> nodes = cluster.nodes().stream().map(Node::name).toList();
-        Map<String, Reading<Member>> seen = members.all(cluster.name(), assignment.runner());
-        Recovery recovery = Recovery.of(seen);
+        Map<String, Reading<Member>> looks = members.all(cluster.name(), assignment.runner());
+        Recovery recovery = Recovery.of(looks);
         new TreeMap<>(recovery.silent())
-                .forEach((node, why) -> transcript.note(
-                        assignment.rootId(),
-                        "%s %s: %s"
-                                .formatted(
-                                        node,
-                                        seen.get(node) instanceof Reading.NotRead<Member>
-                                                ? "could not be asked"
-                                                : "cannot tell what needs recovery",
-                                        why)));
+                .forEach((node, why) -> transcript.note(assignment.rootId(), silenceSentence(node, looks, why)));
         RecoveryRows.of(recovery)
                 .forEach(row -> transcript.note(
                         assignment.rootId(),
@@ -71,5 +63,11 @@ final class AssessRecovery implements Step {
             transcript.note(assignment.rootId(), "No volume of %s needs recovery.".formatted(cluster.name()));
         }
         return Outcome.done(Map.of("needsRecovery", !whole));
+    }
+
+    private static String silenceSentence(String node, Map<String, Reading<Member>> looks, String reason) {
+        return looks.get(node) instanceof Reading.NotRead<Member>
+                ? node + " could not be asked: " + reason
+                : node + " cannot tell what needs recovery: " + reason;
     }
 }

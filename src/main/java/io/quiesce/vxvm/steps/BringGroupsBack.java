@@ -3,16 +3,16 @@ package io.quiesce.vxvm.steps;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.hosts.Applications;
+import io.quiesce.hosts.Asked;
 import io.quiesce.inventory.Application;
+import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.vxvm.steps.LeaveRecord.Halted;
+import io.quiesce.vxvm.LeavePlan.GroupMove;
 import io.quiesce.vxvm.steps.TakenFromNode.Taken;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -31,16 +31,15 @@ import org.springframework.stereotype.Component;
 @Component
 final class BringGroupsBack implements Step {
 
-    private static final String STEP = "Bring groups back";
     private static final String SKIPPING = "What is not back stays where it is.";
 
-    private final TakenFromNode taken;
+    private final TakenFromNode takenFromNode;
     private final Inventory inventory;
     private final GroupsBack groups;
     private final LeaveSteps steps;
 
-    BringGroupsBack(TakenFromNode taken, Inventory inventory, GroupsBack groups, LeaveSteps steps) {
-        this.taken = taken;
+    BringGroupsBack(TakenFromNode takenFromNode, Inventory inventory, GroupsBack groups, LeaveSteps steps) {
+        this.takenFromNode = takenFromNode;
         this.inventory = inventory;
         this.groups = groups;
         this.steps = steps;
@@ -48,50 +47,37 @@ final class BringGroupsBack implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        Taken back = taken.of(assignment);
-        List<Halted> running =
-                back.record().groups().stream().filter(group -> !group.mounts()).toList();
-        return groups.bring(assignment, STEP, back, running, SKIPPING).orElseGet(() -> applications(assignment, back));
+        Taken taken = takenFromNode.of(assignment);
+        NodeRound round = steps.round(this, assignment, taken.node()).skippedBy(SKIPPING);
+        List<GroupMove> running = LeaveRecord.lastFirst(taken.record().groups()).stream()
+                .filter(group -> !group.mounts())
+                .toList();
+        return groups.bringNext(round, taken.host(), running)
+                .orElseGet(() -> startNextApplication(round, taken.record()));
     }
 
-    private Outcome applications(Assignment assignment, Taken back) {
-        Applications applications = new Applications(assignment.runner());
-        List<String> names = new ArrayList<>(back.record().applications());
-        Collections.reverse(names);
-        for (String name : names) {
-            Optional<Application> known = inventory.cluster(back.node().cluster()).stream()
-                    .flatMap(cluster -> cluster.applications().stream())
-                    .filter(application -> application.name().equals(name))
-                    .findFirst();
-            if (known.isEmpty()) {
-                return steps.failed(
-                        assignment,
-                        STEP,
-                        back.node(),
-                        "%s was halted and is not in the inventory any more.".formatted(name),
-                        SKIPPING);
+    private Outcome startNextApplication(NodeRound round, LeaveRecord record) {
+        Applications applications = new Applications(round.runner());
+        for (String name : LeaveRecord.lastFirst(record.applications())) {
+            Optional<Application> application = application(round.node().cluster(), name);
+            if (application.isEmpty()) {
+                return round.failed("%s was halted and is not in the inventory any more.".formatted(name));
             }
-            Reading<Boolean> runs = applications.runs(back.node(), known.get());
+            Reading<Boolean> runs = applications.runs(round.node(), application.get());
             if (runs instanceof NotRead<Boolean> silent) {
-                return steps.silent(assignment, STEP, back.node(), silent, SKIPPING);
+                return round.unanswered(silent);
             }
             if (!runs.asOptional().orElse(false)) {
-                return start(assignment, back, applications, known.get());
+                Reading<Asked> answer = applications.start(round.node(), application.get());
+                return round.afterRequest(answer, name + " could not be started", name + " does not run.");
             }
         }
         return Outcome.done();
     }
 
-    private Outcome start(Assignment assignment, Taken back, Applications applications, Application application) {
-        Optional<String> refusal = LeaveSteps.refusal(applications.start(back.node(), application));
-        return refusal.isPresent()
-                ? steps.failed(
-                        assignment,
-                        STEP,
-                        back.node(),
-                        "%s could not be started: %s".formatted(application.name(), LeaveSteps.sentence(refusal.get())),
-                        SKIPPING)
-                : steps.againOrFailed(
-                        assignment, STEP, back.node(), "%s does not run.".formatted(application.name()), SKIPPING);
+    private Optional<Application> application(String cluster, String name) {
+        return inventory.cluster(cluster).map(Cluster::applications).orElse(List.of()).stream()
+                .filter(application -> application.name().equals(name))
+                .findFirst();
     }
 }

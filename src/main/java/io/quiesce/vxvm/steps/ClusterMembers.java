@@ -15,9 +15,10 @@ import io.quiesce.vxvm.Openness;
 import io.quiesce.vxvm.RecoveredBlocks;
 import io.quiesce.vxvm.Vcs;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
 /** Probes the nodes of a VxVM cluster in parallel. Unparseable output yields "not read" instead of an exception. */
@@ -42,11 +43,11 @@ final class ClusterMembers {
 
     /** Probes the given nodes and returns the results by name. An empty collection is allowed. */
     Map<String, Reading<Member>> these(String cluster, Collection<String> nodes, CommandRunner runner) {
-        return over(cluster, nodes, (look, target) -> look.look(target), runner);
+        return probeEach(cluster, nodes, new MemberLook(runner)::look);
     }
 
     Map<String, Reading<Membership>> memberships(String cluster, Collection<String> nodes, CommandRunner runner) {
-        return over(cluster, nodes, MemberLook::membership, runner);
+        return probeEach(cluster, nodes, new MemberLook(runner)::membership);
     }
 
     Reading<Member> one(Target target, CommandRunner runner) {
@@ -69,7 +70,7 @@ final class ClusterMembers {
     /** Returns the number of recovered blocks by node and disk group. Omits nodes that cannot be read. */
     Map<String, Map<String, Long>> recovered(String cluster, Collection<String> nodes, CommandRunner runner) {
         Map<String, Map<String, Long>> counts = new TreeMap<>();
-        over(cluster, nodes, (look, target) -> new RecoveredBlocks(runner).look(target), runner)
+        probeEach(cluster, nodes, new RecoveredBlocks(runner)::look)
                 .forEach((node, reading) -> reading.asOptional().ifPresent(blocks -> counts.put(node, blocks)));
         return counts;
     }
@@ -77,22 +78,16 @@ final class ClusterMembers {
     /** Asks each node whether it has a cluster file system mounted at {@code point}. */
     Map<String, Reading<Boolean>> mounted(
             String cluster, Collection<String> nodes, String point, CommandRunner runner) {
-        return over(cluster, nodes, (look, target) -> new Mounts(runner).isMounted(target, point), runner);
+        return probeEach(cluster, nodes, target -> new Mounts(runner).isMounted(target, point));
     }
 
-    private <T> Map<String, Reading<T>> over(
-            String cluster,
-            Collection<String> nodes,
-            BiFunction<MemberLook, Target, Reading<T>> look,
-            CommandRunner runner) {
+    private <T> Map<String, Reading<T>> probeEach(
+            String cluster, Collection<String> nodes, Function<Target, Reading<T>> probe) {
         Map<String, Reading<T>> readings = new TreeMap<>();
         if (!nodes.isEmpty()) {
-            MemberLook looks = new MemberLook(runner);
-            fanOut.over(
-                            nodes.stream()
-                                    .map(node -> new Target(cluster, node))
-                                    .toList(),
-                            target -> Reading.readable(() -> look.apply(looks, target)))
+            List<Target> targets =
+                    nodes.stream().map(node -> new Target(cluster, node)).toList();
+            fanOut.over(targets, target -> Reading.readable(() -> probe.apply(target)))
                     .forEach((target, reading) -> readings.put(target.node(), reading));
         }
         return readings;

@@ -2,87 +2,58 @@ package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
 import io.quiesce.hosts.Asked;
+import io.quiesce.vxvm.LeavePlan.GroupMove;
 import io.quiesce.vxvm.ServiceGroup;
 import io.quiesce.vxvm.ServiceGroups;
 import io.quiesce.vxvm.Vcs;
-import io.quiesce.vxvm.steps.LeaveRecord.Halted;
-import io.quiesce.vxvm.steps.TakenFromNode.Taken;
-import io.quiesce.work.Assignment;
 import io.quiesce.work.Outcome;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/** Brings service groups back to a node one at a time, in the reverse of the order in which they were halted. */
+/** Brings service groups back to a node one at a time. */
 @Component
 final class GroupsBack {
 
     private final ClusterMembers members;
-    private final LeaveSteps steps;
 
-    GroupsBack(ClusterMembers members, LeaveSteps steps) {
+    GroupsBack(ClusterMembers members) {
         this.members = members;
-        this.steps = steps;
     }
 
     /** Asks VCS for the next group that is not yet online on the node; returns empty when all are online. */
-    Optional<Outcome> bring(Assignment assignment, String step, Taken back, List<Halted> groups, String skipping) {
-        if (groups.isEmpty()) {
+    Optional<Outcome> bringNext(NodeRound round, String host, List<GroupMove> moves) {
+        if (moves.isEmpty()) {
             return Optional.empty();
         }
-        Reading<Vcs> look = members.groups(back.node(), assignment.runner());
+        Reading<Vcs> look = members.groups(round.node(), round.runner());
         if (look instanceof Reading.NotRead<Vcs> silent) {
-            return Optional.of(steps.silent(assignment, step, back.node(), silent, skipping));
+            return Optional.of(round.unanswered(silent));
         }
-        List<Halted> reversed = new ArrayList<>(groups);
-        Collections.reverse(reversed);
-        for (Halted halted : reversed) {
-            Optional<ServiceGroup> group = look.asOptional().orElseThrow().group(halted.group());
-            if (group.filter(known -> known.isOnline(back.host())).isEmpty()) {
-                return Optional.of(ask(assignment, step, back, halted, group, skipping));
+        for (GroupMove move : moves) {
+            Optional<ServiceGroup> group = look.asOptional().orElseThrow().group(move.group());
+            if (group.isEmpty() || !group.get().isOnline(host)) {
+                return Optional.of(bring(round, host, move.group(), group));
             }
         }
         return Optional.empty();
     }
 
-    private Outcome ask(
-            Assignment assignment,
-            String step,
-            Taken back,
-            Halted halted,
-            Optional<ServiceGroup> group,
-            String skipping) {
-        String still = "The service group %s is not online on the node.".formatted(halted.group());
-        if (group.filter(ServiceGroup::frozen).isPresent()) {
-            return steps.failed(
-                    assignment,
-                    step,
-                    back.node(),
+    private static Outcome bring(NodeRound round, String host, String name, Optional<ServiceGroup> group) {
+        if (group.isPresent() && group.get().frozen()) {
+            return round.failed(
                     "The service group %s is frozen: VCS brings it online nowhere until a person unfreezes it."
-                            .formatted(halted.group()),
-                    skipping);
+                            .formatted(name));
         }
-        if (group.filter(known -> isMoving(known, back.host())).isPresent()) {
-            return steps.againOrFailed(assignment, step, back.node(), still, skipping);
+        String notOnline = "The service group %s is not online on the node.".formatted(name);
+        if (group.isPresent() && isMoving(group.get(), host)) {
+            return round.againOrFailed(notOnline);
         }
-        boolean elsewhere =
-                group.filter(known -> runsElsewhere(known, back.host())).isPresent();
-        ServiceGroups verbs = new ServiceGroups(assignment.runner());
-        Reading<Asked> asked = elsewhere
-                ? verbs.switchTo(back.node(), halted.group(), back.host())
-                : verbs.online(back.node(), halted.group(), back.host());
-        Optional<String> refusal = LeaveSteps.refusal(asked);
-        return refusal.isPresent()
-                ? steps.failed(
-                        assignment,
-                        step,
-                        back.node(),
-                        "VCS refused to bring the service group %s back: %s"
-                                .formatted(halted.group(), LeaveSteps.sentence(refusal.get())),
-                        skipping)
-                : steps.againOrFailed(assignment, step, back.node(), still, skipping);
+        ServiceGroups groups = new ServiceGroups(round.runner());
+        Reading<Asked> answer = group.isPresent() && runsElsewhere(group.get(), host)
+                ? groups.switchTo(round.node(), name, host)
+                : groups.online(round.node(), name, host);
+        return round.afterRequest(answer, "VCS refused to bring the service group %s back".formatted(name), notOnline);
     }
 
     /** For a failover group, a transition on any system counts: the group may be moving from there. */

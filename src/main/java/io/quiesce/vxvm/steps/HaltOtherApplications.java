@@ -1,8 +1,8 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
-import io.quiesce.command.Target;
 import io.quiesce.hosts.Applications;
+import io.quiesce.hosts.Asked;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
@@ -12,7 +12,6 @@ import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
-import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Skips applications that are not running. */
@@ -27,7 +26,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class HaltOtherApplications implements Step {
 
-    private static final String STEP = "Halt other applications";
     private static final String SKIPPING = "What still runs on the node holds its shared volumes; the drain shows it.";
 
     private final ApprovedPlan plans;
@@ -46,32 +44,26 @@ final class HaltOtherApplications implements Step {
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
         Cluster cluster = inventory.require(plan.cluster());
-        Target node = new Target(plan.cluster(), plan.node());
+        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(SKIPPING);
         Applications applications = new Applications(assignment.runner());
         for (Application application : cluster.applications()) {
             if (plan.applications().contains(application.name())) {
-                Reading<Boolean> runs = applications.runs(node, application);
+                Reading<Boolean> runs = applications.runs(round.node(), application);
                 if (runs instanceof Reading.NotRead<Boolean> silent) {
-                    return steps.silent(assignment, STEP, node, silent, SKIPPING);
+                    return round.unanswered(silent);
                 }
                 if (runs.asOptional().orElse(false)) {
-                    return halt(assignment, node, applications, application);
+                    return halt(round, application);
                 }
             }
         }
         return Outcome.done();
     }
 
-    private Outcome halt(Assignment assignment, Target node, Applications applications, Application application) {
-        records.change(assignment.rootId(), record -> record.withApplication(application.name()));
-        Optional<String> refusal = LeaveSteps.refusal(applications.halt(node, application));
-        return refusal.isPresent()
-                ? steps.failed(
-                        assignment,
-                        STEP,
-                        node,
-                        "%s could not be halted: %s".formatted(application.name(), LeaveSteps.sentence(refusal.get())),
-                        SKIPPING)
-                : steps.againOrFailed(assignment, STEP, node, "%s still runs.".formatted(application.name()), SKIPPING);
+    private Outcome halt(NodeRound round, Application application) {
+        String name = application.name();
+        records.change(round.rootId(), record -> record.withApplication(name));
+        Reading<Asked> answer = new Applications(round.runner()).halt(round.node(), application);
+        return round.afterRequest(answer, name + " could not be halted", name + " still runs.");
     }
 }

@@ -1,12 +1,10 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
-import io.quiesce.command.Target;
 import io.quiesce.hosts.Asked;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.vxvm.LeavePlan.GroupMove;
-import io.quiesce.vxvm.ServiceGroup;
 import io.quiesce.vxvm.ServiceGroups;
 import io.quiesce.vxvm.Vcs;
 import io.quiesce.work.Assignment;
@@ -14,7 +12,6 @@ import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
 import java.util.List;
-import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Halts one group at a time, and skips groups that are already offline on the node. */
@@ -29,7 +26,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class HaltServiceGroups implements Step {
 
-    private static final String STEP = "Halt service groups";
     private static final String SKIPPING = "What still runs on the node holds its shared volumes; the drain shows it.";
 
     private final ApprovedPlan plans;
@@ -47,62 +43,42 @@ final class HaltServiceGroups implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
-        Target node = new Target(plan.cluster(), plan.node());
+        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(SKIPPING);
         records.change(assignment.rootId(), record -> record.withNode(plan.node()));
         List<GroupMove> moves =
                 plan.moves().stream().filter(move -> !move.mounts()).toList();
         if (moves.isEmpty()) {
             return Outcome.done();
         }
-        Reading<Vcs> look = members.groups(node, assignment.runner());
+        Reading<Vcs> look = members.groups(round.node(), round.runner());
         if (look instanceof Reading.NotRead<Vcs> silent) {
-            return steps.silent(assignment, STEP, node, silent, SKIPPING);
+            return round.unanswered(silent);
         }
         Vcs vcs = look.asOptional().orElseThrow();
         for (GroupMove move : moves) {
-            if (!isOffline(vcs, move.group(), plan.host())) {
-                return halt(assignment, node, plan.host(), move, vcs.group(move.group()));
+            if (!vcs.isOffline(move.group(), plan.host())) {
+                return halt(round, plan.host(), move, vcs);
             }
         }
         return Outcome.done();
     }
 
-    private Outcome halt(
-            Assignment assignment, Target node, String host, GroupMove move, Optional<ServiceGroup> group) {
-        records.change(
-                assignment.rootId(),
-                record -> record.withGroup(new LeaveRecord.Halted(move.group(), move.to(), move.mounts())));
-        if (group.isPresent() && group.get().isMoving(host)) {
-            return notYet(assignment, node, move, group);
+    private Outcome halt(NodeRound round, String host, GroupMove move, Vcs vcs) {
+        String group = move.group();
+        records.change(round.rootId(), record -> record.withGroup(move));
+        if (vcs.isMoving(group, host)) {
+            return round.againOrFailed(notOfflineSentence(group, vcs));
         }
-        ServiceGroups groups = new ServiceGroups(assignment.runner());
-        Reading<Asked> asked = move.to().isEmpty()
-                ? groups.offline(node, move.group(), host)
-                : groups.switchTo(node, move.group(), move.to());
-        Optional<String> refusal = LeaveSteps.refusal(asked);
-        return refusal.isPresent()
-                ? steps.failed(
-                        assignment,
-                        STEP,
-                        node,
-                        "VCS refused to halt the service group %s: %s"
-                                .formatted(move.group(), LeaveSteps.sentence(refusal.get())),
-                        SKIPPING)
-                : notYet(assignment, node, move, group);
+        ServiceGroups groups = new ServiceGroups(round.runner());
+        Reading<Asked> answer = move.to().isEmpty()
+                ? groups.offline(round.node(), group, host)
+                : groups.switchTo(round.node(), group, move.to());
+        return round.afterRequest(
+                answer, "VCS refused to halt the service group " + group, notOfflineSentence(group, vcs));
     }
 
-    private Outcome notYet(Assignment assignment, Target node, GroupMove move, Optional<ServiceGroup> group) {
-        String states = group.map(known -> String.valueOf(known.states())).orElse("not known");
-        return steps.againOrFailed(
-                assignment,
-                STEP,
-                node,
-                "The service group %s is not offline on the node; its states are %s.".formatted(move.group(), states),
-                SKIPPING);
-    }
-
-    /** Returns false for a group that VCS does not know. */
-    static boolean isOffline(Vcs vcs, String name, String host) {
-        return vcs.group(name).map(group -> group.isOffline(host)).orElse(false);
+    private static String notOfflineSentence(String name, Vcs vcs) {
+        String states = vcs.group(name).map(group -> group.states().toString()).orElse("not known");
+        return "The service group %s is not offline on the node; its states are %s.".formatted(name, states);
     }
 }

@@ -1,8 +1,6 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
-import io.quiesce.command.Target;
-import io.quiesce.hosts.Asked;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.vxvm.Clustering;
 import io.quiesce.vxvm.LeavePlan;
@@ -25,7 +23,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class HandOverMaster implements Step {
 
-    private static final String STEP = "Hand over master role";
     private static final String SKIPPING = "The node leaves as master, and the members that stay elect a new one.";
 
     private final ApprovedPlan plans;
@@ -42,53 +39,37 @@ final class HandOverMaster implements Step {
     public Outcome run(Assignment assignment) {
         SurveyedLeave approved = plans.of(assignment.rootId(), SurveyedLeave.class);
         LeavePlan plan = approved.plan();
-        Target node = new Target(plan.cluster(), plan.node());
-        Reading<Member> own = members.one(node, assignment.runner());
+        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(SKIPPING);
+        Reading<Member> own = members.one(round.node(), round.runner());
         if (own instanceof Reading.NotRead<Member> silent) {
-            return steps.silent(assignment, STEP, node, silent, SKIPPING);
+            return round.unanswered(silent);
         }
-        Optional<Member> next = Optional.empty();
+        Optional<Member> successor = Optional.empty();
         if (!plan.newMaster().isEmpty()) {
-            Target there = new Target(plan.cluster(), plan.newMaster());
-            Reading<Member> other = members.one(there, assignment.runner());
+            NodeRound atSuccessor = round.on(plan.newMaster());
+            Reading<Member> other = members.one(atSuccessor.node(), assignment.runner());
             if (other instanceof Reading.NotRead<Member> silent) {
-                return steps.silent(assignment, STEP, there, silent, SKIPPING);
+                return atSuccessor.unanswered(silent);
             }
-            next = other.asOptional();
+            successor = other.asOptional();
         }
-        return act(
-                assignment,
-                plan,
-                node,
-                Handover.asApproved(approved, own.asOptional().orElseThrow(), next));
+        return act(round, plan, Handover.asApproved(approved, own.asOptional().orElseThrow(), successor));
     }
 
-    private Outcome act(Assignment assignment, LeavePlan plan, Target node, Handover handover) {
+    private static Outcome act(NodeRound round, LeavePlan plan, Handover handover) {
         if (handover instanceof Handover.Wait wait) {
-            return steps.againOrFailed(assignment, STEP, new Target(plan.cluster(), wait.node()), wait.why(), SKIPPING);
+            return round.on(wait.node()).againOrFailed(wait.why());
         }
         if (handover instanceof Handover.Nobody) {
-            return steps.failed(
-                    assignment,
-                    STEP,
-                    node,
-                    "The node has become the master since the plan was made, and the plan names nobody to hand the role to.",
-                    SKIPPING);
+            return round.failed("The node has become the master since the plan was made, and the plan names nobody to"
+                    + " hand the role to.");
         }
-        return handover instanceof Handover.Ask ask ? ask(assignment, plan, node, ask.host()) : Outcome.done();
-    }
-
-    private Outcome ask(Assignment assignment, LeavePlan plan, Target node, String host) {
-        Reading<Asked> asked = new Clustering(assignment.runner()).handMasterTo(node, host);
-        return LeaveSteps.refusal(asked)
-                .map(refusal -> steps.failed(
-                        assignment,
-                        STEP,
-                        node,
-                        "The master role was not handed to %s: %s"
-                                .formatted(plan.newMaster(), LeaveSteps.sentence(refusal)),
-                        SKIPPING))
-                .orElseGet(
-                        () -> steps.againOrFailed(assignment, STEP, node, "The node is still the master.", SKIPPING));
+        if (handover instanceof Handover.Ask ask) {
+            return round.afterRequest(
+                    new Clustering(round.runner()).handMasterTo(round.node(), ask.host()),
+                    "The master role was not handed to " + plan.newMaster(),
+                    "The node is still the master.");
+        }
+        return Outcome.done();
     }
 }

@@ -23,21 +23,21 @@ sealed interface Handover {
     record Ask(String host) implements Handover {}
 
     /** Honours the consent, given with the plan, that the node leaves as master. */
-    static Handover asApproved(SurveyedLeave approved, Member leaving, Optional<Member> next) {
+    static Handover asApproved(SurveyedLeave approved, Member leaving, Optional<Member> successor) {
         boolean consented =
                 approved.findings().stream().anyMatch(found -> LeaveFindings.LEAVES_AS_MASTER.equals(found.kind()));
-        return consented ? new Over() : of(approved.plan(), leaving, next);
+        return consented ? new Over() : of(approved.plan(), leaving, successor);
     }
 
-    /** @param next the member that takes the role over; empty if the plan names none */
-    static Handover of(LeavePlan plan, Member leaving, Optional<Member> next) {
-        if (next.isEmpty()) {
+    /** @param successor the member that takes the role over; empty if the plan names none */
+    static Handover of(LeavePlan plan, Member leaving, Optional<Member> successor) {
+        if (successor.isEmpty()) {
             return leaving.isMaster() ? new Nobody() : new Over();
         }
-        Member other = next.get();
+        Member other = successor.get();
         if (!leaving.isMaster()) {
             // an administrator may have chosen another master; any master but the leaving node will do
-            return other.membership().isQuiet() && !other.mode().master().equals(plan.host())
+            return other.membership().isQuiet() && !other.mode().master().equals(Optional.of(plan.host()))
                     ? new Over()
                     : new Wait(
                             plan.newMaster(),

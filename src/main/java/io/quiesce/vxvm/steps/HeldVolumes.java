@@ -7,9 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Turns the holders of a node's shared volumes into drain rows. */
 final class HeldVolumes {
+
+    private static final int NAMED = 5;
 
     private HeldVolumes() {}
 
@@ -23,19 +26,15 @@ final class HeldVolumes {
         return rows(node, openness, true);
     }
 
-    private static List<Drains.Row> rows(String node, Openness openness, boolean mounts) {
+    private static List<Drains.Row> rows(String node, Openness openness, boolean withMounts) {
         List<Drains.Row> rows = new ArrayList<>();
         for (Map.Entry<String, List<Holder>> held : new TreeMap<>(openness.holders()).entrySet()) {
             for (Holder holder : held.getValue()) {
-                boolean ours = holder.kind() == Holder.Kind.MOUNT || holder.kind() == Holder.Kind.CHECKPOINT;
-                if (mounts || !ours) {
-                    String word = holder.kind().word();
-                    rows.add(Drains.Row.ofUser(
-                            holder.name(),
-                            node,
-                            held.getKey(),
-                            word,
-                            holder.kind() == Holder.Kind.PROCESS ? "program" : word));
+                boolean isMount = holder.kind() == Holder.Kind.MOUNT || holder.kind() == Holder.Kind.CHECKPOINT;
+                if (withMounts || !isMount) {
+                    String kind = holder.kind().word();
+                    String usedBy = holder.kind() == Holder.Kind.PROCESS ? "program" : kind;
+                    rows.add(Drains.Row.ofUser(holder.name(), node, held.getKey(), kind, usedBy));
                 }
             }
         }
@@ -43,13 +42,11 @@ final class HeldVolumes {
     }
 
     /** Lists the first five holders for a message, and counts the rest. */
-    static String words(List<Drains.Row> rows) {
-        String few = String.join(
-                "; ",
-                rows.stream()
-                        .limit(5)
-                        .map(row -> "%s: %s (%s)".formatted(row.state(), row.what(), row.left()))
-                        .toList());
-        return rows.size() <= 5 ? few : few + "; and " + (rows.size() - 5) + " more";
+    static String summary(List<Drains.Row> rows) {
+        String first = rows.stream()
+                .limit(NAMED)
+                .map(row -> "%s: %s (%s)".formatted(row.state(), row.what(), row.left()))
+                .collect(Collectors.joining("; "));
+        return rows.size() <= NAMED ? first : first + "; and " + (rows.size() - NAMED) + " more";
     }
 }

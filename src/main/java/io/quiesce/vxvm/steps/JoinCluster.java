@@ -2,8 +2,6 @@ package io.quiesce.vxvm.steps;
 
 import io.quiesce.basics.Durations;
 import io.quiesce.command.Reading;
-import io.quiesce.command.Target;
-import io.quiesce.hosts.Asked;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Drains;
 import io.quiesce.transcript.Sample;
@@ -21,7 +19,6 @@ import io.quiesce.work.Described;
 import io.quiesce.work.InputKind;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,7 +51,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class JoinCluster implements Step {
 
-    private static final String STEP = "Join cluster";
     private static final String DRAIN = "join";
 
     /** A recovery bit of the node may be left on the members after their master has crashed: Veritas article TECH16284. */
@@ -68,7 +64,6 @@ final class JoinCluster implements Step {
     private final LeaveSteps steps;
     private final Drains drains;
     private final Transcript transcript;
-    private final Clock clock;
 
     JoinCluster(
             ApprovedPlan plans,
@@ -76,108 +71,92 @@ final class JoinCluster implements Step {
             ClusterMembers members,
             LeaveSteps steps,
             Drains drains,
-            Transcript transcript,
-            Clock clock) {
+            Transcript transcript) {
         this.plans = plans;
         this.records = records;
         this.members = members;
         this.steps = steps;
         this.drains = drains;
         this.transcript = transcript;
-        this.clock = clock;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
         RejoinPlan plan = plans.of(assignment.rootId(), SurveyedRejoin.class).plan();
-        Target node = new Target(plan.cluster(), plan.node());
-        Reading<Member> own = members.one(node, assignment.runner());
+        NodeRound round = steps.round(this, assignment, plan.target());
+        Reading<Member> own = members.one(round.node(), round.runner());
         Map<String, Reading<Member>> others = members.these(plan.cluster(), plan.members(), assignment.runner());
         Verdict verdict = JoinProof.of(plan.host(), own, others, plan.reasonBefore());
-        if (verdict instanceof Verdict.Joined) {
-            drains.keep(assignment, DRAIN, "reasons", List.of());
-            transcript.note(assignment.rootId(), plan.node() + " is a member: " + LeaveSteps.bothSides(others));
-            records.change(
-                    assignment.rootId(), record -> record.withNode(plan.node()).withLeave(Leave.BACK));
-            return Outcome.done();
+        if (!(verdict instanceof Verdict.NotJoined notJoined)) {
+            return finish(assignment, plan.node(), others);
         }
         if (own instanceof Reading.NotRead<Member> silent) {
-            return steps.silent(assignment, STEP, node, silent, "");
+            return round.unanswered(silent);
         }
         Membership membership = own.asOptional().orElseThrow().membership();
-        if (membership.state() == Membership.State.OUT) {
-            if (assignment.round() > 0 && JoinProof.wasTurnedAway(membership)) {
-                new Clustering(assignment.runner()).forgetJoin(node);
-                List<Drains.Row> recovering = RecoveryRows.of(Recovery.of(others));
-                if (!recovering.isEmpty()) {
-                    return waits(assignment, plan, why(verdict), recovering);
-                }
-                Duration quiet = quietFor(assignment);
-                if (quiet.compareTo(LeaveSteps.drainLimit(assignment)) >= 0) {
-                    return steps.failed(
-                            assignment, STEP, node, REFUSED_FOR_NOTHING.formatted(Durations.text(quiet)), "");
-                }
-            }
-            Optional<Outcome> refused = ask(assignment, plan, node);
-            if (refused.isPresent()) {
-                return refused.get();
-            }
+        if (assignment.round() > 0 && JoinProof.wasTurnedAway(membership)) {
+            new Clustering(round.runner()).forgetJoin(round.node());
+            return joinAfterRecovery(round, plan, notJoined, Recovery.of(others));
         }
-        if (verdict instanceof Verdict.Refused refused && assignment.round() > 0) {
-            return steps.failed(
-                    assignment,
-                    STEP,
-                    node,
-                    "The node was not admitted: %s".formatted(LeaveSteps.sentence(refused.why())),
-                    "");
+        return membership.state() == Membership.State.OUT ? join(round, plan, notJoined) : awaitJoin(round, notJoined);
+    }
+
+    private Outcome finish(Assignment assignment, String node, Map<String, Reading<Member>> others) {
+        drains.keep(assignment, DRAIN, "reasons", List.of());
+        transcript.note(assignment.rootId(), node + " is a member: " + LeaveSteps.agreementClause(others));
+        records.change(assignment.rootId(), record -> record.withNode(node).withLeave(Leave.BACK));
+        return Outcome.done();
+    }
+
+    private Outcome joinAfterRecovery(NodeRound round, RejoinPlan plan, Verdict.NotJoined verdict, Recovery recovery) {
+        if (!recovery.volumes().isEmpty()) {
+            return waitWithoutLimit(round, verdict.why(), RecoveryRows.of(recovery));
+        }
+        List<Sample> samples = transcript.samples(round.rootId(), DRAIN);
+        Duration quiet = steps.timeSince(quietSince(round.assignment().since(), samples));
+        return quiet.compareTo(LeaveSteps.drainLimit(round.assignment())) < 0
+                ? join(round, plan, verdict)
+                : round.failed(REFUSED_FOR_NOTHING.formatted(Durations.text(quiet)));
+    }
+
+    private Outcome join(NodeRound round, RejoinPlan plan, Verdict.NotJoined verdict) {
+        Optional<String> refusal = LeaveSteps.refusal(
+                new Clustering(round.runner()).join(round.node(), plan.actor(), plan.cvmGroup(), plan.host()));
+        if (refusal.isEmpty()) {
+            return awaitJoin(round, verdict);
+        }
+        // without a monitor, startnode itself was refused, so the reason is current; under VCS it may be stale
+        return plan.actor() == Actor.NONE && wasTurnedAway(round)
+                ? waitWithoutLimit(round, JoinProof.RECOVERY_IN_PROGRESS, List.of())
+                : round.refused("The node was asked to join and refused", refusal.get());
+    }
+
+    private boolean wasTurnedAway(NodeRound round) {
+        Reading<Membership> membership = members.membership(round.node(), round.runner());
+        return membership.asOptional().filter(JoinProof::wasTurnedAway).isPresent();
+    }
+
+    private Outcome awaitJoin(NodeRound round, Verdict.NotJoined verdict) {
+        if (verdict instanceof Verdict.Refused && round.assignment().round() > 0) {
+            return round.refused("The node was not admitted", verdict.why());
         }
         if (verdict instanceof Verdict.Waiting) {
-            return waits(assignment, plan, why(verdict), List.of());
+            return waitWithoutLimit(round, verdict.why(), List.of());
         }
-        keep(assignment, plan, why(verdict), List.of());
-        return steps.againOrFailed(assignment, STEP, node, LeaveSteps.sentence(why(verdict)), "");
+        recordWait(round, verdict.why(), List.of());
+        return round.againOrFailed(LeaveSteps.sentence(verdict.why()));
     }
 
-    private Optional<Outcome> ask(Assignment assignment, RejoinPlan plan, Target node) {
-        Reading<Asked> asked =
-                new Clustering(assignment.runner()).join(node, plan.actor(), plan.cvmGroup(), plan.host());
-        return LeaveSteps.refusal(asked).map(refusal -> refused(assignment, plan, node, refusal));
-    }
-
-    private Outcome refused(Assignment assignment, RejoinPlan plan, Target node, String refusal) {
-        // without a monitor, startnode itself was refused, so the reason is current; under VCS it may be stale
-        if (plan.actor() == Actor.NONE
-                && members.membership(node, assignment.runner())
-                        .asOptional()
-                        .filter(JoinProof::wasTurnedAway)
-                        .isPresent()) {
-            return waits(assignment, plan, JoinProof.RECOVERY_IN_PROGRESS, List.of());
-        }
-        return steps.failed(
-                assignment,
-                STEP,
-                node,
-                "The node was asked to join and refused: %s".formatted(LeaveSteps.sentence(refusal)),
-                "");
-    }
-
-    /** Records a sample and schedules the next probe, without a time limit. */
-    private Outcome waits(Assignment assignment, RejoinPlan plan, String why, List<Drains.Row> recovering) {
-        keep(assignment, plan, why, recovering);
-        return steps.again(assignment);
+    private Outcome waitWithoutLimit(NodeRound round, String reason, List<Drains.Row> recovering) {
+        recordWait(round, reason, recovering);
+        return steps.again(round.assignment());
     }
 
     /** Records a sample with one row for the reason and one for each volume in recovery. */
-    private void keep(Assignment assignment, RejoinPlan plan, String why, List<Drains.Row> recovering) {
-        List<Drains.Row> rows = new ArrayList<>(List.of(new Drains.Row(why, plan.node(), "waits", "")));
-        rows.addAll(recovering);
-        drains.keep(assignment, DRAIN, "reasons", rows);
-    }
-
-    /** Returns how long this attempt at the step has seen no volume in recovery. */
-    private Duration quietFor(Assignment assignment) {
-        Instant since = quietSince(assignment.since(), transcript.samples(assignment.rootId(), DRAIN));
-        return Duration.between(since, Instant.now(clock));
+    private void recordWait(NodeRound round, String reason, List<Drains.Row> recovering) {
+        List<Drains.Row> rows = new ArrayList<>(recovering);
+        rows.add(0, LeaveSteps.reasonRow(reason, round.node().node(), "waits"));
+        drains.keep(round.assignment(), DRAIN, "reasons", rows);
     }
 
     /** Returns the time of the last sample with a volume in recovery, or {@code begun} if there is no later one. */
@@ -187,15 +166,5 @@ final class JoinCluster implements Step {
                 .map(Sample::at)
                 .max(Comparator.naturalOrder())
                 .orElse(begun);
-    }
-
-    private static String why(Verdict verdict) {
-        if (verdict instanceof Verdict.Waiting waiting) {
-            return waiting.why();
-        }
-        if (verdict instanceof Verdict.Refused refused) {
-            return refused.why();
-        }
-        return verdict instanceof Verdict.Unknown unknown ? unknown.why() : "";
     }
 }

@@ -3,7 +3,6 @@ package io.quiesce.vxvm.steps;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
-import io.quiesce.command.Target;
 import io.quiesce.hosts.Asked;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.transcript.Transcript;
@@ -11,6 +10,7 @@ import io.quiesce.vxvm.Actor;
 import io.quiesce.vxvm.Clustering;
 import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.vxvm.LeaveProof;
+import io.quiesce.vxvm.LeaveWait;
 import io.quiesce.vxvm.Member;
 import io.quiesce.vxvm.Membership;
 import io.quiesce.vxvm.Openness;
@@ -46,7 +46,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class LeaveCluster implements Step {
 
-    static final String STEP = "Leave cluster";
     private static final String SKIPPING =
             "The run ends as if the node had left, but not cleanly: look at the cluster yourself.";
 
@@ -75,35 +74,47 @@ final class LeaveCluster implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
-        Target node = new Target(plan.cluster(), plan.node());
+        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(SKIPPING);
         LeaveRecord record = records.of(assignment.rootId());
-        Reading<Membership> membership = members.membership(node, assignment.runner());
+        Reading<Membership> membership = members.membership(round.node(), round.runner());
         if (LeaveProof.isOut(membership).orElse(false)) {
             records.change(assignment.rootId(), before -> before.withLeave(Leave.OUT));
-            steps.waitsFor(assignment, plan, List.of());
+            steps.recordWait(assignment, plan, List.of());
             return Outcome.done(Map.of("leftCleanly", false));
         }
         if (record.leave() == Leave.OUT && membership.asOptional().isPresent()) {
-            return steps.failed(
-                    assignment,
-                    STEP,
-                    node,
-                    "%s was out of the cluster and is a member again. It is not asked to leave a second time by this run."
-                            .formatted(plan.node()),
-                    SKIPPING);
+            return round.failed(plan.node() + " was out of the cluster and is a member again."
+                    + " It is not asked to leave a second time by this run.");
         }
-        if (!record.isPastReturn()) {
-            List<String> seen = LeaveObstacles.of(plan, look.before(assignment, plan, membership));
-            return seen.isEmpty()
-                    ? ask(assignment, plan, node, record).orElseGet(() -> {
-                        steps.waitsFor(assignment, plan, List.of("the node has just been asked to leave"));
-                        return steps.again(assignment);
-                    })
-                    : heldUp(assignment, plan, node, seen);
+        return record.isPastReturn() ? followLeave(round, plan, record) : beginLeave(round, plan, record, membership);
+    }
+
+    private Outcome beginLeave(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Membership> membership) {
+        List<String> obstacles = LeaveObstacles.of(plan, look.before(round.assignment(), plan, membership));
+        if (!obstacles.isEmpty()) {
+            return heldUp(round, plan, obstacles);
         }
-        Reading<Openness> openness = members.openness(node, assignment.runner());
-        return (mayAskAfter(plan, record, openness) ? ask(assignment, plan, node, record) : Optional.<Outcome>empty())
-                .orElseGet(() -> waits(assignment, plan, node, openness));
+        passPointOfNoReturn(round, plan);
+        Reading<Asked> answer = sendRequest(round, plan);
+        if (answer instanceof NotRead<Asked> lost && wasNeverSent(lost)) {
+            takeBack(round, plan);
+            return lost.isSilence()
+                    ? heldUp(round, plan, List.of("the node could not be asked to leave: " + lost.why()))
+                    : round.failed(LeaveSteps.sentence(lost.why()));
+        }
+        return recordAnswer(round, plan, record, answer)
+                .orElseGet(() -> waitFor(round, plan, "the node has just been asked to leave"));
+    }
+
+    private Outcome followLeave(NodeRound round, LeavePlan plan, LeaveRecord record) {
+        Reading<Openness> openness = members.openness(round.node(), round.runner());
+        if (mayAskAgain(plan, record, openness)) {
+            Optional<Outcome> refused = recordAnswer(round, plan, record, sendRequest(round, plan));
+            if (refused.isPresent()) {
+                return refused.get();
+            }
+        }
+        return awaitLeave(round, plan, openness);
     }
 
     /**
@@ -111,97 +122,78 @@ final class LeaveCluster implements Step {
      * unless the leave is forced. An accepted request starts nothing, and only reveals a later refusal. Under VCS that
      * is unnecessary, because the first answer is final.
      */
-    private static boolean mayAskAfter(LeavePlan plan, LeaveRecord record, Reading<Openness> openness) {
-        return record.leave() == Leave.ACCEPTED
-                ? plan.actor() == Actor.NONE
-                : record.isForced() && openness.asOptional().isPresent()
-                        || openness.asOptional().filter(Openness::allClosed).isPresent();
+    private static boolean mayAskAgain(LeavePlan plan, LeaveRecord record, Reading<Openness> openness) {
+        if (record.leave() == Leave.ACCEPTED) {
+            return plan.actor() == Actor.NONE;
+        }
+        return openness instanceof Reading.Read<Openness> read
+                && (record.isForced() || read.value().allClosed());
     }
 
     /** Reports obstacles as temporary. The request has not been sent, and a new obstacle may clear in a moment. */
-    private Outcome heldUp(Assignment assignment, LeavePlan plan, Target node, List<String> seen) {
-        steps.waitsFor(assignment, plan, seen);
-        return steps.disturbed(assignment, STEP, node, LeaveSteps.notAsked(seen), SKIPPING);
+    private Outcome heldUp(NodeRound round, LeavePlan plan, List<String> obstacles) {
+        steps.recordWait(round.assignment(), plan, obstacles);
+        return round.disturbed(LeaveSteps.notAskedSentence(obstacles));
     }
 
-    /** Sends the request. Returns an outcome only if the node refused or the request was certainly not sent. */
-    private Optional<Outcome> ask(Assignment assignment, LeavePlan plan, Target node, LeaveRecord record) {
-        boolean first = !record.isPastReturn();
-        if (first) {
-            Map<String, Map<String, Long>> recovered =
-                    members.recovered(plan.cluster(), counting(plan), assignment.runner());
-            records.change(assignment.rootId(), before -> before.withRecovered(recovered)
-                    .withLeave(Leave.ASKED));
-            transcript.passesPointOfNoReturn(assignment.rootId(), plan.node());
-            transcript.note(
-                    assignment.rootId(),
-                    "%s is asked to leave %s; from here on there is no way back"
-                            .formatted(plan.node(), plan.cluster()));
+    private void passPointOfNoReturn(NodeRound round, LeavePlan plan) {
+        // each survivor counts the recovered blocks of the whole cluster; the second is a spare
+        List<String> counting = plan.survivors().stream().limit(2).toList();
+        Map<String, Map<String, Long>> recovered = members.recovered(plan.cluster(), counting, round.runner());
+        records.change(round.rootId(), before -> before.withRecovered(recovered).withLeave(Leave.ASKED));
+        transcript.passesPointOfNoReturn(round.rootId(), plan.node());
+        transcript.note(
+                round.rootId(),
+                "%s is asked to leave %s; from here on there is no way back".formatted(plan.node(), plan.cluster()));
+    }
+
+    private static Reading<Asked> sendRequest(NodeRound round, LeavePlan plan) {
+        return new Clustering(round.runner()).leave(round.node(), plan.actor(), plan.cvmGroup(), plan.host());
+    }
+
+    /** Returns an outcome only if the node refused. A lost answer leaves the record as it is. */
+    private Optional<Outcome> recordAnswer(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Asked> answer) {
+        if (answer instanceof NotRead<Asked>) {
+            return Optional.empty();
         }
-        Reading<Asked> asked =
-                new Clustering(assignment.runner()).leave(node, plan.actor(), plan.cvmGroup(), plan.host());
-        if (asked instanceof NotRead<Asked> lost) {
-            return first && lost.result() instanceof CommandResult.NotStarted notStarted && isOurs(notStarted)
-                    ? neverSent(
-                            assignment,
-                            plan,
-                            node,
-                            lost.why(),
-                            notStarted.reason().mayPass())
-                    : Optional.empty();
-        }
-        Optional<String> refusal = LeaveSteps.refusal(asked);
+        Optional<String> refusal = LeaveSteps.refusal(answer);
         if (refusal.isPresent()) {
-            takeBack(assignment, plan);
-            return Optional.of(steps.failed(
-                    assignment,
-                    STEP,
-                    node,
-                    "The node was asked to leave and refused: %s".formatted(LeaveSteps.sentence(refusal.get())),
-                    SKIPPING));
+            takeBack(round, plan);
+            return Optional.of(round.refused("The node was asked to leave and refused", refusal.get()));
         }
         if (record.leave() != Leave.ACCEPTED) {
-            records.change(assignment.rootId(), before -> before.withLeave(Leave.ACCEPTED));
+            records.change(round.rootId(), before -> before.withLeave(Leave.ACCEPTED));
         }
         return Optional.empty();
     }
 
     /** Another engine may have taken over a cancelled step and sent the request. The record must then stay as it is. */
-    private static boolean isOurs(CommandResult.NotStarted notStarted) {
-        return notStarted.reason() != CommandResult.Reason.CANCELLED;
+    private static boolean wasNeverSent(NotRead<Asked> lost) {
+        return lost.result() instanceof CommandResult.NotStarted notStarted
+                && notStarted.reason() != CommandResult.Reason.CANCELLED;
     }
 
-    /** Picks two survivors to read the recovery counters. Each counts for the whole cluster; the second is a spare. */
-    private static List<String> counting(LeavePlan plan) {
-        return plan.survivors().stream().limit(2).toList();
+    private void takeBack(NodeRound round, LeavePlan plan) {
+        records.change(round.rootId(), before -> before.withLeave(Leave.NOT_ASKED));
+        transcript.returns(round.rootId());
+        transcript.note(round.rootId(), "%s has not taken the request to leave".formatted(plan.node()));
     }
 
-    private Optional<Outcome> neverSent(
-            Assignment assignment, LeavePlan plan, Target node, String why, boolean mayPass) {
-        takeBack(assignment, plan);
-        return Optional.of(
-                mayPass
-                        ? heldUp(assignment, plan, node, List.of("the node could not be asked to leave: " + why))
-                        : steps.failed(assignment, STEP, node, LeaveSteps.sentence(why), SKIPPING));
-    }
-
-    private void takeBack(Assignment assignment, LeavePlan plan) {
-        records.change(assignment.rootId(), before -> before.withLeave(Leave.NOT_ASKED));
-        transcript.returns(assignment.rootId());
-        transcript.note(assignment.rootId(), "%s has not taken the request to leave".formatted(plan.node()));
-    }
-
-    private Outcome waits(Assignment assignment, LeavePlan plan, Target node, Reading<Openness> openness) {
-        Reading<Member> member = members.one(node, assignment.runner());
-        Map<String, Reading<Member>> survivors = members.these(plan.cluster(), plan.survivors(), assignment.runner());
+    private Outcome awaitLeave(NodeRound round, LeavePlan plan, Reading<Openness> openness) {
+        Reading<Member> member = members.one(round.node(), round.runner());
+        Map<String, Reading<Member>> survivors = members.these(plan.cluster(), plan.survivors(), round.runner());
         if (LeaveSteps.isOffTheNetwork(member)
                 && LeaveProof.of(plan, member, survivors) instanceof LeaveProof.Verdict.LeftUncleanly) {
             transcript.note(
-                    assignment.rootId(),
+                    round.rootId(),
                     "%s cannot be reached, and the members that stay say that it is gone".formatted(plan.node()));
             return Outcome.done(Map.of("leftCleanly", false));
         }
-        steps.waitsFor(assignment, plan, List.of(LeaveProof.waitsFor(plan, member, openness, survivors)));
-        return steps.again(assignment);
+        return waitFor(round, plan, LeaveWait.explanation(plan, member, openness, survivors));
+    }
+
+    private Outcome waitFor(NodeRound round, LeavePlan plan, String reason) {
+        steps.recordWait(round.assignment(), plan, List.of(reason));
+        return steps.again(round.assignment());
     }
 }

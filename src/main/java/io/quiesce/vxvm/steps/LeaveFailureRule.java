@@ -2,6 +2,7 @@ package io.quiesce.vxvm.steps;
 
 import io.quiesce.runbooks.DecisionRefused;
 import io.quiesce.runbooks.DecisionRule;
+import io.quiesce.work.Step;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
@@ -14,8 +15,10 @@ import org.springframework.stereotype.Component;
 final class LeaveFailureRule implements DecisionRule {
 
     /** A retry of these steps cancels the consent of two people to go on with volumes in use. */
-    private static final Set<String> CLOSING =
-            Set.of(SampleOpenVolumes.STEP, UnmountFileSystems.STEP, ProveVolumesClosed.STEP);
+    private static final Set<String> CLOSING = Set.of(
+            Step.nameOf(SampleOpenVolumes.class),
+            Step.nameOf(UnmountFileSystems.class),
+            Step.nameOf(ProveVolumesClosed.class));
 
     private final LeaveRecords records;
 
@@ -38,17 +41,19 @@ final class LeaveFailureRule implements DecisionRule {
         LeaveRecord record = records.of(rootId);
         if (choice.equals("retry") && CLOSING.contains(record.failed())) {
             // a retry may find new users of the volumes, so the earlier consent no longer applies
-            records.change(rootId, before -> before.withForce(""));
+            records.change(rootId, LeaveRecord::withoutForce);
         }
         if (choice.equals("abandon")
                 && record.isPastReturn()
-                && !record.failed().equals(SampleRecovery.STEP)) {
+                && !record.failed().equals(Step.nameOf(SampleRecovery.class))) {
             throw new DecisionRefused(
                     "%s may be leaving, or has left: that cannot be abandoned any more. Try again, or skip"
                                     .formatted(record.node())
                             + " what could not be proved.");
         }
-        if (choice.equals("skip") && record.failed().equals(LeaveCluster.STEP) && !record.isPastReturn()) {
+        if (choice.equals("skip")
+                && record.failed().equals(Step.nameOf(LeaveCluster.class))
+                && !record.isPastReturn()) {
             throw new DecisionRefused(
                     "%s has not been asked to leave, so there is nothing to skip: try again or abandon."
                             .formatted(record.node()));

@@ -34,7 +34,7 @@ final class LeaveLook {
             return new BeforeLeave(
                     own, Map.of(), Optional.empty(), new NotRead<>(silent.why(), silent.result()), false, List.of());
         }
-        Target node = new Target(plan.cluster(), plan.node());
+        Target node = plan.target();
         LeaveRecord record = records.of(assignment.rootId());
         Reading<Openness> openness = members.openness(node, assignment.runner());
         List<Drains.Row> users = openness.asOptional()

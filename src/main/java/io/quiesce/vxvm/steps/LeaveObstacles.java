@@ -9,6 +9,7 @@ import io.quiesce.vxvm.ServiceGroup;
 import io.quiesce.vxvm.Vcs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -18,17 +19,29 @@ final class LeaveObstacles {
     private LeaveObstacles() {}
 
     /** Each obstacle in words; empty if the node may be asked. */
-    static List<String> of(LeavePlan plan, BeforeLeave seen) {
-        if (seen.own() instanceof NotRead<Membership> silent) {
+    static List<String> of(LeavePlan plan, BeforeLeave before) {
+        if (before.own() instanceof NotRead<Membership> silent) {
             return List.of("%s could not be asked: %s".formatted(plan.node(), silent.why()));
         }
-        Membership own = seen.own().asOptional().orElseThrow();
+        List<String> obstacles =
+                membershipObstacles(plan.node(), before.own().asOptional().orElseThrow(), before.staying());
+        before.groups().flatMap(LeaveObstacles::vcsObstacle).ifPresent(obstacles::add);
+        if (before.openness() instanceof NotRead<Openness> silent) {
+            obstacles.add("whether all volumes are closed could not be read: %s".formatted(silent.why()));
+        } else if (!before.openness().asOptional().orElseThrow().allClosed()) {
+            obstacles.addAll(openVolumeObstacles(before));
+        }
+        return obstacles;
+    }
+
+    private static List<String> membershipObstacles(
+            String node, Membership own, Map<String, Reading<Membership>> staying) {
         List<String> obstacles = new ArrayList<>();
         List<String> unquiet = new ArrayList<>();
         if (!own.isQuiet() || !own.isMember()) {
-            unquiet.add(plan.node());
+            unquiet.add(node);
         }
-        new TreeMap<>(seen.staying()).forEach((name, reading) -> {
+        new TreeMap<>(staying).forEach((name, reading) -> {
             if (reading instanceof NotRead<Membership> silent) {
                 obstacles.add("%s could not be asked: %s".formatted(name, silent.why()));
             } else if (!reading.asOptional().orElseThrow().isMember()) {
@@ -40,17 +53,11 @@ final class LeaveObstacles {
         if (!unquiet.isEmpty()) {
             obstacles.add("another reconfiguration is running, as seen from " + String.join(" and ", unquiet));
         }
-        seen.groups().flatMap(LeaveObstacles::frozen).ifPresent(obstacles::add);
-        if (seen.openness() instanceof NotRead<Openness> silent) {
-            obstacles.add("whether all volumes are closed could not be read: %s".formatted(silent.why()));
-        } else if (!seen.openness().asOptional().orElseThrow().allClosed()) {
-            obstacles.addAll(stillOpen(seen));
-        }
         return obstacles;
     }
 
     /** VCS accepts an offline request for a frozen group, but never carries it out. */
-    private static Optional<String> frozen(Reading<Vcs> look) {
+    private static Optional<String> vcsObstacle(Reading<Vcs> look) {
         if (look instanceof NotRead<Vcs> silent) {
             return Optional.of("VCS could not be asked: " + silent.why());
         }
@@ -61,10 +68,10 @@ final class LeaveObstacles {
                         "the service group %s is frozen, so VCS would not take it offline".formatted(group.name()));
     }
 
-    private static List<String> stillOpen(BeforeLeave seen) {
-        return seen.notAgreed().isEmpty() && !seen.forced()
+    private static List<String> openVolumeObstacles(BeforeLeave before) {
+        return before.notAgreed().isEmpty() && !before.forced()
                 ? List.of("shared volumes are open or mounted")
-                : seen.notAgreed().stream()
+                : before.notAgreed().stream()
                         .map(row -> "%s was opened again: %s (%s)".formatted(row.state(), row.what(), row.left()))
                         .toList();
     }

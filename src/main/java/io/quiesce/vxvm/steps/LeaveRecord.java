@@ -1,7 +1,9 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.vxvm.ClusterMount;
+import io.quiesce.vxvm.LeavePlan.GroupMove;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -19,7 +21,7 @@ import java.util.Map;
  */
 record LeaveRecord(
         String node,
-        List<Halted> groups,
+        List<GroupMove> groups,
         List<String> applications,
         List<ClusterMount> mounts,
         List<String> primaries,
@@ -30,14 +32,6 @@ record LeaveRecord(
 
     static final LeaveRecord EMPTY =
             new LeaveRecord("", List.of(), List.of(), List.of(), List.of(), "", Leave.NOT_ASKED, "", Map.of());
-
-    /**
-     * A service group that was asked to leave the node.
-     *
-     * @param to the system that it was switched to; empty if it was taken offline
-     * @param mounts whether it mounts cluster file systems
-     */
-    record Halted(String group, String to, boolean mounts) {}
 
     /** The progress of the leave. {@link #ASKED} is the point of no return. */
     enum Leave {
@@ -64,7 +58,7 @@ record LeaveRecord(
         return new LeaveRecord(name, groups, applications, mounts, primaries, force, leave, failed, recovered);
     }
 
-    LeaveRecord withGroup(Halted group) {
+    LeaveRecord withGroup(GroupMove group) {
         return new LeaveRecord(
                 node, added(groups, group), applications, mounts, primaries, force, leave, failed, recovered);
     }
@@ -88,6 +82,10 @@ record LeaveRecord(
 
     LeaveRecord withForce(String person) {
         return new LeaveRecord(node, groups, applications, mounts, primaries, person, leave, failed, recovered);
+    }
+
+    LeaveRecord withoutForce() {
+        return withForce(EMPTY.force);
     }
 
     LeaveRecord withLeave(Leave now) {
@@ -118,5 +116,12 @@ record LeaveRecord(
         List<T> all = new ArrayList<>(list);
         all.add(one);
         return all;
+    }
+
+    /** Groups, mounts and applications are put back in the reverse of the order in which they were taken. */
+    static <T> List<T> lastFirst(List<T> list) {
+        List<T> reversed = new ArrayList<>(list);
+        Collections.reverse(reversed);
+        return reversed;
     }
 }

@@ -1,6 +1,5 @@
 package io.quiesce.vxvm.steps;
 
-import io.quiesce.basics.Durations;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
@@ -13,23 +12,22 @@ import io.quiesce.transcript.Transcript;
 import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.vxvm.Member;
 import io.quiesce.work.Assignment;
-import io.quiesce.work.Failure;
 import io.quiesce.work.Outcome;
+import io.quiesce.work.Step;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 /** The polling, timeouts and failure reports that the VxVM steps share. */
 @Component
 final class LeaveSteps {
 
-    private static final Duration SHORTEST = Duration.ofMillis(500);
-    private static final Duration LONGEST = Duration.ofSeconds(30);
+    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(500);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
     private final LeaveRecords records;
     private final VxvmSettings settings;
@@ -45,49 +43,43 @@ final class LeaveSteps {
         this.clock = clock;
     }
 
+    NodeRound round(Step step, Assignment assignment, Target node) {
+        return new NodeRound(this, step.name(), assignment, node, null);
+    }
+
     /** Returns how long to wait before asking the operator. A diagram from an earlier release may lack this input. */
     static Duration drainLimit(Assignment assignment) {
         return Duration.parse(assignment.inputs().getOrDefault("drainLimit", "PT30M"));
     }
 
-    /** Returns the time since this attempt at the step began. */
-    Duration waited(Assignment assignment) {
-        return Duration.between(assignment.since(), Instant.now(clock));
+    Duration timeSince(Instant moment) {
+        return Duration.between(moment, Instant.now(clock));
     }
 
     /** Looks again after a while; no thread waits meanwhile. */
     Outcome again(Assignment assignment) {
-        return Outcome.again(Pauses.after(waited(assignment), SHORTEST, LONGEST));
+        return Outcome.again(Pauses.after(timeSince(assignment.since()), SHORTEST_PAUSE, LONGEST_PAUSE));
     }
 
-    /**
-     * Schedules another probe, or fails with {@code text} once {@link VxvmSettings#doneWithin} has passed. A step may
-     * send several requests in turn, and each one restarts the timeout.
-     */
-    Outcome againOrFailed(Assignment assignment, String step, Target where, String text, String skipping) {
-        Instant since = transcript
+    /** Returns the time since the step's last request, if it has reached {@link VxvmSettings#doneWithin}. */
+    Optional<Duration> overdueWait(Assignment assignment) {
+        Duration waited = timeSince(transcript
                 .lastRequest(assignment.rootId(), assignment.step(), assignment.since())
-                .orElse(assignment.since());
-        Duration waited = Duration.between(since, Instant.now(clock));
-        return waited.compareTo(settings.doneWithin()) < 0
-                ? again(assignment)
-                : failed(
-                        assignment,
-                        step,
-                        where,
-                        "%s That has been so for %s.".formatted(text, Durations.text(waited)),
-                        skipping);
+                .orElse(assignment.since()));
+        return waited.compareTo(settings.doneWithin()) < 0 ? Optional.empty() : Optional.of(waited);
     }
 
     /** Records a sample with the reasons why the leave is waiting. An empty list means that the wait is over. */
-    void waitsFor(Assignment assignment, LeavePlan plan, List<String> reasons) {
-        drains.keep(
-                assignment,
-                "leave",
-                "reasons",
-                reasons.stream()
-                        .map(reason -> new Drains.Row(reason, plan.node(), "waits", ""))
-                        .toList());
+    void recordWait(Assignment assignment, LeavePlan plan, List<String> reasons) {
+        List<Drains.Row> rows = reasons.stream()
+                .map(reason -> reasonRow(reason, plan.node(), "waits"))
+                .toList();
+        drains.keep(assignment, "leave", "reasons", rows);
+    }
+
+    /** A reason for waiting has no amount that is left. */
+    static Drains.Row reasonRow(String reason, String node, String state) {
+        return new Drains.Row(reason, node, state, "");
     }
 
     /** Whether the probe could not even be started. A failed or unparseable probe does not mean the host is down. */
@@ -95,41 +87,18 @@ final class LeaveSteps {
         return look instanceof NotRead<?> silent && silent.result() instanceof CommandResult.NotStarted;
     }
 
-    static String notAsked(List<String> obstacles) {
+    static String notAskedSentence(List<String> obstacles) {
         return "The node has not been asked to leave: %s.".formatted(String.join("; ", obstacles));
     }
 
-    /** Fails the step, so that the operator decides how to go on. */
-    Outcome failed(Assignment assignment, String step, Target where, String text, String skipping) {
-        return Outcome.failed(kept(assignment, step, where, text, skipping));
-    }
-
-    /** Reports a missing or unparseable answer as a temporary failure. */
-    Outcome silent(Assignment assignment, String step, Target where, NotRead<?> reading, String skipping) {
-        return disturbed(assignment, step, where, sentence(reading.why()), skipping);
-    }
-
-    /** Reports a failure that may be temporary. The operator decides if it does not clear soon. */
-    Outcome disturbed(Assignment assignment, String step, Target where, String text, String skipping) {
-        return Outcome.disturbed(kept(assignment, step, where, text, skipping));
-    }
-
     /** Records which step failed. {@link LeaveFailureRule} restricts the operator's choices by that step. */
-    private Failure kept(Assignment assignment, String step, Target where, String text, String skipping) {
-        records.change(assignment.rootId(), record -> record.withFailed(step));
-        return new Failure(step, where.node(), "", "", text, skipping, List.of(where.node()));
+    void recordFailedStep(String rootId, String step) {
+        records.change(rootId, record -> record.withFailed(step));
     }
 
     /** Returns a clause saying that the node and the members that answered agree. */
-    static String bothSides(Map<String, Reading<Member>> others) {
-        List<String> heard = new TreeMap<>(others)
-                .entrySet().stream()
-                        .filter(other -> other.getValue()
-                                .asOptional()
-                                .filter(member -> member.membership().isMember())
-                                .isPresent())
-                        .map(Map.Entry::getKey)
-                        .toList();
+    static String agreementClause(Map<String, Reading<Member>> others) {
+        List<String> heard = List.copyOf(Member.joinedAmong(others).keySet());
         return "it says so itself, and so %s %s".formatted(Naming.verb(heard.size(), "does", "do"), Naming.all(heard));
     }
 

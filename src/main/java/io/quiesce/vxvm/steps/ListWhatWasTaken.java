@@ -1,11 +1,12 @@
 package io.quiesce.vxvm.steps;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Described;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
@@ -14,7 +15,7 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "List what was taken",
-        text = "Lists, from the record of the run, what has been taken from the node so far. It asks no " + "node.",
+        text = "Lists, from the record of the run, what has been taken from the node so far. It asks no node.",
         sets = @Described.Sets(name = "taken", text = "what was taken and how, for the form of Decide on putting back"),
         raisesStepFailed = false)
 @Component
@@ -22,12 +23,10 @@ final class ListWhatWasTaken implements JavaDelegate {
 
     private final LeaveRecords records;
     private final Transcript transcript;
-    private final ObjectMapper json;
 
-    ListWhatWasTaken(LeaveRecords records, Transcript transcript, ObjectMapper json) {
+    ListWhatWasTaken(LeaveRecords records, Transcript transcript) {
         this.records = records;
         this.transcript = transcript;
-        this.json = json;
     }
 
     /** A group, application, primary or mount, and how the run changed it. */
@@ -38,21 +37,15 @@ final class ListWhatWasTaken implements JavaDelegate {
         String rootId = ((ExecutionEntity) execution).getRootProcessInstanceId();
         LeaveRecord record = records.of(rootId);
         transcript.note(rootId, sentence(record));
-        execution.setVariable(
-                "taken",
-                SpinValues.jsonValue(
-                                json.valueToTree(Map.of("rows", rows(record))).toString())
-                        .create());
+        String taken = Json.write(Map.of("rows", rows(record)));
+        execution.setVariable("taken", SpinValues.jsonValue(taken).create());
     }
 
     /** This step runs only after an abandoned leave, so the node has not left. */
     private static String sentence(LeaveRecord record) {
-        List<String> things = rows(record).stream()
-                .map(row -> "%s (%s)".formatted(row.what(), row.state()))
-                .toList();
-        return things.isEmpty()
+        return rows(record).isEmpty()
                 ? "%s has not left, and nothing was taken from it".formatted(record.node())
-                : "%s has not left; taken from it so far: %s".formatted(record.node(), String.join(", ", things));
+                : "%s has not left; taken from it so far: %s".formatted(record.node(), summary(record));
     }
 
     static List<Row> rows(LeaveRecord record) {
@@ -65,5 +58,15 @@ final class ListWhatWasTaken implements JavaDelegate {
         record.primaries().forEach(point -> rows.add(new Row("CFS primary of " + point, "moved away")));
         record.mounts().forEach(mount -> rows.add(new Row(mount.point(), "unmounted")));
         return rows;
+    }
+
+    static List<String> names(LeaveRecord record) {
+        return rows(record).stream().map(Row::what).toList();
+    }
+
+    static String summary(LeaveRecord record) {
+        return rows(record).stream()
+                .map(row -> "%s (%s)".formatted(row.what(), row.state()))
+                .collect(Collectors.joining(", "));
     }
 }

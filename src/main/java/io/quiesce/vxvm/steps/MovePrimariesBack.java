@@ -13,7 +13,6 @@ import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
 import java.util.List;
-import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** As the last step that restores the node, this one also closes the record and notes everything that is back. */
@@ -27,22 +26,21 @@ import org.springframework.stereotype.Component;
 @Component
 final class MovePrimariesBack implements Step {
 
-    private static final String STEP = "Move primaries back";
     private static final String SKIPPING = "The primaries stay where they are; every node can use the file systems.";
 
-    private final TakenFromNode taken;
+    private final TakenFromNode takenFromNode;
     private final LeaveRecords records;
     private final ClusterMembers members;
     private final LeaveSteps steps;
     private final Transcript transcript;
 
     MovePrimariesBack(
-            TakenFromNode taken,
+            TakenFromNode takenFromNode,
             LeaveRecords records,
             ClusterMembers members,
             LeaveSteps steps,
             Transcript transcript) {
-        this.taken = taken;
+        this.takenFromNode = takenFromNode;
         this.records = records;
         this.members = members;
         this.steps = steps;
@@ -51,43 +49,45 @@ final class MovePrimariesBack implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        Taken back = taken.of(assignment);
-        if (back.record().primaries().isEmpty()) {
-            return done(assignment, back);
+        Taken taken = takenFromNode.of(assignment);
+        NodeRound round = steps.round(this, assignment, taken.node()).skippedBy(SKIPPING);
+        if (taken.record().primaries().isEmpty()) {
+            return closeRecord(round, taken);
         }
-        Reading<Openness> openness = members.openness(back.node(), assignment.runner());
+        Reading<Openness> openness = members.openness(round.node(), round.runner());
         if (openness instanceof NotRead<Openness> silent) {
-            return steps.silent(assignment, STEP, back.node(), silent, SKIPPING);
+            return round.unanswered(silent);
         }
-        for (String point : back.record().primaries()) {
-            if (!primary(openness.asOptional().orElseThrow(), point).equals(back.host())) {
-                return move(assignment, back, point);
+        for (String point : taken.record().primaries()) {
+            if (!primary(openness.asOptional().orElseThrow(), point).equals(taken.host())) {
+                return round.afterRequest(
+                        new Mounts(round.runner()).makePrimary(round.node(), point),
+                        "The node could not become CFS primary of " + point,
+                        "The node is not the CFS primary of %s.".formatted(point));
             }
         }
-        return done(assignment, back);
+        return closeRecord(round, taken);
     }
 
-    private Outcome done(Assignment assignment, Taken back) {
-        records.change(assignment.rootId(), record -> record.withLeave(LeaveRecord.Leave.BACK));
-        String node = back.node().node();
-        List<String> things = ListWhatWasTaken.rows(back.record()).stream()
-                .map(ListWhatWasTaken.Row::what)
-                .toList();
+    private Outcome closeRecord(NodeRound round, Taken taken) {
+        records.change(round.rootId(), record -> record.withLeave(LeaveRecord.Leave.BACK));
+        String node = taken.node().node();
+        List<String> things = ListWhatWasTaken.names(taken.record());
         transcript.note(
-                assignment.rootId(),
+                round.rootId(),
                 things.isEmpty()
                         ? "Nothing was put back on %s: nothing is on record as taken from it%s"
-                                .formatted(node, offline(assignment, back))
+                                .formatted(node, offlineGroupsClause(round, taken))
                         : "%s has back what was taken from it: %s".formatted(node, String.join(", ", things)));
         return Outcome.done();
     }
 
     /** After a crash, no record lists the node's groups. Names the groups that could run there but are offline. */
-    private String offline(Assignment assignment, Taken back) {
-        List<String> groups = members.groups(back.node(), assignment.runner())
+    private String offlineGroupsClause(NodeRound round, Taken taken) {
+        List<String> groups = members.groups(round.node(), round.runner())
                 .asOptional()
                 .map(vcs -> vcs.groups().stream()
-                        .filter(group -> group.mayRunOn(back.host()) && group.isOffline(back.host()))
+                        .filter(group -> group.mayRunOn(taken.host()) && group.isOffline(taken.host()))
                         .map(ServiceGroup::name)
                         .sorted()
                         .toList())
@@ -96,28 +96,6 @@ final class MovePrimariesBack implements Step {
     }
 
     private static String primary(Openness openness, String point) {
-        return openness.mounts().stream()
-                .filter(mount -> mount.point().equals(point))
-                .map(ClusterMount::primary)
-                .findFirst()
-                .orElse("");
-    }
-
-    private Outcome move(Assignment assignment, Taken back, String point) {
-        Optional<String> refusal = LeaveSteps.refusal(new Mounts(assignment.runner()).makePrimary(back.node(), point));
-        return refusal.isPresent()
-                ? steps.failed(
-                        assignment,
-                        STEP,
-                        back.node(),
-                        "The node could not become CFS primary of %s: %s"
-                                .formatted(point, LeaveSteps.sentence(refusal.get())),
-                        SKIPPING)
-                : steps.againOrFailed(
-                        assignment,
-                        STEP,
-                        back.node(),
-                        "The node is not the CFS primary of %s.".formatted(point),
-                        SKIPPING);
+        return openness.mountAt(point).map(ClusterMount::primary).orElse("");
     }
 }

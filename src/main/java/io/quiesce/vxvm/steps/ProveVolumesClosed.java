@@ -1,7 +1,6 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
-import io.quiesce.command.Target;
 import io.quiesce.plan.Naming;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Drains;
@@ -19,12 +18,10 @@ import org.springframework.stereotype.Component;
 /** An open volume fails the step, unless two people agreed to cut off its holders. */
 @Described(
         name = "Prove volumes closed",
-        text = "Reads every volume of every shared disk group on the node. What cannot be read is not " + "closed.",
+        text = "Reads every volume of every shared disk group on the node. What cannot be read is not closed.",
         needs = "unmountFileSystems")
 @Component
 final class ProveVolumesClosed implements Step {
-
-    static final String STEP = "Prove volumes closed";
 
     /** An unmount that has just returned may still hold its volume for a moment. */
     private static final Duration LINGERING = Duration.ofSeconds(5);
@@ -54,39 +51,36 @@ final class ProveVolumesClosed implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
-        Target node = new Target(plan.cluster(), plan.node());
-        Reading<Openness> look = members.openness(node, assignment.runner());
+        NodeRound round = steps.round(this, assignment, plan.target());
+        Reading<Openness> look = members.openness(round.node(), round.runner());
         if (look instanceof Reading.NotRead<Openness> silent) {
-            return steps.silent(assignment, STEP, node, silent, "");
+            return round.unanswered(silent);
         }
         Openness openness = look.asOptional().orElseThrow();
         if (openness.allClosed()) {
-            transcript.note(
-                    assignment.rootId(),
-                    "%s: all %s of %s are closed"
-                            .formatted(
-                                    plan.node(),
-                                    Naming.counted(openness.volumes().size(), "volume"),
-                                    Naming.counted(openness.groups(), "shared disk group")));
+            transcript.note(round.rootId(), allClosedSentence(plan.node(), openness));
             return Outcome.done();
         }
-        List<Drains.Row> open = HeldVolumes.all(plan.node(), openness);
-        LeaveRecord record = records.of(assignment.rootId());
-        List<Drains.Row> unagreed = agreed.beyond(assignment.rootId(), record, open);
+        return requireConsent(round, plan.node(), HeldVolumes.all(plan.node(), openness));
+    }
+
+    private Outcome requireConsent(NodeRound round, String node, List<Drains.Row> open) {
+        LeaveRecord record = records.of(round.rootId());
+        List<Drains.Row> unagreed = agreed.beyond(round.rootId(), record, open);
         if (record.isForced() && unagreed.isEmpty()) {
             transcript.note(
-                    assignment.rootId(),
+                    round.rootId(),
                     "%s: not all volumes are closed, and %s agreed that it leaves all the same: %s"
-                            .formatted(plan.node(), record.force(), HeldVolumes.words(open)));
+                            .formatted(node, record.force(), HeldVolumes.summary(open)));
             return Outcome.done();
         }
-        return steps.waited(assignment).compareTo(LINGERING) < 0
-                ? steps.again(assignment)
-                : steps.failed(
-                        assignment,
-                        STEP,
-                        node,
-                        "Shared volumes are still open: %s.".formatted(HeldVolumes.words(unagreed)),
-                        "");
+        return round.againWithin(
+                LINGERING, "Shared volumes are still open: %s.".formatted(HeldVolumes.summary(unagreed)));
+    }
+
+    private static String allClosedSentence(String node, Openness openness) {
+        String volumes = Naming.counted(openness.volumes().size(), "volume");
+        String groups = Naming.counted(openness.groups(), "shared disk group");
+        return "%s: all %s of %s are closed".formatted(node, volumes, groups);
     }
 }

@@ -16,13 +16,13 @@ final class RecoveryRows {
                 .map(volume -> new Drains.Row(
                         volume.key(),
                         volume.source(),
-                        volume.state() + ", " + words(volume.log()),
+                        volume.state() + ", " + extent(volume.log()),
                         progress(volume),
                         volume.percent().isPresent() ? volume.percent().getAsDouble() : null))
                 .toList();
     }
 
-    static String words(Log log) {
+    private static String extent(Log log) {
         return switch (log) {
             case DRL -> "short: dirty region log";
             case FAST_RESYNC -> "short: FastResync";

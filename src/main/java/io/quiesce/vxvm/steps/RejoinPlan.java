@@ -1,5 +1,6 @@
 package io.quiesce.vxvm.steps;
 
+import io.quiesce.command.Target;
 import io.quiesce.plan.Canonical;
 import io.quiesce.vxvm.Actor;
 import java.util.List;
@@ -31,6 +32,10 @@ record RejoinPlan(
     RejoinPlan {
         members = List.copyOf(members);
         back = List.copyOf(back);
+    }
+
+    Target target() {
+        return new Target(cluster, node);
     }
 
     /** SHA-256 over everything in the plan but {@code leftAt}, which follows from the run; in lower-case hexadecimal. */

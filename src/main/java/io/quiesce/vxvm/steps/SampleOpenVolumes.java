@@ -1,7 +1,6 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
-import io.quiesce.command.Target;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Drains;
 import io.quiesce.vxvm.LeavePlan;
@@ -25,8 +24,6 @@ final class SampleOpenVolumes implements Step {
     /** The name under which the transcript stores this drain's samples. */
     static final String DRAIN = "volumes";
 
-    static final String STEP = "Sample open volumes";
-
     private final ApprovedPlan plans;
     private final ClusterMembers members;
     private final LeaveSteps steps;
@@ -42,10 +39,10 @@ final class SampleOpenVolumes implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
-        Target node = new Target(plan.cluster(), plan.node());
-        Reading<Openness> openness = members.openness(node, assignment.runner());
+        NodeRound round = steps.round(this, assignment, plan.target());
+        Reading<Openness> openness = members.openness(round.node(), round.runner());
         if (openness instanceof Reading.NotRead<Openness> silent) {
-            return steps.silent(assignment, STEP, node, silent, "");
+            return round.unanswered(silent);
         }
         return drains.sampled(
                 assignment,

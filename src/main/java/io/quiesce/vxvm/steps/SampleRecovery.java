@@ -24,13 +24,11 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Sample recovery",
-        text = "Asks every member which volumes are being resynchronised or have to be, and how far each " + "is.",
+        text = "Asks every member which volumes are being resynchronised or have to be, and how far each is.",
         parts = Drains.class,
         doneWhen = "drained")
 @Component
 final class SampleRecovery implements Step {
-
-    static final String STEP = "Sample recovery";
 
     private final Leases leases;
     private final Inventory inventory;
@@ -57,37 +55,27 @@ final class SampleRecovery implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         String name = leases.ofRun(assignment.rootId()).cluster();
-        Optional<Cluster> known = inventory.cluster(name);
-        return known.isPresent() ? sample(assignment, known.get()) : gone(name);
+        Optional<Cluster> cluster = inventory.cluster(name);
+        return cluster.isPresent() ? sample(assignment, cluster.get()) : clusterIsGone(name);
     }
 
     /** Fails instead of throwing, so that the operator can go on. A run past the point of no return cannot abort. */
-    private static Outcome gone(String cluster) {
-        return Outcome.failed(new Failure(
-                STEP,
-                "",
-                "",
-                "",
-                "The inventory has no cluster %s any more, so no member can be asked.".formatted(cluster),
-                "",
-                List.of()));
+    private Outcome clusterIsGone(String cluster) {
+        return Outcome.failed(Failure.of(
+                name(), "The inventory has no cluster %s any more, so no member can be asked.".formatted(cluster)));
     }
 
     private Outcome sample(Assignment assignment, Cluster cluster) {
         List<String> nodes = cluster.nodes().stream().map(Node::name).toList();
-        Map<String, Reading<Member>> seen = members.all(cluster.name(), assignment.runner());
-        Recovery recovery = Recovery.of(seen);
+        Map<String, Reading<Member>> looks = members.all(cluster.name(), assignment.runner());
+        Recovery recovery = Recovery.of(looks);
         if (recovery.volumes().isEmpty() && !recovery.isWhole(nodes)) {
             String silent = recovery.silent().isEmpty()
                     ? nodes.get(0)
                     : recovery.silent().keySet().iterator().next();
-            return steps.disturbed(
-                    assignment,
-                    STEP,
-                    new Target(cluster.name(), silent),
-                    "No member of %s says what has to be resynchronised: %s."
-                            .formatted(cluster.name(), each(recovery.silent())),
-                    "");
+            return steps.round(this, assignment, new Target(cluster.name(), silent))
+                    .disturbed("No member of %s says what has to be resynchronised: %s."
+                            .formatted(cluster.name(), reasonsByNode(recovery.silent())));
         }
         if (recovery.volumes().isEmpty()) {
             transcript.note(
@@ -95,12 +83,12 @@ final class SampleRecovery implements Step {
                     recovery.silent().isEmpty()
                             ? "No volume of %s has to be resynchronised any more".formatted(cluster.name())
                             : "No member of %s has anything to resynchronise any more; not asked: %s"
-                                    .formatted(cluster.name(), each(recovery.silent())));
+                                    .formatted(cluster.name(), reasonsByNode(recovery.silent())));
         }
         return drains.sampledWithProgress(assignment, "recovery", "volumes", RecoveryRows.of(recovery));
     }
 
-    private static String each(Map<String, String> silent) {
+    private static String reasonsByNode(Map<String, String> silent) {
         return new TreeMap<>(silent)
                 .entrySet().stream()
                         .map(node -> node.getKey() + ": " + node.getValue())

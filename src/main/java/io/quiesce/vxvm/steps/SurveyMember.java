@@ -16,6 +16,7 @@ import io.quiesce.vxvm.LeaveFindings;
 import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.vxvm.LeaveSurvey;
 import io.quiesce.vxvm.Member;
+import io.quiesce.vxvm.Membership;
 import io.quiesce.vxvm.Openness;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -45,10 +46,14 @@ final class SurveyMember implements PlanSurvey {
     private final Inventory inventory;
     private final ClusterMembers members;
     private final ApprovedPlan plans;
-    private final SurveyedMembers machines;
+    private final MemberMachineFindings machines;
 
     SurveyMember(
-            Leases leases, Inventory inventory, ClusterMembers members, ApprovedPlan plans, SurveyedMembers machines) {
+            Leases leases,
+            Inventory inventory,
+            ClusterMembers members,
+            ApprovedPlan plans,
+            MemberMachineFindings machines) {
         this.leases = leases;
         this.inventory = inventory;
         this.members = members;
@@ -72,14 +77,14 @@ final class SurveyMember implements PlanSurvey {
         List<Reading<Member>> looks = new ArrayList<>(survey.others().values());
         looks.add(survey.leaving());
         SurveyedLeave surveyed = new SurveyedLeave(
-                plan, machines.with(LeaveFindings.of(cluster, survey, plan), assignment, cluster.name(), looks));
+                plan, machines.addedTo(LeaveFindings.of(cluster, survey, plan), assignment, cluster.name(), looks));
         Shown shown = plans.keep(assignment.rootId(), surveyed, this, LeaveView.of(lease, surveyed, survey.openness()));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
     private LeaveSurvey survey(Assignment assignment, Cluster cluster, String node) {
         Target target = new Target(cluster.name(), node);
-        Map<String, Reading<Member>> all = new TreeMap<>(members.all(cluster.name(), assignment.runner()));
+        Map<String, Reading<Member>> looks = new TreeMap<>(members.all(cluster.name(), assignment.runner()));
         Reading<Openness> openness = members.openness(target, assignment.runner());
         Set<String> running = new TreeSet<>();
         Map<String, String> unknown = new TreeMap<>();
@@ -92,16 +97,9 @@ final class SurveyMember implements PlanSurvey {
                 running.add(application.name());
             }
         }
-        Reading<Member> leaving = all.remove(node);
-        return new LeaveSurvey(
-                cluster.name(),
-                node,
-                leaving,
-                openness,
-                all,
-                members.memberships(
-                        cluster.name(), cluster.nodes().stream().map(Node::name).toList(), assignment.runner()),
-                running,
-                unknown);
+        Reading<Member> leaving = looks.remove(node);
+        List<String> nodes = cluster.nodes().stream().map(Node::name).toList();
+        Map<String, Reading<Membership>> later = members.memberships(cluster.name(), nodes, assignment.runner());
+        return new LeaveSurvey(cluster.name(), node, leaving, openness, looks, later, running, unknown);
     }
 }

@@ -24,6 +24,6 @@ record SurveyedRejoin(RejoinPlan plan, List<Finding> findings) implements Survey
 
     @Override
     public List<PlannedAct> acts() {
-        return LeaveView.acts(plan);
+        return VxvmActs.of(plan);
     }
 }

@@ -6,7 +6,6 @@ import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.rules.Originals;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.work.Assignment;
-import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Finds the record to undo: the run's own after an abandoned leave, or the earlier leave's during a rejoin. */
@@ -41,11 +40,6 @@ final class TakenFromNode {
         }
         RejoinPlan plan = plans.of(assignment.rootId(), SurveyedRejoin.class).plan();
         return new Taken(
-                node,
-                plan.host(),
-                Optional.of(plan.leaveRun())
-                        .filter(run -> !run.isEmpty())
-                        .map(records::of)
-                        .orElse(LeaveRecord.EMPTY));
+                node, plan.host(), plan.leaveRun().isEmpty() ? LeaveRecord.EMPTY : records.of(plan.leaveRun()));
     }
 }

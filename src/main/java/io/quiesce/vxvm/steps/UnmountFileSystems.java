@@ -2,7 +2,6 @@ package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
-import io.quiesce.command.Target;
 import io.quiesce.hosts.Asked;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Drains;
@@ -41,8 +40,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class UnmountFileSystems implements Step {
 
-    static final String STEP = "Unmount file systems";
-
     private final ApprovedPlan plans;
     private final LeaveRecords records;
     private final ClusterMembers members;
@@ -61,30 +58,26 @@ final class UnmountFileSystems implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
-        Target node = new Target(plan.cluster(), plan.node());
-        Reading<Openness> openness = members.openness(node, assignment.runner());
+        NodeRound round = steps.round(this, assignment, plan.target());
+        Reading<Openness> openness = members.openness(round.node(), round.runner());
         if (openness instanceof NotRead<Openness> silent) {
-            return steps.silent(assignment, STEP, node, silent, "");
+            return round.unanswered(silent);
         }
         Optional<Reading<Vcs>> groups = plan.moves().stream().anyMatch(GroupMove::mounts)
-                ? Optional.of(members.groups(node, assignment.runner()))
+                ? Optional.of(members.groups(round.node(), round.runner()))
                 : Optional.empty();
         if (groups.isPresent() && groups.get() instanceof NotRead<Vcs> silent) {
-            return steps.silent(assignment, STEP, node, silent, "");
+            return round.unanswered(silent);
         }
         Openness open = openness.asOptional().orElseThrow();
         List<Drains.Row> notAgreed = agreed.beyond(
                 assignment.rootId(), records.of(assignment.rootId()), HeldVolumes.users(plan.node(), open));
-        return act(
-                assignment,
-                plan,
-                node,
-                Unmounting.next(
-                        plan, alone(assignment, plan, open), open, notAgreed, groups.flatMap(Reading::asOptional)));
+        Set<String> alone = mountedOnlyHere(assignment, plan, open);
+        return act(round, plan, Unmounting.next(plan, alone, open, notAgreed, groups.flatMap(Reading::asOptional)));
     }
 
     /** Returns the mount points whose primary is the node and that no survivor has mounted. */
-    private Set<String> alone(Assignment assignment, LeavePlan plan, Openness open) {
+    private Set<String> mountedOnlyHere(Assignment assignment, LeavePlan plan, Openness open) {
         return plan.primaries().stream()
                 .map(Primary::point)
                 .filter(point -> Unmounting.isPrimary(plan, open, point))
@@ -94,68 +87,47 @@ final class UnmountFileSystems implements Step {
                 .collect(Collectors.toSet());
     }
 
-    private Outcome act(Assignment assignment, LeavePlan plan, Target node, Unmounting next) {
+    private Outcome act(NodeRound round, LeavePlan plan, Unmounting next) {
         if (next instanceof Unmounting.MovePrimary move) {
-            return movePrimary(assignment, plan, move.primary());
+            return movePrimary(round.on(move.primary().toNode()), plan, move.primary());
         }
         if (next instanceof Unmounting.InUse use) {
-            return steps.failed(
-                    assignment,
-                    STEP,
-                    node,
-                    "Shared volumes are in use by programs that nobody agreed to cut off: %s."
-                            .formatted(HeldVolumes.words(use.users())),
-                    "");
+            return round.failed("Shared volumes are in use by programs that nobody agreed to cut off: %s."
+                    .formatted(HeldVolumes.summary(use.users())));
         }
         if (next instanceof Unmounting.TakeOffline offline) {
-            return takeOffline(assignment, plan, node, offline);
+            return takeOffline(round, plan, offline);
         }
-        return next instanceof Unmounting.Unmount unmount ? unmount(assignment, node, unmount.mount()) : Outcome.done();
+        return next instanceof Unmounting.Unmount unmount ? unmount(round, unmount.mount()) : Outcome.done();
     }
 
-    private Outcome movePrimary(Assignment assignment, LeavePlan plan, Primary primary) {
-        records.change(assignment.rootId(), record -> record.withPrimary(primary.point()));
-        Target to = new Target(plan.cluster(), primary.toNode());
-        Reading<Asked> asked = new Mounts(assignment.runner()).makePrimary(to, primary.point());
-        return goOn(
-                assignment,
-                to,
-                asked,
+    private Outcome movePrimary(NodeRound round, LeavePlan plan, Primary primary) {
+        records.change(round.rootId(), record -> record.withPrimary(primary.point()));
+        Reading<Asked> answer = new Mounts(round.runner()).makePrimary(round.node(), primary.point());
+        return round.afterRequest(
+                answer,
                 "%s could not become CFS primary of %s".formatted(primary.toNode(), primary.point()),
                 "The CFS primary of %s is still %s.".formatted(primary.point(), plan.host()));
     }
 
-    private Outcome takeOffline(Assignment assignment, LeavePlan plan, Target node, Unmounting.TakeOffline offline) {
+    private Outcome takeOffline(NodeRound round, LeavePlan plan, Unmounting.TakeOffline offline) {
         GroupMove move = offline.move();
-        records.change(assignment.rootId(), record -> record.withGroup(new LeaveRecord.Halted(move.group(), "", true)));
-        String still = "The service group %s is not offline on the node.".formatted(move.group());
+        records.change(round.rootId(), record -> record.withGroup(move.withoutSwitch()));
+        String notOffline = "The service group %s is not offline on the node.".formatted(move.group());
         if (offline.isMoving()) {
-            return steps.againOrFailed(assignment, STEP, node, still, "");
+            return round.againOrFailed(notOffline);
         }
-        Reading<Asked> asked = new ServiceGroups(assignment.runner()).offline(node, move.group(), plan.host());
-        return goOn(
-                assignment,
-                node,
-                asked,
-                "VCS refused to take the service group %s offline".formatted(move.group()),
-                still);
+        Reading<Asked> answer = new ServiceGroups(round.runner()).offline(round.node(), move.group(), plan.host());
+        return round.afterRequest(
+                answer, "VCS refused to take the service group %s offline".formatted(move.group()), notOffline);
     }
 
-    private Outcome unmount(Assignment assignment, Target node, ClusterMount mount) {
-        records.change(assignment.rootId(), record -> record.withMount(mount));
-        Reading<Asked> asked = new Mounts(assignment.runner()).unmount(node, mount);
-        return goOn(
-                assignment,
-                node,
-                asked,
+    private Outcome unmount(NodeRound round, ClusterMount mount) {
+        records.change(round.rootId(), record -> record.withMount(mount));
+        Reading<Asked> answer = new Mounts(round.runner()).unmount(round.node(), mount);
+        return round.afterRequest(
+                answer,
                 "%s could not be unmounted".formatted(mount.point()),
                 "%s is still mounted.".formatted(mount.point()));
-    }
-
-    private Outcome goOn(Assignment assignment, Target where, Reading<Asked> asked, String refused, String still) {
-        Optional<String> refusal = LeaveSteps.refusal(asked);
-        return refusal.isPresent()
-                ? steps.failed(assignment, STEP, where, refused + ": " + LeaveSteps.sentence(refusal.get()), "")
-                : steps.againOrFailed(assignment, STEP, where, still, "");
     }
 }

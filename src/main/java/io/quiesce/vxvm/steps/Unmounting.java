@@ -7,7 +7,6 @@ import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.vxvm.LeavePlan.GroupMove;
 import io.quiesce.vxvm.LeavePlan.Primary;
 import io.quiesce.vxvm.Openness;
-import io.quiesce.vxvm.ServiceGroup;
 import io.quiesce.vxvm.Vcs;
 import java.util.Collection;
 import java.util.List;
@@ -56,19 +55,23 @@ sealed interface Unmounting {
             return new InUse(notAgreed);
         }
         List<ClusterMount> mounted = plan.mounts().stream()
-                .filter(mount -> mount(openness, mount.point()).isPresent())
+                .filter(mount -> openness.mountAt(mount.point()).isPresent())
                 .toList();
-        return mounted.stream()
-                .filter(ClusterMount::isCheckpoint)
-                .findFirst()
-                .<Unmounting>map(Unmount::new)
-                .or(() -> vcs.flatMap(groups -> takeOffline(plan, groups)))
-                .or(() -> mounted.stream().findFirst().map(Unmount::new))
-                .orElseGet(Done::new);
+        for (ClusterMount mount : mounted) {
+            if (mount.isCheckpoint()) {
+                return new Unmount(mount);
+            }
+        }
+        for (GroupMove move : plan.moves()) {
+            if (move.mounts() && vcs.isPresent() && !vcs.get().isOffline(move.group(), plan.host())) {
+                return new TakeOffline(move, vcs.get().isMoving(move.group(), plan.host()));
+            }
+        }
+        return mounted.isEmpty() ? new Done() : new Unmount(mounted.get(0));
     }
 
     static boolean isPrimary(LeavePlan plan, Openness openness, String point) {
-        return mount(openness, point)
+        return openness.mountAt(point)
                 .filter(mount -> mount.primary().equals(plan.host()))
                 .isPresent();
     }
@@ -77,23 +80,5 @@ sealed interface Unmounting {
     static boolean isAlone(Collection<Reading<Boolean>> mountedElsewhere) {
         return mountedElsewhere.stream()
                 .allMatch(reading -> !reading.asOptional().orElse(true));
-    }
-
-    private static Optional<Unmounting> takeOffline(LeavePlan plan, Vcs vcs) {
-        return plan.moves().stream()
-                .filter(GroupMove::mounts)
-                .filter(move -> !HaltServiceGroups.isOffline(vcs, move.group(), plan.host()))
-                .findFirst()
-                .map(move -> new TakeOffline(
-                        move,
-                        vcs.group(move.group())
-                                .map((ServiceGroup group) -> group.isMoving(plan.host()))
-                                .orElse(false)));
-    }
-
-    private static Optional<ClusterMount> mount(Openness openness, String point) {
-        return openness.mounts().stream()
-                .filter(mount -> mount.point().equals(point))
-                .findFirst();
     }
 }

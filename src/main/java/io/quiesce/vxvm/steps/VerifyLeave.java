@@ -3,7 +3,6 @@ package io.quiesce.vxvm.steps;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Reading;
-import io.quiesce.command.Target;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Drains;
 import io.quiesce.transcript.Origin;
@@ -19,7 +18,6 @@ import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -48,7 +46,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class VerifyLeave implements Step {
 
-    private static final String STEP = "Verify leave";
     private static final String SKIPPING =
             "The run ends as if the node had left, but not cleanly: look at the cluster yourself.";
 
@@ -62,7 +59,6 @@ final class VerifyLeave implements Step {
     private final VxvmSettings settings;
     private final Drains drains;
     private final Transcript transcript;
-    private final Clock clock;
 
     VerifyLeave(
             ApprovedPlan plans,
@@ -71,8 +67,7 @@ final class VerifyLeave implements Step {
             LeaveSteps steps,
             VxvmSettings settings,
             Drains drains,
-            Transcript transcript,
-            Clock clock) {
+            Transcript transcript) {
         this.plans = plans;
         this.records = records;
         this.members = members;
@@ -80,54 +75,39 @@ final class VerifyLeave implements Step {
         this.settings = settings;
         this.drains = drains;
         this.transcript = transcript;
-        this.clock = clock;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
-        Target node = new Target(plan.cluster(), plan.node());
-        Reading<Member> member = members.one(node, assignment.runner());
+        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(SKIPPING);
+        Reading<Member> member = members.one(round.node(), round.runner());
         Map<String, Reading<Member>> survivors = members.these(plan.cluster(), plan.survivors(), assignment.runner());
         Verdict verdict = LeaveProof.of(plan, member, survivors);
-        Optional<Instant> cleanSince = cleanSince(keep(assignment, plan, verdict));
+        Optional<Instant> cleanSince = cleanSince(recordVerdict(assignment, plan, verdict));
         if (cleanSince.isPresent()) {
-            return Duration.between(cleanSince.get(), Instant.now(clock)).compareTo(settings.settleFor()) < 0
+            return steps.timeSince(cleanSince.get()).compareTo(settings.settleFor()) < 0
                     ? Outcome.again(settings.settleFor())
-                    : leftUnlessRecovered(assignment, plan, node, member, survivors);
+                    : finishByCounters(round, plan, member, survivors);
         }
         boolean silent = member.asOptional().isEmpty();
         if (verdict instanceof Verdict.LeftUncleanly unclean && (!silent || LeaveSteps.isOffTheNetwork(member))) {
             // a host that is silent for a moment has not crashed
-            boolean mayComeBack = silent
-                    && steps.waited(assignment).compareTo(settings.settleFor().multipliedBy(SILENCES)) < 0;
-            return mayComeBack
-                    ? Outcome.again(settings.settleFor())
-                    : left(assignment, plan, node, member, false, "has left, but not cleanly: " + unclean.why());
+            Duration patience = settings.settleFor().multipliedBy(SILENCES);
+            boolean mayComeBack = silent && steps.timeSince(assignment.since()).compareTo(patience) < 0;
+            return mayComeBack ? Outcome.again(settings.settleFor()) : finish(round, member, false, unclean.why());
         }
-        return steps.againOrFailed(
-                assignment, STEP, node, LeaveSteps.sentence(doubt(verdict).orElseThrow()), SKIPPING);
+        return round.againOrFailed(LeaveSteps.sentence(doubt(verdict).orElseThrow()));
     }
 
     /** Records the verdict as a sample, which is empty for a clean leave. Returns the samples so far. */
-    private List<Sample> keep(Assignment assignment, LeavePlan plan, Verdict verdict) {
-        return drains.keep(
-                assignment,
-                "proof",
-                "doubts",
-                doubt(verdict).stream()
-                        .map(why -> new Drains.Row(why, plan.node(), "in doubt", ""))
-                        .toList());
+    private List<Sample> recordVerdict(Assignment assignment, LeavePlan plan, Verdict verdict) {
+        Optional<Drains.Row> row = doubt(verdict).map(why -> LeaveSteps.reasonRow(why, plan.node(), "in doubt"));
+        return drains.keep(assignment, "proof", "doubts", row.stream().toList());
     }
 
     private static Optional<String> doubt(Verdict verdict) {
-        if (verdict instanceof Verdict.NotLeft notLeft) {
-            return Optional.of(notLeft.why());
-        }
-        if (verdict instanceof Verdict.Unknown unknown) {
-            return Optional.of(unknown.why());
-        }
-        return verdict instanceof Verdict.LeftUncleanly unclean ? Optional.of(unclean.why()) : Optional.empty();
+        return verdict instanceof Verdict.LeaveDoubt doubt ? Optional.of(doubt.why()) : Optional.empty();
     }
 
     /** Returns when the latest series of clean samples began; empty if the last sample is not clean. */
@@ -140,50 +120,37 @@ final class VerifyLeave implements Step {
     }
 
     /** Checks the survivors' counters, which reveal a resynchronisation that ended before any probe saw it. */
-    private Outcome leftUnlessRecovered(
-            Assignment assignment,
-            LeavePlan plan,
-            Target node,
-            Reading<Member> member,
-            Map<String, Reading<Member>> survivors) {
-        Map<String, Map<String, Long>> before = records.of(assignment.rootId()).recovered();
+    private Outcome finishByCounters(
+            NodeRound round, LeavePlan plan, Reading<Member> member, Map<String, Reading<Member>> survivors) {
+        Map<String, Map<String, Long>> before = records.of(round.rootId()).recovered();
         Set<String> grown = new TreeSet<>();
-        members.recovered(plan.cluster(), before.keySet(), assignment.runner())
+        members.recovered(plan.cluster(), before.keySet(), round.runner())
                 .forEach((name, blocks) -> grown.addAll(
                         RecoveredBlocks.grown(before.getOrDefault(name, Map.of()), blocks, plan.recovering())));
-        return grown.isEmpty()
-                ? left(assignment, plan, node, member, true, "has left cleanly: " + LeaveSteps.bothSides(survivors))
-                : left(
-                        assignment,
-                        plan,
-                        node,
-                        member,
-                        false,
-                        "has left, but not cleanly: a resynchronisation was over before it was seen, in "
-                                + String.join(", ", grown));
+        String evidence = grown.isEmpty()
+                ? LeaveSteps.agreementClause(survivors)
+                : "a resynchronisation was over before it was seen, in " + String.join(", ", grown);
+        return finish(round, member, grown.isEmpty(), evidence);
     }
 
-    private Outcome left(
-            Assignment assignment,
-            LeavePlan plan,
-            Target node,
-            Reading<Member> member,
-            boolean cleanly,
-            String sentence) {
-        if (member.asOptional().isPresent()) {
-            // the leave command is no longer needed
-            CommandResult ended = assignment.runner().stop(node, Origin.runPrefix(assignment.rootId()));
-            if (!(ended instanceof Exited exited && exited.ok())) {
-                transcript.note(
-                        assignment.rootId(),
-                        "%s: the directory of what asked it to leave may be left there, below ~/.quiesce: %s"
-                                .formatted(plan.node(), Reading.why(ended)));
-            }
+    private Outcome finish(NodeRound round, Reading<Member> look, boolean cleanly, String evidence) {
+        Optional<Member> member = look.asOptional();
+        if (member.isPresent()) {
+            stopLeaveCommand(round);
         }
-        transcript.note(assignment.rootId(), plan.node() + " " + sentence);
-        member.asOptional()
-                .flatMap(BeforeReboot::warning)
-                .ifPresent(warning -> transcript.note(assignment.rootId(), warning));
+        String verdict = cleanly ? " has left cleanly: " : " has left, but not cleanly: ";
+        transcript.note(round.rootId(), round.node().node() + verdict + evidence);
+        member.flatMap(BeforeReboot::warning).ifPresent(warning -> transcript.note(round.rootId(), warning));
         return Outcome.done(Map.of("leftCleanly", cleanly));
+    }
+
+    private void stopLeaveCommand(NodeRound round) {
+        CommandResult ended = round.runner().stop(round.node(), Origin.runPrefix(round.rootId()));
+        if (!(ended instanceof Exited exited && exited.ok())) {
+            transcript.note(
+                    round.rootId(),
+                    "%s: the directory of what asked it to leave may be left there, below ~/.quiesce: %s"
+                            .formatted(round.node().node(), Reading.why(ended)));
+        }
     }
 }

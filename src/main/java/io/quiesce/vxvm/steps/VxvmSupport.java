@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
@@ -60,11 +59,8 @@ public final class VxvmSupport implements StackSupport {
     /** Refuses to power off a node that this run has not taken out. The others would have to resynchronise volumes. */
     @Override
     public Optional<Failure> owedBeforeOff(Assignment assignment, Collection<Target> going) {
-        if (!inventory
-                .getObject()
-                .require(going.iterator().next().cluster())
-                .stack()
-                .equals(Vxvm.STACK)) {
+        String cluster = going.iterator().next().cluster();
+        if (!inventory.getObject().require(cluster).stack().equals(Vxvm.STACK)) {
             return Optional.empty();
         }
         LeaveRecord record = records.getObject().of(assignment.rootId());
@@ -81,9 +77,10 @@ public final class VxvmSupport implements StackSupport {
 
     @Override
     public Optional<String> noWayBack(String rootId) {
-        return Optional.of(records.getObject().of(rootId))
-                .filter(LeaveRecord::isPastReturn)
-                .map(leave -> leave.node() + " had been asked to leave the cluster, and may be leaving still");
+        LeaveRecord record = records.getObject().of(rootId);
+        return record.isPastReturn()
+                ? Optional.of(record.node() + " had been asked to leave the cluster, and may be leaving still")
+                : Optional.empty();
     }
 
     /** Overwrites the recorded step, so that {@link LeaveFailureRule} does not judge by an earlier failure. */
@@ -100,26 +97,16 @@ public final class VxvmSupport implements StackSupport {
         LeaveRecord record = records.getObject().of(rootId);
         return record.leave() != LeaveRecord.Leave.NOT_ASKED
                 ? List.of()
-                : Debt.of(
-                                Debt.Kind.TAKEN,
-                                ListWhatWasTaken.rows(record).stream()
-                                        .map(ListWhatWasTaken.Row::what)
-                                        .toList())
-                        .stream()
+                : Debt.of(Debt.Kind.TAKEN, ListWhatWasTaken.names(record)).stream()
                         .toList();
     }
 
     @Override
     public Optional<String> notPutBack(String rootId) {
         LeaveRecord record = records.getObject().of(rootId);
-        List<ListWhatWasTaken.Row> rows = ListWhatWasTaken.rows(record);
-        return rows.isEmpty()
+        return ListWhatWasTaken.rows(record).isEmpty()
                 ? Optional.empty()
                 : Optional.of("Nothing was put back of what was taken from %s: %s"
-                        .formatted(
-                                record.node(),
-                                rows.stream()
-                                        .map(row -> "%s (%s)".formatted(row.what(), row.state()))
-                                        .collect(Collectors.joining(", "))));
+                        .formatted(record.node(), ListWhatWasTaken.summary(record)));
     }
 }

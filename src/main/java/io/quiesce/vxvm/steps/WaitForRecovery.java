@@ -1,7 +1,6 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
-import io.quiesce.command.Target;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Drains;
 import io.quiesce.vxvm.Member;
@@ -20,7 +19,7 @@ import org.springframework.stereotype.Component;
 /** Stores each probe as a sample with the reasons for the wait. */
 @Described(
         name = "Wait for recovery",
-        text = "Waits while a member resynchronises, reconfigures or fences: a node is not admitted " + "before.",
+        text = "Waits while a member resynchronises, reconfigures or fences: a node is not admitted before.",
         inputs =
                 @Described.Input(
                         name = "drainLimit",
@@ -31,8 +30,6 @@ import org.springframework.stereotype.Component;
                         defaultValue = "${drainLimit}"))
 @Component
 final class WaitForRecovery implements Step {
-
-    private static final String STEP = "Wait for recovery";
 
     private final ApprovedPlan plans;
     private final ClusterMembers members;
@@ -49,39 +46,37 @@ final class WaitForRecovery implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         RejoinPlan plan = plans.of(assignment.rootId(), SurveyedRejoin.class).plan();
-        Map<String, Reading<Member>> seen = members.these(plan.cluster(), plan.members(), assignment.runner());
-        List<Drains.Row> rows = new ArrayList<>(RecoveryRows.of(Recovery.of(seen)));
-        seen.forEach((name, reading) -> reading.asOptional().ifPresent(member -> {
-            if (!member.membership().isQuiet()) {
-                rows.add(new Drains.Row("a reconfiguration", name, "is running", ""));
-            }
-            if (member.fencing()) {
-                rows.add(new Drains.Row("fencing", name, "is in progress", ""));
-            }
-        }));
-        if (seen.values().stream().noneMatch(reading -> reading.asOptional().isPresent())) {
-            Reading<Member> first = seen.values().iterator().next();
-            return steps.silent(
-                    assignment,
-                    STEP,
-                    new Target(plan.cluster(), plan.members().get(0)),
-                    (Reading.NotRead<Member>) first,
-                    "");
+        Map<String, Reading<Member>> looks = members.these(plan.cluster(), plan.members(), assignment.runner());
+        NodeRound round = steps.round(this, assignment, plan.target());
+        if (looks.values().stream().noneMatch(reading -> reading.asOptional().isPresent())) {
+            Reading<Member> first = looks.values().iterator().next();
+            return round.on(plan.members().get(0)).unanswered((Reading.NotRead<Member>) first);
         }
+        List<Drains.Row> rows = reasonsToWait(looks);
         drains.keep(assignment, "join", "reasons", rows);
         if (rows.isEmpty()) {
             return Outcome.done();
         }
-        return steps.waited(assignment).compareTo(LeaveSteps.drainLimit(assignment)) < 0
-                ? steps.again(assignment)
-                : steps.failed(
-                        assignment,
-                        STEP,
-                        new Target(plan.cluster(), plan.members().get(0)),
-                        "No node is admitted while something is recovered or reconfigured: %s."
-                                .formatted(rows.stream()
-                                        .map(row -> row.what() + " " + row.state())
-                                        .collect(Collectors.joining("; "))),
-                        "");
+        return round.on(plan.members().get(0))
+                .againWithin(LeaveSteps.drainLimit(assignment), notAdmittedSentence(rows));
+    }
+
+    private static List<Drains.Row> reasonsToWait(Map<String, Reading<Member>> looks) {
+        List<Drains.Row> rows = new ArrayList<>(RecoveryRows.of(Recovery.of(looks)));
+        looks.forEach((name, reading) -> reading.asOptional().ifPresent(member -> {
+            if (!member.membership().isQuiet()) {
+                rows.add(LeaveSteps.reasonRow("a reconfiguration", name, "is running"));
+            }
+            if (member.fencing()) {
+                rows.add(LeaveSteps.reasonRow("fencing", name, "is in progress"));
+            }
+        }));
+        return rows;
+    }
+
+    private static String notAdmittedSentence(List<Drains.Row> rows) {
+        return "No node is admitted while something is recovered or reconfigured: %s."
+                .formatted(
+                        rows.stream().map(row -> row.what() + " " + row.state()).collect(Collectors.joining("; ")));
     }
 }

@@ -1,7 +1,6 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
-import io.quiesce.command.Target;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.vxvm.LeaveProof;
@@ -32,8 +31,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class WaitUntilNodeMayLeave implements Step {
 
-    private static final String STEP = "Wait until node may leave";
-
     private final ApprovedPlan plans;
     private final ClusterMembers members;
     private final LeaveLook look;
@@ -49,18 +46,17 @@ final class WaitUntilNodeMayLeave implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
-        Target node = new Target(plan.cluster(), plan.node());
-        Reading<Membership> membership = members.membership(node, assignment.runner());
+        NodeRound round = steps.round(this, assignment, plan.target());
+        Reading<Membership> membership = members.membership(round.node(), round.runner());
         if (LeaveProof.isOut(membership).orElse(false)) {
             return Outcome.done();
         }
-        List<String> seen = LeaveObstacles.of(plan, look.before(assignment, plan, membership));
-        if (seen.isEmpty()) {
+        List<String> obstacles = LeaveObstacles.of(plan, look.before(assignment, plan, membership));
+        if (obstacles.isEmpty()) {
             return Outcome.done();
         }
-        steps.waitsFor(assignment, plan, seen);
-        return steps.waited(assignment).compareTo(Duration.parse(assignment.input("drainLimit"))) < 0
-                ? steps.again(assignment)
-                : steps.failed(assignment, STEP, node, LeaveSteps.notAsked(seen), "");
+        steps.recordWait(assignment, plan, obstacles);
+        return round.againWithin(
+                Duration.parse(assignment.input("drainLimit")), LeaveSteps.notAskedSentence(obstacles));
     }
 }

@@ -65,9 +65,9 @@ class HeldVolumesTest {
 
     @Test
     void aSentenceNamesFiveAtMostAndCountsTheOthers() {
-        assertThat(HeldVolumes.words(rows(2))).isEqualTo("dg/vol0: pid 0 (process); dg/vol1: pid 1 (process)");
-        assertThat(HeldVolumes.words(rows(5))).endsWith("dg/vol4: pid 4 (process)");
-        assertThat(HeldVolumes.words(rows(7))).endsWith("dg/vol4: pid 4 (process); and 2 more");
+        assertThat(HeldVolumes.summary(rows(2))).isEqualTo("dg/vol0: pid 0 (process); dg/vol1: pid 1 (process)");
+        assertThat(HeldVolumes.summary(rows(5))).endsWith("dg/vol4: pid 4 (process)");
+        assertThat(HeldVolumes.summary(rows(7))).endsWith("dg/vol4: pid 4 (process); and 2 more");
     }
 
     private static List<Row> rows(int count) {

@@ -81,7 +81,7 @@ class LeaveObstaclesTest {
     }
 
     @Test
-    void anOpenVolumeStandsInTheWayUnlessTwoPeopleAgreedToWhoeverUsesIt() {
+    void anOpenVolumeIsAnObstacleUnlessTwoPeopleAgreed() {
         Reading<Openness> mounted = read(Leaving.mounted(Leaving.DATA));
 
         assertThat(open(mounted, false)).containsExactly("shared volumes are open or mounted");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.vxvm.ClusterMount;
-import io.quiesce.vxvm.steps.LeaveRecord.Halted;
+import io.quiesce.vxvm.LeavePlan.GroupMove;
 import io.quiesce.vxvm.steps.LeaveRecord.Leave;
 import java.time.Instant;
 import java.util.List;
@@ -21,9 +21,9 @@ class LeaveRecordTest {
     }
 
     @Test
-    void keepsTheOrderInWhichThingsWereTakenAndEachOnceThoughAStepIsRepeated() {
-        Halted database = new Halted("oradb", "vx-1", false);
-        Halted mounts = new Halted("ora_mnt", "", true);
+    void aRepeatedStepKeepsEachThingOnceAndInOrder() {
+        GroupMove database = new GroupMove("oradb", "vx-1", false);
+        GroupMove mounts = new GroupMove("ora_mnt", "", true);
 
         LeaveRecord record = LeaveRecord.EMPTY
                 .withGroup(database)
@@ -110,7 +110,7 @@ class LeaveRecordTest {
     private static LeaveRecord whole() {
         return LeaveRecord.EMPTY
                 .withNode("vx-3")
-                .withGroup(new Halted("oradb", "vx-1", false))
+                .withGroup(new GroupMove("oradb", "vx-1", false))
                 .withApplication("collector")
                 .withMount(new ClusterMount("datadg/datavol", "/data", "nightly", true, "backup", "vx-3", ""))
                 .withPrimary("/oradata")

@@ -76,7 +76,7 @@ final class Leaving {
                 node + ".lab",
                 membership(State.MEMBER, leavers),
                 new NodeIds(List.of()),
-                new Mode(true, role, master, ""),
+                new Mode(true, role, Optional.of(master), Optional.empty()),
                 false,
                 OptionalInt.empty(),
                 List.of(),

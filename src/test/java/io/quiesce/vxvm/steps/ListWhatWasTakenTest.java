@@ -3,7 +3,7 @@ package io.quiesce.vxvm.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.vxvm.ClusterMount;
-import io.quiesce.vxvm.steps.LeaveRecord.Halted;
+import io.quiesce.vxvm.LeavePlan.GroupMove;
 import io.quiesce.vxvm.steps.ListWhatWasTaken.Row;
 import org.junit.jupiter.api.Test;
 
@@ -13,8 +13,8 @@ class ListWhatWasTakenTest {
     void saysOfEachThingWhatBecameOfIt() {
         LeaveRecord record = LeaveRecord.EMPTY
                 .withNode("vx-3")
-                .withGroup(new Halted("oradb", "vx-1", false))
-                .withGroup(new Halted("ora_mnt", "", true))
+                .withGroup(new GroupMove("oradb", "vx-1", false))
+                .withGroup(new GroupMove("ora_mnt", "", true))
                 .withApplication("collector")
                 .withPrimary("/weblogs")
                 .withMount(new ClusterMount("datadg/datavol", "/data", "", false, "", "", ""));

@@ -20,7 +20,7 @@ class VerifyLeaveTest {
     }
 
     @Test
-    void theTimeToSettleBeginsWithTheFirstCleanLookThatNoDoubtFollowed() {
+    void settlingBeginsWithTheFirstCleanLookAfterTheLastDoubt() {
         assertThat(VerifyLeave.cleanSince(List.of(clean(0), doubtful(5), clean(60), clean(70))))
                 .contains(BEGUN.plusSeconds(60));
         assertThat(VerifyLeave.cleanSince(List.of(clean(0), clean(5)))).contains(BEGUN);

@@ -15,26 +15,26 @@ import org.springframework.stereotype.Component;
 
 /** Adds findings about each probed machine's identity and missing tools. VxVM identifies machines by name only. */
 @Component
-final class SurveyedMembers {
+final class MemberMachineFindings {
 
     private final SameMachines machines;
     private final HostTools tools;
 
-    SurveyedMembers(SameMachines machines, HostTools tools) {
+    MemberMachineFindings(SameMachines machines, HostTools tools) {
         this.machines = machines;
         this.tools = tools;
     }
 
-    List<Finding> with(
+    List<Finding> addedTo(
             List<Finding> findings, Assignment assignment, String cluster, Collection<Reading<Member>> looks) {
-        List<Machine> seen = looks.stream()
+        List<Machine> answering = looks.stream()
                 .flatMap(look -> look.asOptional().stream())
                 .map(member -> new Machine(member.node(), "", member.host()))
                 .toList();
         List<Finding> all = new ArrayList<>(findings);
-        all.addAll(machines.look(assignment.rootId(), cluster, seen));
+        all.addAll(machines.look(assignment.rootId(), cluster, answering));
         all.addAll(tools.lacking(
-                seen.stream()
+                answering.stream()
                         .map(machine -> new Target(cluster, machine.node()))
                         .toList(),
                 assignment.runner()));

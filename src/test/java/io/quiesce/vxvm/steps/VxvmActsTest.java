@@ -3,24 +3,24 @@ package io.quiesce.vxvm.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.vxvm.ClusterMount;
-import io.quiesce.vxvm.steps.LeaveRecord.Halted;
+import io.quiesce.vxvm.LeavePlan.GroupMove;
 import org.junit.jupiter.api.Test;
 
-class SurveyBeforeRejoinTest {
+class VxvmActsTest {
 
     @Test
-    void putsBackTheLastThatWasTakenFirstAndFileSystemsBeforeWhatNeedsThem() {
+    void putsThingsBackInTheOrderInWhichTheyNeedEachOther() {
         LeaveRecord record = LeaveRecord.EMPTY
-                .withGroup(new Halted("web", "", false))
-                .withGroup(new Halted("oradb", "vx-2", false))
+                .withGroup(new GroupMove("web", "", false))
+                .withGroup(new GroupMove("oradb", "vx-2", false))
                 .withApplication("collector")
                 .withApplication("batch")
                 .withPrimary("/oradata")
-                .withGroup(new Halted("web_mnt", "", true))
-                .withGroup(new Halted("ora_mnt", "", true))
+                .withGroup(new GroupMove("web_mnt", "", true))
+                .withGroup(new GroupMove("ora_mnt", "", true))
                 .withMount(new ClusterMount("rawdg/rawvol", "/raw", "", false, "", "", ""));
 
-        assertThat(SurveyBeforeRejoin.back(record))
+        assertThat(VxvmActs.undoing(record))
                 .containsExactly(
                         "bring the service group ora_mnt online",
                         "bring the service group web_mnt online",
@@ -34,6 +34,6 @@ class SurveyBeforeRejoinTest {
 
     @Test
     void putsNothingBackThatWasNotTaken() {
-        assertThat(SurveyBeforeRejoin.back(LeaveRecord.EMPTY)).isEmpty();
+        assertThat(VxvmActs.undoing(LeaveRecord.EMPTY)).isEmpty();
     }
 }

@@ -1,0 +1,80 @@
+package io.quiesce.vxvm.steps;
+
+import io.quiesce.basics.Durations;
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Reading.NotRead;
+import io.quiesce.command.Target;
+import io.quiesce.hosts.Asked;
+import io.quiesce.work.Assignment;
+import io.quiesce.work.Failure;
+import io.quiesce.work.Outcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** One round of a step that works on a node. Makes the outcomes that can end the round, and records each failure. */
+record NodeRound(LeaveSteps steps, String step, Assignment assignment, Target node, @Nullable String whatSkipMeans) {
+
+    /** Returns a copy whose failures tell the operator what a skip means. */
+    NodeRound skippedBy(String meaning) {
+        return new NodeRound(steps, step, assignment, node, meaning);
+    }
+
+    /** Returns a copy for another node of the same cluster. */
+    NodeRound on(String otherNode) {
+        return new NodeRound(steps, step, assignment, new Target(node.cluster(), otherNode), whatSkipMeans);
+    }
+
+    String rootId() {
+        return assignment.rootId();
+    }
+
+    CommandRunner runner() {
+        return assignment.runner();
+    }
+
+    /** Fails with {@code ifRefused} and the program's answer, or else waits for the request to take effect. */
+    Outcome afterRequest(Reading<Asked> answer, String ifRefused, String ifOverdue) {
+        Optional<String> refusal = LeaveSteps.refusal(answer);
+        return refusal.isPresent() ? refused(ifRefused, refusal.get()) : againOrFailed(ifOverdue);
+    }
+
+    /** Schedules another round, or fails once {@link VxvmSettings#doneWithin} has passed. */
+    Outcome againOrFailed(String ifOverdue) {
+        Optional<Duration> waited = steps.overdueWait(assignment);
+        return waited.isEmpty()
+                ? steps.again(assignment)
+                : failed("%s That has been so for %s.".formatted(ifOverdue, Durations.text(waited.get())));
+    }
+
+    /** Schedules another round, or fails once this attempt at the step has lasted for {@code limit}. */
+    Outcome againWithin(Duration limit, String ifOverdue) {
+        return steps.timeSince(assignment.since()).compareTo(limit) < 0 ? steps.again(assignment) : failed(ifOverdue);
+    }
+
+    Outcome refused(String text, String refusal) {
+        return failed(text + ": " + LeaveSteps.sentence(refusal));
+    }
+
+    /** Fails the step, so that the operator decides how to go on. */
+    Outcome failed(String text) {
+        return Outcome.failed(recordFailure(text));
+    }
+
+    Outcome unanswered(NotRead<?> reading) {
+        return disturbed(LeaveSteps.sentence(reading.why()));
+    }
+
+    /** Reports a failure that may be temporary. The operator decides if it does not clear soon. */
+    Outcome disturbed(String text) {
+        return Outcome.disturbed(recordFailure(text));
+    }
+
+    private Failure recordFailure(String text) {
+        steps.recordFailedStep(rootId(), step);
+        Failure failure = Failure.of(step, text).onNodes(List.of(node.node()));
+        return whatSkipMeans == null ? failure : failure.skippedBy(whatSkipMeans);
+    }
+}

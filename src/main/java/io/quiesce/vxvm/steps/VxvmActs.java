@@ -1,0 +1,88 @@
+package io.quiesce.vxvm.steps;
+
+import io.quiesce.plan.PlannedAct;
+import io.quiesce.vxvm.Actor;
+import io.quiesce.vxvm.ClusterMount;
+import io.quiesce.vxvm.LeavePlan;
+import io.quiesce.vxvm.LeavePlan.GroupMove;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Describes the acts of a leave and of a rejoin for people, in the order in which they run. */
+final class VxvmActs {
+
+    private VxvmActs() {}
+
+    static List<PlannedAct> of(LeavePlan plan) {
+        String node = plan.node();
+        List<PlannedAct> acts = new ArrayList<>();
+        halting(plan).forEach(text -> acts.add(new PlannedAct(node, text)));
+        acts.add(new PlannedAct(node, "wait until nobody uses a shared volume"));
+        for (LeavePlan.Primary primary : plan.primaries()) {
+            acts.add(new PlannedAct(primary.toNode(), "become CFS primary of " + primary.point()));
+        }
+        unmounting(plan).forEach(text -> acts.add(new PlannedAct(node, text)));
+        acts.add(new PlannedAct(node, "prove every volume of every shared disk group closed"));
+        if (!plan.newMaster().isEmpty()) {
+            acts.add(new PlannedAct(plan.newMaster(), "take over the master role"));
+        }
+        String how = plan.actor() == Actor.VCS ? ": VCS takes the group %s offline".formatted(plan.cvmGroup()) : "";
+        acts.add(new PlannedAct(node, "leave the cluster%s; from here on there is no way back".formatted(how)));
+        String survivors = String.join(", ", plan.survivors());
+        acts.add(new PlannedAct(survivors, "prove from here, and from the node, that it has left"));
+        return List.copyOf(acts);
+    }
+
+    static List<PlannedAct> of(RejoinPlan plan) {
+        String how = plan.actor() == Actor.VCS ? ": VCS brings the group %s online".formatted(plan.cvmGroup()) : "";
+        Stream<String> joining = Stream.of("wait until no recovery is in progress", "join the cluster" + how);
+        return Stream.concat(joining, plan.back().stream())
+                .map(text -> new PlannedAct(plan.node(), text))
+                .toList();
+    }
+
+    private static Stream<String> halting(LeavePlan plan) {
+        Stream<String> groups = plan.moves().stream()
+                .filter(move -> !move.mounts())
+                .map(move -> move.to().isEmpty()
+                        ? "take the service group %s offline".formatted(move.group())
+                        : "switch the service group %s to %s".formatted(move.group(), move.to()));
+        return Stream.concat(groups, plan.applications().stream().map(name -> "halt " + name));
+    }
+
+    private static List<String> unmounting(LeavePlan plan) {
+        List<String> texts = new ArrayList<>();
+        plan.mounts().stream()
+                .filter(ClusterMount::isCheckpoint)
+                .map(mount -> "unmount the checkpoint %s at %s".formatted(mount.checkpoint(), mount.point()))
+                .forEach(texts::add);
+        plan.moves().stream()
+                .filter(GroupMove::mounts)
+                .map(move -> "take the service group " + move.group() + " offline, which unmounts its file systems")
+                .forEach(texts::add);
+        plan.mounts().stream()
+                .filter(mount -> !mount.isCheckpoint())
+                .map(mount -> "unmount " + mount.point())
+                .forEach(texts::add);
+        return texts;
+    }
+
+    /** These texts are part of the hash of a {@link RejoinPlan}. */
+    static List<String> undoing(LeaveRecord record) {
+        List<GroupMove> groups = LeaveRecord.lastFirst(record.groups());
+        List<String> texts = new ArrayList<>();
+        groups.stream().filter(GroupMove::mounts).forEach(move -> texts.add(bringingBack(move)));
+        LeaveRecord.lastFirst(record.mounts()).forEach(mount -> texts.add("mount " + mount.point()));
+        groups.stream().filter(move -> !move.mounts()).forEach(move -> texts.add(bringingBack(move)));
+        LeaveRecord.lastFirst(record.applications()).forEach(name -> texts.add("start " + name));
+        record.primaries().forEach(point -> texts.add("become CFS primary of " + point + " again"));
+        return texts;
+    }
+
+    private static String bringingBack(GroupMove move) {
+        return move.to().isEmpty()
+                ? "bring the service group %s online".formatted(move.group())
+                : "switch the service group %s back from %s".formatted(move.group(), move.to());
+    }
+}

@@ -1,0 +1,44 @@
+package io.quiesce.vxvm;
+
+import static io.quiesce.plan.Finding.blocks;
+import static io.quiesce.plan.Finding.informs;
+import static io.quiesce.plan.Finding.needsConsent;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.Finding.Severity;
+import java.util.List;
+
+/** Assertions on the findings of a leave or a join. "Only" disregards the findings that just inform. */
+abstract class VxvmFindingAssertions {
+
+    abstract List<Finding> findings();
+
+    List<Finding> graver() {
+        return findings().stream()
+                .filter(finding -> finding.severity() != Severity.INFORMS)
+                .toList();
+    }
+
+    List<Finding> informing() {
+        return findings().stream()
+                .filter(finding -> finding.severity() == Severity.INFORMS)
+                .toList();
+    }
+
+    void assertOnlyBlocks(String subject, String text) {
+        assertThat(graver()).containsExactly(blocks(subject, text));
+    }
+
+    void assertBlocks(String subject, String text) {
+        assertThat(graver()).contains(blocks(subject, text));
+    }
+
+    void assertOnlyAsks(String subject, String text) {
+        assertThat(graver()).containsExactly(needsConsent(subject, text));
+    }
+
+    void assertInforms(String subject, String text) {
+        assertThat(informing()).contains(informs(subject, text));
+    }
+}
