@@ -1,24 +1,24 @@
-// What the page of a run says first, and its nodes as they were seen last.
+// Fills the top of the run page: the state of the run, what to do, and the last known state of each node.
 
-import { say, show } from './elements.js';
-import { counted, showNodes } from './nodes.js';
+import { setText, show } from './elements.js';
+import { countsByPresence, showNodes } from './nodes.js';
 
-const part = id => document.getElementById(id);
+const byId = id => document.getElementById(id);
 const title = document.title;
 
 export function showAnswer({ answer, nodes, ahead }) {
-  say(part('word'), answer.word);
-  say(part('state'), answer.sentence);
-  say(part('todo'), answer.todo);
-  part('answer').className = `q-answer q-tone-${answer.tone}`;
+  setText(byId('word'), answer.word);
+  setText(byId('state'), answer.sentence);
+  setText(byId('todo'), answer.todo);
+  byId('answer').className = `q-answer q-tone-${answer.tone}`;
   document.title = answer.tone === 'waits' ? `(?) ${title}` : title;
-  const next = part('next');
+  const next = byId('next');
   if (next) {
     show(next, answer.next !== null);
-    say(next.children[0], answer.next?.name ?? '');
-    say(next.children[1], answer.next?.purpose ?? '');
+    setText(next.children[0], answer.next?.name ?? '');
+    setText(next.children[1], answer.next?.purpose ?? '');
   }
-  show(part('nodes-section'), nodes.length > 0);
-  say(part('node-count'), counted(nodes));
-  showNodes(part('nodes'), nodes, ahead);
+  show(byId('nodes-section'), nodes.length > 0);
+  setText(byId('node-count'), countsByPresence(nodes));
+  showNodes(byId('nodes'), nodes, ahead);
 }

@@ -1,14 +1,14 @@
-// The commands of a run, the newest first, each with its output folded.
+// Lists the commands of a run, newest first. Each one unfolds to show its output.
 
-import { element, keyed, say } from './elements.js';
-import { folded } from './folded.js';
+import { element, syncChildren, setText } from './elements.js';
+import { lazyDetails } from './folded.js';
 import { tone } from './source.js';
 import { bytes, clock, duration, moment } from './words.js';
 
 const PORTION = 100;
 
-// more than these the server gives in no portion: what lies between is left out, together with what is older
-const MOST = 200;
+// The server sends at most this many commands at once. If more are needed, the list starts afresh to avoid a gap.
+const MAX_PORTION = 200;
 
 export class CommandList {
 
@@ -17,108 +17,111 @@ export class CommandList {
     this.list = element('div', { class: 'q-commands' });
     this.empty = element('p', { class: 'q-quiet', text: 'No command has been sent yet.' });
     this.known = new Map();
-    // how many there are of those that it shows a portion of; null before anybody has said
+    // The total on the server, of which the list may show only some. Null until the server has told it.
     this.count = null;
-    // changes when other commands are asked for
-    this.question = 0;
-    // when the run ended: what had no end then has none that is known
-    this.until = null;
+    // Grows with each replace(), so that responses to earlier requests can be dropped.
+    this.generation = 0;
+    // Null while the run is going on.
+    this.runEndedAt = null;
     host.append(this.empty, this.list);
   }
 
-  // Adds commands; those that are known already are brought up to date.
+  // Adds new commands and updates known ones.
   update(commands) {
     commands.forEach(command => this.known.set(command.no, command));
     const all = [...this.known.values()].sort((one, other) => other.no - one.no);
     this.empty.hidden = all.length > 0;
-    keyed(this.list, all, command => command.no, () => element('details'), (details, command) => {
-      const signature = `${command.outcome} ${command.ended} ${this.until}`;
+    syncChildren(this.list, all, command => command.no, () => element('details'), (details, command) => {
+      const signature = `${command.outcome} ${command.ended} ${this.runEndedAt}`;
       if (details.dataset.signature !== signature) {
         details.dataset.signature = signature;
         details.className = `q-command q-${tone(command)} q-kind-${command.kind}`;
         details.dataset.no = command.no;
-        details.replaceChildren(...this.parts(command, details.querySelector('.q-more')));
+        details.replaceChildren(this.summary(command), this.body(command, details.querySelector('.q-more')));
       }
     });
   }
 
-  // Shows these instead of all that it shows.
   replace(commands, count = null) {
-    this.question += 1;
+    this.generation += 1;
     this.known.clear();
     this.count = count;
     this.update(commands);
   }
 
-  // Brings what it shows up to date with a run, and asks for more where more has changed than the run says.
+  // Updates the list from a run. The run carries only its newest commands, so other changed ones are fetched.
   async take(live) {
     const running = [...this.known.values()].filter(command => !command.ended).map(command => command.no);
-    const since = Math.min(...running);
+    const oldestRunning = Math.min(...running);
     const added = this.count === null ? 0 : live.commandCount - this.count;
-    const limit = added + [...this.known.keys()].filter(number => number >= since).length;
+    const limit = added + [...this.known.keys()].filter(number => number >= oldestRunning).length;
     const before = (live.commands[0]?.no ?? 0) + 1;
-    const commands = limit > live.commands.length ? await this.portion({}, { limit, before }) : live.commands;
+    const commands = limit > live.commands.length ? await this.fetchPortion({}, { limit, before }) : live.commands;
     if (commands === null) {
       return;
     }
-    if (limit > MOST) {
+    if (limit > MAX_PORTION) {
       this.known.clear();
     }
     this.count = live.commandCount;
-    this.until = live.run.ended ? Date.parse(live.run.ended) : null;
+    this.runEndedAt = live.run.ended ? Date.parse(live.run.ended) : null;
     this.update(commands);
   }
 
-  async older(wanted = {}) {
-    const commands = await this.portion(wanted, { limit: PORTION, before: Math.min(...this.known.keys()) });
+  async loadOlder(filter = {}) {
+    const commands = await this.fetchPortion(filter, { limit: PORTION, before: Math.min(...this.known.keys()) });
     if (commands !== null) {
       this.update(commands);
     }
   }
 
-  // null when something else is shown meanwhile, among which the answer has no place
-  async portion(wanted, bounds) {
-    const { question } = this;
-    const { commands } = await this.source.commands(wanted, bounds);
-    return question === this.question ? commands : null;
+  // Returns null if the list was replaced during the request.
+  async fetchPortion(filter, bounds) {
+    const { generation } = this;
+    const { commands } = await this.source.commands(filter, bounds);
+    return generation === this.generation ? commands : null;
   }
 
-  // Says again how long those have been running that are.
+  // Updates the durations of the running commands.
   tick() {
     for (const details of this.list.querySelectorAll('.q-underway')) {
-      say(details.querySelector('.q-took'), this.took(this.known.get(Number(details.dataset.no))));
+      setText(details.querySelector('.q-took'), this.elapsedText(this.known.get(Number(details.dataset.no))));
     }
   }
 
-  took(command) {
-    return duration(command.millis ?? Math.max(0, (this.until ?? this.source.now()) - new Date(command.sent)));
+  elapsedText(command) {
+    return duration(command.millis ?? Math.max(0, (this.runEndedAt ?? this.source.now()) - new Date(command.sent)));
   }
 
-  // input: what is there already of it, which somebody may have unfolded
-  parts(command, input) {
-    const cell = (name, text, title) => element('span', { class: name, text, title });
-    return [
-      element('summary', {},
-        cell('q-at', clock(command.sent), moment(command.sent)),
-        cell('q-node', command.node),
-        cell('q-step', command.stepName),
-        cell('q-line', inOneRow(command.line)),
-        cell('q-result', this.until && !command.outcome ? 'no end known' : result(command)),
-        cell('q-took', this.took(command))),
-      element('div', { class: 'q-inside' },
-        element('p', { class: 'q-quiet', text: `${command.stepName} · ${command.kind} · no. ${command.no} · for ${command.person} · sent ${moment(command.sent)}` }),
-        element('pre', { class: 'q-sent', tabindex: '0', 'aria-label': 'Command line', text: command.line }),
-        command.input ? input ?? this.input(command) : null,
-        command.detail ? element('p', { class: 'q-detail', text: command.detail }) : null,
-        ...this.output('Output', command, 'out'),
-        ...this.output('Errors', command, 'err'),
-        command.ended && !command.out && !command.err ? element('p', { class: 'q-quiet', text: 'It printed nothing.' }) : null),
-    ];
+  summary(command) {
+    const cell = (className, text, title) => element('span', { class: className, text, title });
+    return element('summary', {},
+      cell('q-at', clock(command.sent), moment(command.sent)),
+      cell('q-node', command.node),
+      cell('q-step', command.stepName),
+      cell('q-line', inOneRow(command.line)),
+      cell('q-result', this.runEndedAt && !command.outcome ? 'no end known' : result(command)),
+      cell('q-took', this.elapsedText(command)));
+  }
+
+  // Reuses existingInput, because the reader may have unfolded it.
+  body(command, existingInput) {
+    const { stepName, kind, no, person, sent } = command;
+    const origin = `${stepName} · ${kind} · no. ${no} · for ${person} · sent ${moment(sent)}`;
+    const printedNothing = command.ended && !command.out && !command.err;
+    return element('div', { class: 'q-inside' },
+      element('p', { class: 'q-quiet', text: origin }),
+      element('pre', { class: 'q-sent', tabindex: '0', 'aria-label': 'Command line', text: command.line }),
+      command.input ? existingInput ?? this.input(command) : null,
+      command.detail ? element('p', { class: 'q-detail', text: command.detail }) : null,
+      ...this.output('Output', command, 'out'),
+      ...this.output('Errors', command, 'err'),
+      printedNothing ? element('p', { class: 'q-quiet', text: 'It printed nothing.' }) : null);
   }
 
   input(command) {
     const { bytes: size, sha256 } = command.input;
-    return folded(`Input, ${bytes(size)}`, this.source, async () => element('pre', {
+    return lazyDetails(`Input, ${bytes(size)}`, this.source, async () => element('pre', {
       class: 'q-in', tabindex: '0', 'aria-label': 'Input', text: await this.source.input(command),
     }), { hint: `SHA-256: ${sha256}` });
   }
@@ -128,21 +131,25 @@ export class CommandList {
     if (!output) {
       return [];
     }
+    const hint = `SHA-256 of all of it: ${output.sha256 || 'not known, the node did not keep it'}`;
+    const caption = `${title}, ${bytes(output.bytes)}${output.cut ? ', the beginning' : ''} `;
+    const link = output.cut
+      ? element('a', { href: this.source.outputUrl(command.no, stream), text: 'show all that is kept' })
+      : null;
     return [
-      element('p', { class: 'q-stream', title: output.sha256 ? `SHA-256 of all of it: ${output.sha256}` : 'SHA-256 of all of it: not known, the node did not keep it' }, `${title}, ${bytes(output.bytes)}${output.cut ? ', the beginning' : ''} `,
-        output.cut ? element('a', { href: this.source.output(command.no, stream), text: 'show all that is kept' }) : null),
+      element('p', { class: 'q-stream', title: hint }, caption, link),
       element('pre', { class: `q-${stream}`, tabindex: '0', 'aria-label': title, text: output.text }),
     ];
   }
 }
 
-// What a person reads in one row: of many probes in one line each of them, of others the first line that does something.
+// Shortens a script to one row: its probes if it has any, else its first line apart from the PATH setting.
 export function inOneRow(line) {
   const lines = line.split('\n');
   const probes = lines
     .map(each => /^\s*(?:section|ask) [a-z][a-z0-9-]* (?:timeout -s KILL \d+ )?(.+)$/.exec(each))
-    .filter(found => found)
-    .map(found => found[1]);
+    .filter(match => match)
+    .map(match => match[1]);
   if (probes.length > 0) {
     return probes.join('; ');
   }

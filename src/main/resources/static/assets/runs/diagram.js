@@ -1,28 +1,28 @@
-// The diagrams of a run: one tab for each process of it, with where it is and the path that it took. A click on a call
-// opens what it called.
+// Shows the diagrams of a run, one tab per process instance, with the current position and the path taken. A click on a
+// call activity opens the called process.
 
-import { element, keyed, say } from './elements.js';
+import { element, syncChildren, setText } from './elements.js';
 import { leftOutIn } from './remarks.js';
-import { diagramViewer } from './vendored.js';
+import { loadDiagramViewer } from './vendored.js';
 
 // Room for labels and badges around a diagram, in its own units.
 const MARGIN = 50;
 
-// More names make a tab too wide.
-const MOST_NAMED = 2;
+// More node names would make a tab too wide.
+const MAX_NODES_IN_TITLE = 2;
 
-let made = 0;
+let diagramCount = 0;
 
 export class RunDiagram {
 
-  // only: shows the root and this process instance and no other; for a page with little room
+  // only: the id of the one process instance to show beside the root, for pages with little room
   constructor(host, source, { only = null } = {}) {
     this.source = source;
     this.only = only;
-    this.chosen = only;
-    this.number = ++made;
+    this.chosenId = only;
+    this.number = ++diagramCount;
     this.tabs = element('div', { class: 'q-tabs', role: 'tablist', 'aria-label': 'Processes of this run' });
-    this.tabs.addEventListener('keydown', event => this.byKey(event));
+    this.tabs.addEventListener('keydown', event => this.switchTabByKey(event));
     this.canvas = element('div', {
       class: 'q-canvas', role: 'tabpanel', id: `q-panel-${this.number}`,
     });
@@ -30,13 +30,14 @@ export class RunDiagram {
     this.frame = element('div', { class: 'q-diagram' }, this.canvas, this.buttons());
     host.append(this.tabs, this.summary, this.frame, legend());
     this.xml = new Map();
-    this.drawn = null;
+    this.drawnDefinition = null;
     this.marked = [];
-    this.turn = Promise.resolve();
+    this.drawQueue = Promise.resolve();
   }
 
   buttons() {
-    const button = (text, label, act) => element('button', { type: 'button', 'aria-label': label, title: label, text, onclick: act });
+    const button = (text, label, act) =>
+      element('button', { type: 'button', 'aria-label': label, title: label, text, onclick: act });
     return element('div', { class: 'q-zoom' },
       button('+', 'Zoom in', () => this.zoomBy(1.25)),
       button('−', 'Zoom out', () => this.zoomBy(0.8)),
@@ -54,7 +55,7 @@ export class RunDiagram {
     this.withCanvas(canvas => canvas.zoom(Math.max(0.2, Math.min(4, canvas.zoom() * factor)), 'auto'));
   }
 
-  byKey(event) {
+  switchTabByKey(event) {
     const tabs = [...this.tabs.children];
     const at = tabs.indexOf(document.activeElement);
     const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: tabs.length - 1 }[event.key];
@@ -66,11 +67,11 @@ export class RunDiagram {
     }
   }
 
-  // The latest process that this activity of the diagram has called, if there is one.
-  open(activity) {
+  // Opens the process that this activity called last, if any.
+  openCalledProcess(activity) {
     const called = this.calledBy(this.canvas.dataset.instance).filter(each => each.calledFrom === activity);
     if (called.length > 0) {
-      this.chosen = called[called.length - 1].id;
+      this.chosenId = called[called.length - 1].id;
       this.render();
     }
   }
@@ -87,60 +88,65 @@ export class RunDiagram {
   }
 
   render() {
-    const instance = this.present();
-    const titles = titled(this.instances, this.live.spans);
-    keyed(this.tabs, this.instances, each => each.id, each => element('button', {
-      type: 'button', role: 'tab', 'aria-controls': this.canvas.id, id: `q-tab-${this.number}-${each.id}`,
-      'data-instance': each.id,
-      onclick: () => { this.chosen = each.id; this.render(); },
-    }), (tab, each) => {
-      say(tab, titles.get(each.id));
-      tab.setAttribute('aria-selected', String(each.id === instance.id));
-      tab.tabIndex = each.id === instance.id ? 0 : -1;
-      tab.classList.toggle('q-on', !each.ended);
-    });
+    const instance = this.currentInstance();
+    this.renderTabs(instance);
     this.canvas.setAttribute('aria-labelledby', `q-tab-${this.number}-${instance.id}`);
-    if (this.selected !== instance.id) {
-      this.selected = instance.id;
+    if (this.selectedId !== instance.id) {
+      this.selectedId = instance.id;
       this.reveal(this.tabs.querySelector('[aria-selected=true]'));
     }
-    // one after the other: a diagram must not be marked while another one is being drawn
-    this.turn = this.turn.then(() => this.draw(instance)).catch(error => {
-      say(this.summary, `The diagram cannot be shown: ${error.message}`);
+    // Drawings are queued: a diagram must not be marked while another one is being drawn.
+    this.drawQueue = this.drawQueue.then(() => this.draw(instance)).catch(error => {
+      setText(this.summary, `The diagram cannot be shown: ${error.message}`);
     });
   }
 
-  // Brings a tab into sight, and moves nothing else of the page.
+  renderTabs(current) {
+    const titles = instanceTitles(this.instances, this.live.spans);
+    const newTab = ({ id }) => element('button', {
+      type: 'button', role: 'tab', 'aria-controls': this.canvas.id, id: `q-tab-${this.number}-${id}`,
+      'data-instance': id,
+      onclick: () => { this.chosenId = id; this.render(); },
+    });
+    syncChildren(this.tabs, this.instances, instance => instance.id, newTab, (tab, { id, ended }) => {
+      setText(tab, titles.get(id));
+      tab.setAttribute('aria-selected', String(id === current.id));
+      tab.tabIndex = id === current.id ? 0 : -1;
+      tab.classList.toggle('q-on', !ended);
+    });
+  }
+
+  // Scrolls only the tab bar; scrollIntoView() would move the page too.
   reveal(tab) {
     const all = this.tabs.getBoundingClientRect();
     const one = tab.getBoundingClientRect();
     this.tabs.scrollLeft += Math.max(0, one.right - all.right) - Math.max(0, all.left - one.left);
   }
 
-  // What the reader chose; else the deepest process that is on, which is where something happens; else the root.
-  present() {
-    const chosen = this.instances.find(each => each.id === this.chosen);
-    const on = this.instances.filter(each => !each.ended);
-    return chosen ?? on[on.length - 1] ?? this.instances[0];
+  // The instance that the reader chose, else the last one still running, else the root.
+  currentInstance() {
+    const chosen = this.instances.find(each => each.id === this.chosenId);
+    const running = this.instances.filter(each => !each.ended);
+    return chosen ?? running.at(-1) ?? this.instances[0];
   }
 
   async draw(instance) {
-    const BpmnJS = await diagramViewer();
+    const BpmnJS = await loadDiagramViewer();
     const definition = instance.runbook.id;
-    if (this.drawn !== definition) {
+    if (this.drawnDefinition !== definition) {
       const xml = await this.load(definition);
       this.viewer ??= this.newViewer(BpmnJS);
       this.marked = [];
       await this.viewer.importXML(xml);
-      this.drawn = definition;
-      this.shown = null;
+      this.drawnDefinition = definition;
+      this.shownPosition = null;
     }
     this.mark(instance);
     this.canvas.dataset.instance = instance.id;
-    const place = instance.id + instance.active.join();
-    if (this.shown !== place && this.canvas.clientWidth > 0) {
-      this.frameIt(this.shown === null);
-      this.shown = place;
+    const position = instance.id + instance.active.join();
+    if (this.shownPosition !== position && this.canvas.clientWidth > 0) {
+      this.adjustView(this.shownPosition === null);
+      this.shownPosition = position;
     }
   }
 
@@ -150,10 +156,10 @@ export class RunDiagram {
       bpmnRenderer: {
         defaultFillColor: 'var(--q-shape)', defaultStrokeColor: 'var(--q-ink)', defaultLabelColor: 'var(--q-ink)',
       },
-      // the wheel scrolls the page; the buttons zoom
+      // The wheel scrolls the page; the buttons zoom.
       zoomScroll: { enabled: false },
     });
-    viewer.on('element.click', event => this.open(event.element.id));
+    viewer.on('element.click', event => this.openCalledProcess(event.element.id));
     return viewer;
   }
 
@@ -164,107 +170,112 @@ export class RunDiagram {
     return this.xml.get(definition);
   }
 
+  shape(id) {
+    return this.viewer.get('elementRegistry').get(id);
+  }
+
   mark(instance) {
-    const registry = this.viewer.get('elementRegistry');
     const canvas = this.viewer.get('canvas');
-    const overlays = this.viewer.get('overlays');
-    const stuck = new Map(instance.incidents.map(incident => [incident.activity, incident]));
-    const waits = new Map(this.live.tasks.filter(task => task.instance === instance.id).map(task => [task.activity, task]));
+    const incidents = new Map(instance.incidents.map(incident => [incident.activity, incident]));
+    const waiting = new Set(this.live.tasks.filter(task => task.instance === instance.id).map(task => task.activity));
     const leftOut = leftOutIn(instance.id, this.live);
-    // the engine ends its wait at a gateway of events by a cancellation
-    const passed = new Set(instance.flows.map(flow => registry.get(flow.id)?.source.id));
-    const wanted = [
-      ...instance.finished.concat(instance.cancelled.filter(id => passed.has(id))).map(id => [id, 'q-finished']),
-      ...instance.cancelled.filter(id => !passed.has(id)).map(id => [id, 'q-cancelled']),
-      ...instance.flows.map(flow => [flow.id, 'q-taken']),
-      ...instance.active.map(id => [id, 'q-active']),
-      ...[...leftOut.keys(), ...this.lateEnds(instance, leftOut, registry)].map(id => [id, 'q-remarks']),
-      ...[...stuck.keys()].map(id => [id, 'q-stuck']),
-      ...[...new Set(this.calledBy(instance.id).map(each => each.calledFrom))].map(id => [id, 'q-opens']),
-    ].filter(([id]) => registry.get(id));
-    const signature = JSON.stringify([instance.id, wanted, [...waits.keys()], [...leftOut]]);
+    const markers = this.markers(instance, incidents, leftOut);
+    const signature = JSON.stringify([instance.id, markers, [...waiting], [...leftOut]]);
     if (this.signature === signature && this.marked.length > 0) {
       return;
     }
     this.signature = signature;
     this.marked.forEach(([id, name]) => canvas.removeMarker(id, name));
-    overlays.clear();
-    wanted.forEach(([id, name]) => canvas.addMarker(id, name));
-    this.marked = wanted;
-    for (const id of new Set([...leftOut.keys(), ...instance.active, ...stuck.keys()])) {
-      const shape = registry.get(id);
-      if (!shape || shape.waypoints) {
-        continue;
-      }
-      const [kind, text] = stuck.has(id) ? ['stuck', 'stuck']
-        : waits.has(id) ? ['waits', 'waits for a person']
-        : instance.active.includes(id) ? ['here', 'is here'] : ['remarks', leftOut.get(id)];
-      overlays.add(id, {
+    this.viewer.get('overlays').clear();
+    markers.forEach(([id, name]) => canvas.addMarker(id, name));
+    this.marked = markers;
+    for (const id of new Set([...leftOut.keys(), ...instance.active, ...incidents.keys()])) {
+      this.addBadge(id, badgeOf(id, { incidents, waiting, active: instance.active, leftOut }));
+    }
+    this.describe(instance, incidents);
+  }
+
+  // Pairs of element id and CSS class.
+  markers(instance, incidents, leftOut) {
+    // The engine records a passed event gateway as cancelled. It counts as finished if a flow out of it was taken.
+    const passed = new Set(instance.flows.map(flow => this.shape(flow.id)?.source.id));
+    return [
+      ...instance.finished.concat(instance.cancelled.filter(id => passed.has(id))).map(id => [id, 'q-finished']),
+      ...instance.cancelled.filter(id => !passed.has(id)).map(id => [id, 'q-cancelled']),
+      ...instance.flows.map(flow => [flow.id, 'q-taken']),
+      ...instance.active.map(id => [id, 'q-active']),
+      ...[...leftOut.keys(), ...this.endsWithRemarks(instance, leftOut)].map(id => [id, 'q-remarks']),
+      ...[...incidents.keys()].map(id => [id, 'q-stuck']),
+      ...[...new Set(this.calledBy(instance.id).map(each => each.calledFrom))].map(id => [id, 'q-opens']),
+    ].filter(([id]) => this.shape(id));
+  }
+
+  addBadge(id, { kind, text }) {
+    if (isFlowNode(this.shape(id))) {
+      this.viewer.get('overlays').add(id, {
         position: { top: -20, right: 0 },
         show: { minZoom: 0.35 },
         html: element('span', { class: `q-badge q-badge-${kind}`, text }),
       });
     }
-    this.describe(instance, registry, stuck);
   }
 
-  // The end of a process promises more than is true where something was left out on the way.
-  lateEnds(instance, leftOut, registry) {
-    return leftOut.size > 0 && (instance.parent || this.live.answer.tone === 'remarks')
-      ? instance.finished.filter(id => registry.get(id)?.type === 'bpmn:EndEvent' && registry.get(id).parent.type === 'bpmn:Process')
-      : [];
+  // An end event such as "Flushed" claims too much if something was left out, so it is marked too.
+  endsWithRemarks(instance, leftOut) {
+    const hasRemarks = leftOut.size > 0 && (instance.parent || this.live.answer.tone === 'remarks');
+    const endsProcess = shape => shape?.type === 'bpmn:EndEvent' && shape.parent.type === 'bpmn:Process';
+    return hasRemarks ? instance.finished.filter(id => endsProcess(this.shape(id))) : [];
   }
 
-  describe(instance, registry, stuck) {
-    const label = id => registry.get(id)?.businessObject.name || 'a step without a name';
-    // the engine waits at gateways and timers too, which are no places; the steps beside them say where it is
-    const places = instance.active.filter(id => !/Gateway$|CatchEvent$/.test(registry.get(id)?.type));
-    const where = places.map(label);
-    const failed = [...stuck.values()].map(incident => `${label(incident.activity)} is stuck: ${incident.text || 'the reason is not known.'}`);
-    const now = where.length > 0 ? `Now at: ${where.join(', ')}.`
-      : instance.active.length > 0 ? 'Waits until it looks again.'
-      : instance.ended ? 'This process has ended.' : '';
-    say(this.summary, [now, ...failed].join(' '));
-    this.summary.classList.toggle('q-failed', failed.length > 0);
+  describe(instance, incidents) {
+    const label = id => this.shape(id)?.businessObject.name || 'a step without a name';
+    // The engine also waits at gateways and timers, but only steps tell a reader where the run is.
+    const steps = instance.active.filter(id => !/Gateway$|CatchEvent$/.test(this.shape(id)?.type));
+    const failures = [...incidents.values()]
+      .map(incident => `${label(incident.activity)} is stuck: ${incident.text || 'the reason is not known.'}`);
+    setText(this.summary, [positionSentence(instance, steps.map(label)), ...failures].join(' '));
+    this.summary.classList.toggle('q-failed', failures.length > 0);
   }
 
-  frameIt(first) {
-    this.withCanvas(canvas => {
-      if (first) {
-        const { inner } = canvas.viewbox();
-        // as high as the diagram needs; the style sheet says the least and the most
-        this.canvas.style.height = `${Math.ceil(inner.height + 2 * MARGIN)}px`;
-        canvas.resized();
-        // always readable: of a diagram that does not fit, the part is shown where the run is
-        canvas.zoom(1);
-        const { width, height } = canvas.viewbox();
-        canvas.viewbox({
-          x: width > inner.width ? inner.x - (width - inner.width) / 2 : inner.x - MARGIN,
-          y: height > inner.height ? inner.y - (height - inner.height) / 2 : inner.y - MARGIN,
-          width,
-          height,
-        });
-      }
+  adjustView(isNewDiagram) {
+    if (isNewDiagram) {
+      this.withCanvas(canvas => this.resetView(canvas));
+    }
+    this.goToToken(isNewDiagram);
+  }
+
+  resetView(canvas) {
+    const { inner } = canvas.viewbox();
+    // The style sheet sets the minimum and maximum height.
+    this.canvas.style.height = `${Math.ceil(inner.height + 2 * MARGIN)}px`;
+    canvas.resized();
+    // A large diagram is cropped, not shrunk, so that its labels stay readable.
+    canvas.zoom(1);
+    const { width, height } = canvas.viewbox();
+    canvas.viewbox({
+      x: width > inner.width ? inner.x - (width - inner.width) / 2 : inner.x - MARGIN,
+      y: height > inner.height ? inner.y - (height - inner.height) / 2 : inner.y - MARGIN,
+      width,
+      height,
     });
-    this.goToToken(first);
   }
 
-  // Brings where it is into sight; does not move what is in sight already.
-  goToToken(always = true) {
+  // Scrolls to the run's position. A visible position is centred only on request, and only if the diagram does not fit.
+  goToToken(centreIfVisible = true) {
     this.withCanvas(canvas => {
-      const registry = this.viewer.get('elementRegistry');
-      const instance = this.present();
+      const instance = this.currentInstance();
       const leftOut = leftOutIn(instance.id, this.live).keys();
-      const last = [...instance.active, ...leftOut, ...instance.finished.slice(-1)].map(id => registry.get(id)).find(shape => shape && !shape.waypoints);
-      if (!last) {
+      const target = [...instance.active, ...leftOut, ...instance.finished.slice(-1)]
+        .map(id => this.shape(id)).find(isFlowNode);
+      if (!target) {
         return;
       }
       const box = canvas.viewbox();
-      const x = last.x + last.width / 2;
-      const y = last.y + last.height / 2;
+      const x = target.x + target.width / 2;
+      const y = target.y + target.height / 2;
       const inside = x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height;
-      const whole = box.inner.width <= box.width && box.inner.height <= box.height;
-      if (!inside || (always && !whole)) {
+      const fits = box.inner.width <= box.width && box.inner.height <= box.height;
+      if (!inside || (centreIfVisible && !fits)) {
         const left = clamp(x - box.width / 2, box.inner.x - 20, box.inner.x + box.inner.width + 20 - box.width);
         const top = clamp(y - box.height / 2, box.inner.y - 20, box.inner.y + box.inner.height + 20 - box.height);
         canvas.viewbox({ x: left, y: top, width: box.width, height: box.height });
@@ -278,26 +289,54 @@ export class RunDiagram {
   }
 }
 
+// Only arrows have waypoints.
+function isFlowNode(shape) {
+  return Boolean(shape) && !shape.waypoints;
+}
+
+function badgeOf(id, { incidents, waiting, active, leftOut }) {
+  if (incidents.has(id)) {
+    return { kind: 'stuck', text: 'stuck' };
+  }
+  if (waiting.has(id)) {
+    return { kind: 'waits', text: 'waits for a person' };
+  }
+  return active.includes(id) ? { kind: 'here', text: 'is here' } : { kind: 'remarks', text: leftOut.get(id) };
+}
+
+function positionSentence(instance, stepNames) {
+  if (stepNames.length > 0) {
+    return `Now at: ${stepNames.join(', ')}.`;
+  }
+  if (instance.active.length > 0) {
+    return 'Waits until it looks again.';
+  }
+  return instance.ended ? 'This process has ended.' : '';
+}
+
 function clamp(value, least, most) {
   return most < least ? (least + most) / 2 : Math.max(least, Math.min(most, value));
 }
 
-// By the step that called it, such as "Power off masters". What that step has called more than once is told apart by its nodes;
-// it gets a number where they do not tell.
-export function titled(instances, spans) {
-  const title = each => spans.find(span => span.instance === each.parent && span.activity === each.calledFrom)?.name ?? each.runbook.name;
-  const nodes = each => (each.nodes.length <= MOST_NAMED ? each.nodes.join(', ') : '');
+// Maps instance ids to titles. A title is the name of the calling step, such as "Power off masters". Equal titles get
+// their node names added, or a number if those do not tell them apart.
+export function instanceTitles(instances, spans) {
+  const title = each => spans.find(span => span.instance === each.parent && span.activity === each.calledFrom)?.name
+    ?? each.runbook.name;
+  const nodes = each => (each.nodes.length <= MAX_NODES_IN_TITLE ? each.nodes.join(', ') : '');
   return new Map(instances.map(one => {
-    const alike = instances.filter(each => title(each) === title(one));
-    const isApart = nodes(one) !== '' && alike.filter(each => nodes(each) === nodes(one)).length === 1;
-    const mark = isApart ? `: ${nodes(one)}` : ` ${alike.indexOf(one) + 1}`;
-    return [one.id, title(one) + (alike.length > 1 ? mark : '')];
+    const namesakes = instances.filter(each => title(each) === title(one));
+    const hasUniqueNodes = nodes(one) !== '' && namesakes.filter(each => nodes(each) === nodes(one)).length === 1;
+    const mark = hasUniqueNodes ? `: ${nodes(one)}` : ` ${namesakes.indexOf(one) + 1}`;
+    return [one.id, title(one) + (namesakes.length > 1 ? mark : '')];
   }));
 }
 
 function legend() {
-  const entry = (name, text) => element('li', {}, element('span', { class: `q-key ${name}`, 'aria-hidden': 'true' }), text);
+  const entry = (name, text) =>
+    element('li', {}, element('span', { class: `q-key ${name}`, 'aria-hidden': 'true' }), text);
   return element('ul', { class: 'q-legend', 'aria-label': 'Legend' },
     entry('q-key-active', 'is here'), entry('q-key-taken', 'path taken'), entry('q-key-finished', 'done'),
-    entry('q-key-cancelled', 'interrupted'), entry('q-key-remarks', 'left out or forced'), entry('q-key-stuck', 'stuck'));
+    entry('q-key-cancelled', 'interrupted'), entry('q-key-remarks', 'left out or forced'),
+    entry('q-key-stuck', 'stuck'));
 }

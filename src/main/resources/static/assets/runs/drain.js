@@ -1,13 +1,13 @@
-// What is left of a drain: a sentence, a plot and the rows. What only waits has a sentence and its reasons.
+// Shows the progress of a drain as a sentence, a plot and a table. A plain wait has no plot.
 
-import { titled } from './diagram.js';
-import { element, keyed, say, show } from './elements.js';
-import { plot } from './vendored.js';
+import { instanceTitles } from './diagram.js';
+import { element, syncChildren, setText, show } from './elements.js';
+import { loadPlotLibrary } from './vendored.js';
 import { clock, moment } from './words.js';
 
 const HEIGHT = 200;
 
-// What a row's parts mean, by the name under which a drain is kept; the same words as in the form that asks about it.
+// Titles and column headers by the stored name of the drain. The headers match those of its decision form.
 const DRAINS = {
   'virtual-machines': {
     name: 'Virtual machines', columns: { what: 'Virtual machine', node: 'Node', state: 'State' },
@@ -23,20 +23,20 @@ const DRAINS = {
   },
 };
 
-// Waits without a number that falls: each row is a reason.
+// These waits have no amount to plot. Each row is a reason for waiting.
 const WAITS = {
   leave: {
     name: 'Leave', title: 'What the leave waits for', columns: { what: 'Reason' },
-    some: 'The leave waits', none: 'The leave waits for nothing any more',
+    whileWaiting: 'The leave waits', whenOver: 'The leave waits for nothing any more',
   },
   join: {
     name: 'Join', title: 'What the join waits for',
     columns: { what: 'Reason', node: 'Told by', state: 'State', left: 'Progress' },
-    some: 'The join waits', none: 'The join waits for nothing any more',
+    whileWaiting: 'The join waits', whenOver: 'The join waits for nothing any more',
   },
   proof: {
     name: 'Proof of the leave', title: 'What is in doubt about the leave', columns: { what: 'Doubt' },
-    some: 'Whether the node has left is in doubt', none: 'Nothing that the nodes say is in doubt any more',
+    whileWaiting: 'Whether the node has left is in doubt', whenOver: 'Nothing that the nodes say is in doubt any more',
   },
 };
 
@@ -44,11 +44,12 @@ const OTHER = { columns: { what: 'Left', node: 'Node', state: 'State', left: 'Ho
 
 export class DrainView {
 
-  // title: the heading above, which says what the drain is
+  // title: the heading element, whose text this view sets
+  // choose: called with the name of the drain that the reader picks
   constructor(host, title, choose = () => {}) {
     this.title = title;
     this.choose = choose;
-    this.others = element('p', { class: 'q-others' });
+    this.drainButtons = element('p', { class: 'q-others' });
     this.sentence = element('p', { class: 'q-left', 'aria-live': 'polite' });
     this.probe = element('span', { class: 'q-probe', 'aria-hidden': 'true' });
     this.canvas = element('div', { class: 'q-plot', role: 'img', 'aria-label': 'What was left, over time' });
@@ -56,78 +57,87 @@ export class DrainView {
     this.body = element('tbody');
     this.table = element('div', { class: 'q-scroll', tabindex: '0', role: 'group', 'aria-label': 'What is left' },
       element('table', {}, element('thead', {}, this.head), this.body));
-    host.append(this.others, this.sentence, this.canvas, this.table, this.probe);
+    host.append(this.drainButtons, this.sentence, this.canvas, this.table, this.probe);
     this.observer = new ResizeObserver(() => this.resize());
     this.observer.observe(this.canvas);
-    this.dark = matchMedia('(prefers-color-scheme: dark)');
-    this.themed = () => this.redraw();
-    this.dark.addEventListener('change', this.themed);
+    this.darkTheme = matchMedia('(prefers-color-scheme: dark)');
+    this.onThemeChange = () => this.redraw();
+    this.darkTheme.addEventListener('change', this.onThemeChange);
   }
 
   update(live) {
-    const drain = live.drain;
-    const earlier = live.drains;
-    show(this.others, earlier.length > 1);
-    // a command of a diagram that is waited for has the name of its process instance
-    const titles = titled(live.instances, live.spans);
-    keyed(this.others, earlier, name => name, name => element('button', {
-      type: 'button', onclick: () => this.choose(name),
-    }), (button, name) => {
-      say(button, (DRAINS[name] ?? WAITS[name])?.name ?? titles.get(name) ?? name);
-      button.setAttribute('aria-pressed', String(name === drain?.name));
-    });
+    const { drain } = live;
+    this.showDrainButtons(live);
     if (!drain) {
       return;
     }
     const wait = WAITS[drain.name];
-    say(this.title, wait?.title ?? 'What is left');
-    say(this.sentence, `${wait ? (drain.left === 0 ? wait.none : wait.some) : amount(drain)} (${moment(drain.updated)}).`);
-    this.rows(drain.rows, (wait ?? DRAINS[drain.name] ?? OTHER).columns);
-    // one look alone draws no line
-    const drawn = !wait && drain.samples.length > 1;
-    show(this.canvas, drawn);
-    if (!drawn) {
-      return;
+    setText(this.title, wait?.title ?? 'What is left');
+    setText(this.sentence, `${wait ? waitSentence(wait, drain) : amountSentence(drain)} (${moment(drain.updated)}).`);
+    this.showRows(drain.rows, (wait ?? DRAINS[drain.name] ?? OTHER).columns);
+    const hasPlot = !wait && drain.samples.length > 1;
+    show(this.canvas, hasPlot);
+    if (hasPlot) {
+      this.updatePlot(drain);
     }
-    const data = this.points(drain);
+  }
+
+  showDrainButtons({ drain, drains, instances, spans }) {
+    show(this.drainButtons, drains.length > 1);
+    // When a diagram waits for a command of its own, the drain is stored under the id of the process instance.
+    const titles = instanceTitles(instances, spans);
+    const newButton = name => element('button', { type: 'button', onclick: () => this.choose(name) });
+    syncChildren(this.drainButtons, drains, name => name, newButton, (button, name) => {
+      setText(button, (DRAINS[name] ?? WAITS[name])?.name ?? titles.get(name) ?? name);
+      button.setAttribute('aria-pressed', String(name === drain?.name));
+    });
+  }
+
+  updatePlot(drain) {
     const signature = JSON.stringify([drain.name, drain.samples.length, drain.updated]);
     if (signature !== this.signature) {
       this.signature = signature;
-      this.data = data;
+      this.data = [drain.samples.map(([millis]) => millis / 1000), drain.samples.map(([, left]) => left)];
       this.drain = drain;
       this.redraw();
     }
   }
 
-  points(drain) {
-    return [drain.samples.map(sample => sample[0] / 1000), drain.samples.map(sample => sample[1])];
-  }
-
-  rows(rows, columns) {
+  showRows(rows, columns) {
     const list = Array.isArray(rows) ? rows : [];
-    const parts = Object.keys(columns);
+    const keys = Object.keys(columns);
     show(this.table, list.length > 0);
-    keyed(this.head, parts, part => columns[part], part => element('th', { scope: 'col', text: columns[part] }));
-    keyed(this.body, list, row => JSON.stringify([parts, row]), row => element('tr', {},
-      ...parts.map(part => element('td', { text: String(row[part] ?? '') }))));
+    syncChildren(this.head, keys, key => columns[key], key => element('th', { scope: 'col', text: columns[key] }));
+    syncChildren(this.body, list, row => JSON.stringify([keys, row]), row => element('tr', {},
+      ...keys.map(key => element('td', { text: String(row[key] ?? '') }))));
   }
 
   async redraw() {
     if (!this.data) {
       return;
     }
-    const uPlot = await plot();
-    if (this.gone) {
+    const uPlot = await loadPlotLibrary();
+    if (this.destroyed) {
       return;
     }
     this.chart?.destroy();
-    const colour = name => {
-      this.probe.className = `q-probe q-probe-${name}`;
-      return getComputedStyle(this.probe).color;
+    this.chart = new uPlot(this.plotOptions(uPlot), this.data, this.canvas);
+    this.canvas.setAttribute('aria-label', `${this.drain.unit} left over time: ${this.data[1].slice(-20).join(', ')}`);
+  }
+
+  // CSS cannot style what is drawn on a canvas, so the colours are read from a probe element.
+  themeColour(name) {
+    this.probe.className = `q-probe q-probe-${name}`;
+    return getComputedStyle(this.probe).color;
+  }
+
+  plotOptions(uPlot) {
+    const [ink, grid, line, fill] = ['ink', 'grid', 'line', 'fill'].map(name => this.themeColour(name));
+    const axis = {
+      stroke: ink, grid: { stroke: grid, width: 1 }, ticks: { stroke: grid, width: 1 },
+      font: '12px system-ui, sans-serif',
     };
-    const [ink, grid, line, fill] = ['ink', 'grid', 'line', 'fill'].map(colour);
-    const axis = { stroke: ink, grid: { stroke: grid, width: 1 }, ticks: { stroke: grid, width: 1 }, font: '12px system-ui, sans-serif' };
-    this.chart = new uPlot({
+    return {
       width: Math.max(200, this.canvas.clientWidth),
       height: HEIGHT,
       legend: { show: false },
@@ -138,11 +148,11 @@ export class DrainView {
         { ...axis, size: 44, incrs: [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10000] },
       ],
       series: [{}, {
-        label: this.drain.unit, stroke: line, fill, width: 2, points: { show: this.data[0].length < 60, size: 5, fill: line },
+        label: this.drain.unit, stroke: line, fill, width: 2,
+        points: { show: this.data[0].length < 60, size: 5, fill: line },
         paths: uPlot.paths.stepped({ align: 1 }),
       }],
-    }, this.data, this.canvas);
-    this.canvas.setAttribute('aria-label', `${this.drain.unit} left over time: ${this.data[1].slice(-20).join(', ')}`);
+    };
   }
 
   resize() {
@@ -153,15 +163,19 @@ export class DrainView {
   }
 
   destroy() {
-    this.gone = true;
+    this.destroyed = true;
     this.observer.disconnect();
-    this.dark.removeEventListener('change', this.themed);
+    this.darkTheme.removeEventListener('change', this.onThemeChange);
     this.chart?.destroy();
   }
 }
 
-// The server says what is known of what is left; the unit comes in the plural.
-function amount({ left, total, unit, known }) {
+function waitSentence(wait, drain) {
+  return drain.left === 0 ? wait.whenOver : wait.whileWaiting;
+}
+
+// The server phrases an unfinished drain in `known`, and gives the unit in the plural.
+function amountSentence({ left, total, unit, known }) {
   if (total === 0) {
     return 'There was nothing to wait for';
   }

@@ -1,9 +1,9 @@
-// Makes elements. What a host, a person or a diagram supplies becomes text here and nowhere markup.
+// Builds DOM elements. Strings from hosts, people and diagrams always become text, never markup.
 
-// Characters that nobody sees. Some of them turn the order of others around, so that a text reads as another one.
-const UNSEEN = /(?![\t\n])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
+// Invisible characters are replaced by signs. Some of them reorder their neighbours and could disguise a text.
+const INVISIBLE = /(?![\t\n])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
 
-function sign(character) {
+function visibleSign(character) {
   const code = character.codePointAt(0);
   if (code < 0x20) {
     return String.fromCodePoint(0x2400 + code);
@@ -11,64 +11,65 @@ function sign(character) {
   return code === 0x7f ? '\u2421' : `[U+${code.toString(16).toUpperCase().padStart(4, '0')}]`;
 }
 
-function seen(text) {
-  return String(text).replace(UNSEEN, sign);
+function revealInvisible(text) {
+  return String(text).replace(INVISIBLE, visibleSign);
 }
 
 export function element(tag, properties = {}, ...children) {
-  const made = document.createElement(tag);
+  const created = document.createElement(tag);
   for (const [name, value] of Object.entries(properties)) {
     if (value === undefined || value === null || value === false) {
       continue;
     }
     if (name === 'text') {
-      made.textContent = seen(value);
+      created.textContent = revealInvisible(value);
     } else if (name.startsWith('on')) {
-      made.addEventListener(name.slice(2), value);
+      created.addEventListener(name.slice(2), value);
     } else {
-      made.setAttribute(name, value === true ? '' : value);
+      created.setAttribute(name, value === true ? '' : value);
     }
   }
-  made.append(...children
+  created.append(...children
     .filter(child => child !== null && child !== undefined)
-    .map(child => child instanceof Node ? child : seen(child)));
-  return made;
+    .map(child => child instanceof Node ? child : revealInvisible(child)));
+  return created;
 }
 
-// Changes the text only where it differs, so that a selection or a screen reader is not disturbed.
-export function say(target, text) {
-  const shown = seen(text);
-  if (target.textContent !== shown) {
-    target.textContent = shown;
+// Leaves an unchanged text alone, so that a selection or a screen reader is not disturbed.
+export function setText(target, text) {
+  const visibleText = revealInvisible(text);
+  if (target.textContent !== visibleText) {
+    target.textContent = visibleText;
   }
 }
 
-export function show(target, shown) {
-  target.hidden = !shown;
+export function show(target, visible) {
+  target.hidden = !visible;
 }
 
-// Makes a child for each item that has none yet, in the order of the items, and removes what is gone.
-export function keyed(parent, items, key, make, change = () => {}) {
-  const present = new Map([...parent.children].map(child => [child.dataset.key, child]));
-  const times = new Map();
-  let place = parent.firstElementChild;
+// Keeps one child per item, in the order of the items. A child is reused if its key matches, else created; then
+// update() is called for it. Children without an item are removed.
+export function syncChildren(parent, items, keyOf, create, update = () => {}) {
+  const unused = new Map([...parent.children].map(child => [child.dataset.key, child]));
+  const keyCounts = new Map();
+  let cursor = parent.firstElementChild;
   for (const item of items) {
-    const alike = (times.get(key(item)) ?? 0) + 1;
-    times.set(key(item), alike);
-    const id = `${key(item)} ${alike}`;
-    let child = present.get(id);
+    const occurrence = (keyCounts.get(keyOf(item)) ?? 0) + 1;
+    keyCounts.set(keyOf(item), occurrence);
+    const id = `${keyOf(item)} ${occurrence}`;
+    let child = unused.get(id);
     if (child) {
-      present.delete(id);
+      unused.delete(id);
     } else {
-      child = make(item);
+      child = create(item);
       child.dataset.key = id;
     }
-    change(child, item);
-    if (child === place) {
-      place = place.nextElementSibling;
+    update(child, item);
+    if (child === cursor) {
+      cursor = cursor.nextElementSibling;
     } else {
-      parent.insertBefore(child, place);
+      parent.insertBefore(child, cursor);
     }
   }
-  present.forEach(child => child.remove());
+  unused.forEach(child => child.remove());
 }

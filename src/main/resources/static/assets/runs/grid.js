@@ -1,38 +1,58 @@
-// Which step has sent what to which node, and how that went: one row for each node, one column for each step.
+// Counts the commands by outcome, with one row per node and one column per step.
 
-import { element, keyed, say } from './elements.js';
+import { element, syncChildren, setText } from './elements.js';
 
-// What became of commands, the worst first, with the sign that says it where a colour is not seen.
-const PARTS = [
-  ['unknown', 'without an answer', '?'], ['underway', 'at work', '\u2026'], ['answered', 'with another exit or not started', '!'],
-  ['fine', 'with exit 0', ''],
+// Worst first. The signs serve readers who cannot see the colours.
+const TONES = [
+  { name: 'unknown', text: 'without an answer', sign: '?' },
+  { name: 'underway', text: 'at work', sign: '\u2026' },
+  { name: 'answered', text: 'with another exit or not started', sign: '!' },
+  { name: 'fine', text: 'with exit 0', sign: '' },
 ];
+const NODE_COLUMN = { id: '' };
+
+export function stepsOf(tallies) {
+  return [...new Map(tallies.map(tally => [tally.step, tally.stepName]))].map(([id, name]) => ({ id, name }));
+}
+
+export function nodesOf(tallies) {
+  return [...new Set(tallies.map(tally => tally.node))]
+    .sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
+}
 
 export class NodeGrid {
 
-  // choose: is called with a node and a step, either of them empty for all
+  // choose: called with the node and the step that the reader clicks; an empty string means all
   constructor(host, choose) {
     this.choose = choose;
     this.head = element('tr');
     this.body = element('tbody');
-    host.append(element('div', { class: 'q-scroll', tabindex: '0', role: 'group', 'aria-label': 'Commands by node and step' },
-      element('table', { class: 'q-grid' }, element('thead', {}, this.head), this.body)),
-    element('p', { class: 'q-quiet q-signs', text: `Commands of each step on each node; of them ${PARTS.filter(([, , sign]) => sign)
-      .map(([, text, sign]) => `${sign} ${text}`).join(', ')}.` }));
+    const legend = TONES.filter(tone => tone.sign).map(tone => `${tone.sign} ${tone.text}`).join(', ');
+    host.append(
+      element('div', { class: 'q-scroll', tabindex: '0', role: 'group', 'aria-label': 'Commands by node and step' },
+        element('table', { class: 'q-grid' }, element('thead', {}, this.head), this.body)),
+      element('p', { class: 'q-quiet q-signs', text: `Commands of each step on each node; of them ${legend}.` }));
   }
 
   update(tallies) {
-    const steps = [...new Map(tallies.map(tally => [tally.step, tally.stepName]))].map(([id, name]) => ({ id, name }));
-    const nodes = [...new Set(tallies.map(tally => tally.node))].sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
+    const columns = [NODE_COLUMN, ...stepsOf(tallies)];
     const cells = new Map(tallies.map(tally => [`${tally.node} ${tally.step}`, tally]));
-    keyed(this.head, [{ id: '' }, ...steps], step => step.id, step => (step.id === ''
-      ? element('td')
-      : element('th', { scope: 'col' }, element('button', { type: 'button', onclick: () => this.choose('', step.id) }, element('span', { text: step.name })))));
-    keyed(this.body, nodes, node => node, () => element('tr'), (row, node) => keyed(row, [{ id: '' }, ...steps], step => step.id,
-      step => (step.id === ''
-        ? element('th', { scope: 'row' }, element('button', { type: 'button', text: node, onclick: () => this.choose(node, '') }))
-        : element('td')),
-      (cell, step) => this.fill(cell, node, step, cells.get(`${node} ${step.id}`))));
+    const updateRow = (row, node) => syncChildren(row, columns, step => step.id,
+      step => (step.id === NODE_COLUMN.id ? this.nodeHeader(node) : element('td')),
+      (cell, step) => this.fill(cell, node, step, cells.get(`${node} ${step.id}`)));
+    syncChildren(this.head, columns, step => step.id,
+      step => (step.id === NODE_COLUMN.id ? element('td') : this.stepHeader(step)));
+    syncChildren(this.body, nodesOf(tallies), node => node, () => element('tr'), updateRow);
+  }
+
+  stepHeader({ id, name }) {
+    return element('th', { scope: 'col' },
+      element('button', { type: 'button', onclick: () => this.choose('', id) }, element('span', { text: name })));
+  }
+
+  nodeHeader(node) {
+    return element('th', { scope: 'row' },
+      element('button', { type: 'button', text: node, onclick: () => this.choose(node, '') }));
   }
 
   fill(cell, node, step, tally) {
@@ -43,12 +63,12 @@ export class NodeGrid {
       cell.append(element('button', { type: 'button', onclick: () => this.choose(node, step.id) }));
     }
     const button = cell.firstElementChild;
-    const parts = PARTS.filter(([part]) => tally[part] > 0);
-    const words = `${node}, ${step.name}: ${parts.map(([part, text]) => `${tally[part]} ${text}`).join(', ')}`;
-    button.className = `q-cell q-cell-${parts[0]?.[0] ?? 'fine'}`;
-    button.title = words;
-    button.setAttribute('aria-label', words);
-    const signs = parts.filter(([, , sign]) => sign).map(([part, , sign]) => `${tally[part]}${sign}`);
-    say(button, [parts.reduce((sum, [part]) => sum + tally[part], 0), ...signs].join(' '));
+    const tones = TONES.filter(tone => tally[tone.name] > 0);
+    const label = `${node}, ${step.name}: ${tones.map(tone => `${tally[tone.name]} ${tone.text}`).join(', ')}`;
+    button.className = `q-cell q-cell-${tones[0]?.name ?? 'fine'}`;
+    button.title = label;
+    button.setAttribute('aria-label', label);
+    const signs = tones.filter(tone => tone.sign).map(tone => `${tally[tone.name]}${tone.sign}`);
+    setText(button, [tones.reduce((sum, tone) => sum + tally[tone.name], 0), ...signs].join(' '));
   }
 }

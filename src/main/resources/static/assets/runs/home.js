@@ -1,90 +1,97 @@
-// The front page: what the server says now takes the place of what it said before, without a reload.
+// Keeps the front page up to date: fetches it regularly and swaps its content without a reload.
 
-import { element, say } from './elements.js';
-import { clockInBar, localTimes } from './words.js';
+import { element, setText } from './elements.js';
+import { startClock, localizeTimes } from './words.js';
 
-const EVERY = 5000;
-const PATIENCE = 10000;
-const TIME = new Intl.DateTimeFormat('sv', { dateStyle: 'short', timeStyle: 'short', timeZone: document.documentElement.dataset.zone });
+const POLL_MILLIS = 5000;
+const TIMEOUT_MILLIS = 10000;
+const TIME = new Intl.DateTimeFormat('sv',
+  { dateStyle: 'short', timeStyle: 'short', timeZone: document.documentElement.dataset.zone });
 const main = document.getElementById('now');
 const trouble = element('p', { role: 'status' });
-let said = main.innerHTML;
+let lastHtml = main.innerHTML;
 let asOf = new Date();
 
-async function look() {
-  const answer = await fetch(location.pathname + location.search, {
-    headers: { Accept: 'text/html' }, redirect: 'manual', signal: AbortSignal.timeout(PATIENCE),
+async function refresh() {
+  const response = await fetch(location.pathname + location.search, {
+    headers: { Accept: 'text/html' }, redirect: 'manual', signal: AbortSignal.timeout(TIMEOUT_MILLIS),
   });
-  if (answer.type === 'opaqueredirect' || answer.status === 401) {
-    // whoever is logged out is sent to the login, and back here from there
+  if (response.type === 'opaqueredirect' || response.status === 401) {
+    // The session has ended. A reload leads to the login, and from there back here.
     location.reload();
     return;
   }
-  const page = new DOMParser().parseFromString(await answer.text(), 'text/html');
+  const page = new DOMParser().parseFromString(await response.text(), 'text/html');
   const next = page.getElementById('now');
-  if (!answer.ok || !next) {
-    throw new Error(`HTTP ${answer.status}`);
+  if (!response.ok || !next) {
+    throw new Error(`HTTP ${response.status}`);
   }
   asOf = new Date();
-  tell('');
+  showTrouble('');
   document.title = page.title;
-  if (next.innerHTML !== said) {
-    said = next.innerHTML;
-    const focused = main.contains(document.activeElement) ? names(document.activeElement) : null;
-    const opened = [...main.querySelectorAll('details[open]')].map(details => details.id);
-    main.replaceChildren(trouble, ...next.childNodes);
-    opened.forEach(id => main.querySelector(`#${CSS.escape(id)}`)?.setAttribute('open', ''));
-    localTimes(main);
-    news();
-    if (focused) {
-      [...main.querySelectorAll('a, button, summary')].find(each => names(each) === focused)?.focus();
-    }
+  if (next.innerHTML !== lastHtml) {
+    lastHtml = next.innerHTML;
+    swapContent(next);
   }
 }
 
-// What tells a link or a button from the others, also after it was drawn anew.
-const names = each => `${each.localName} ${each.getAttribute('href')} ${each.getAttribute('aria-label')}`;
+// Keeps the focus and the unfolded sections.
+function swapContent(next) {
+  const focused = main.contains(document.activeElement) ? focusKey(document.activeElement) : null;
+  const openIds = [...main.querySelectorAll('details[open]')].map(details => details.id);
+  main.replaceChildren(trouble, ...next.childNodes);
+  openIds.forEach(id => main.querySelector(`#${CSS.escape(id)}`)?.setAttribute('open', ''));
+  localizeTimes(main);
+  notifyOfNewQuestions();
+  if (focused) {
+    [...main.querySelectorAll('a, button, summary')].find(control => focusKey(control) === focused)?.focus();
+  }
+}
 
-// Who has allowed it is told of each new question, also while this page lies behind others.
-function mayTell() {
+// Identifies a link or a button across a swap of the content.
+const focusKey = control =>
+  `${control.localName} ${control.getAttribute('href')} ${control.getAttribute('aria-label')}`;
+
+// With this permission, each new question raises a notification, even while the page is hidden.
+function mayNotify() {
   return 'Notification' in window && Notification.permission === 'granted';
 }
 
-const questions = () => [...main.querySelectorAll('.q-asked a')];
-let known = new Set(questions().map(link => link.href + link.textContent));
+const questionLinks = () => [...main.querySelectorAll('.q-asked a')];
+let knownQuestions = new Set(questionLinks().map(link => link.href + link.textContent));
 
-function news() {
-  const open = questions();
-  if (mayTell()) {
-    open.filter(link => !known.has(link.href + link.textContent)).forEach(link => {
-      const told = new Notification('Quiesce', { body: link.textContent, tag: link.href });
-      told.onclick = () => { window.focus(); location.assign(link.href); };
+function notifyOfNewQuestions() {
+  const open = questionLinks();
+  if (mayNotify()) {
+    open.filter(link => !knownQuestions.has(link.href + link.textContent)).forEach(link => {
+      const notification = new Notification('Quiesce', { body: link.textContent, tag: link.href });
+      notification.onclick = () => { window.focus(); location.assign(link.href); };
     });
   }
-  known = new Set(open.map(link => link.href + link.textContent));
+  knownQuestions = new Set(open.map(link => link.href + link.textContent));
 }
 
-function tell(sentence) {
-  say(trouble, sentence);
+function showTrouble(sentence) {
+  setText(trouble, sentence);
   trouble.className = sentence ? 'q-warn' : '';
 }
 
-async function watch() {
-  if (!document.hidden || mayTell()) {
-    await look().catch(() => tell(`As of ${TIME.format(asOf)}: the server does not answer. Trying again.`));
+async function poll() {
+  if (!document.hidden || mayNotify()) {
+    await refresh().catch(() => showTrouble(`As of ${TIME.format(asOf)}: the server does not answer. Trying again.`));
   }
-  setTimeout(watch, EVERY);
+  setTimeout(poll, POLL_MILLIS);
 }
 
-const ask = document.getElementById('tell-me');
-if (ask && 'Notification' in window && Notification.permission === 'default') {
-  ask.hidden = false;
-  ask.addEventListener('click', async () => {
-    ask.hidden = await Notification.requestPermission() !== 'default';
+const notifyButton = document.getElementById('tell-me');
+if (notifyButton && 'Notification' in window && Notification.permission === 'default') {
+  notifyButton.hidden = false;
+  notifyButton.addEventListener('click', async () => {
+    notifyButton.hidden = await Notification.requestPermission() !== 'default';
   });
 }
 
 main.prepend(trouble);
-localTimes(main);
-clockInBar();
-setTimeout(watch, EVERY);
+localizeTimes(main);
+startClock();
+setTimeout(poll, POLL_MILLIS);

@@ -1,6 +1,6 @@
-// What each page without a script of its own needs: times in its zone, and the clock.
+// For pages without a script of their own: formats the times and starts the clock.
 
-import { clockInBar, localTimes } from './words.js';
+import { startClock, localizeTimes } from './words.js';
 
-localTimes();
-clockInBar();
+localizeTimes();
+startClock();

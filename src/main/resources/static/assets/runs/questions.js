@@ -1,113 +1,113 @@
-// The open questions of a run, and their answers: fills each <section id="questions" data-run="…">. Nobody has to claim a task before.
+// Shows the open questions of a run in <section id="questions" data-run="…"> and sends the answers. Nobody has to claim
+// a task first.
 
-import { element, keyed, say, show } from './elements.js';
-import { answered, RunSource } from './source.js';
-import { style } from './vendored.js';
+import { element, syncChildren, setText, show } from './elements.js';
+import { fetchOk, RunSource } from './source.js';
+import { loadStyle } from './vendored.js';
 import { clock, moment } from './words.js';
 
-const AGAIN = 5000;
-const quiesce = new URL('../../', import.meta.url).href;
-const MOST_ROWS = 10;
-const SAID_FOR = 10000;
+const POLL_MILLIS = 5000;
+const rootUrl = new URL('../../', import.meta.url).href;
+const INITIAL_ROWS = 10;
+const MESSAGE_MILLIS = 10000;
 const MINUTE = 60000;
 
 export class Questions {
 
-  // only: the one task to show; told: is called after an answer that counts, with what the server said
-  constructor(section, { only = null, told = () => {} } = {}) {
-    style('runs/questions.css');
+  // only: the id of the one task to show
+  // onAnswered: called with the server's message once it has accepted an answer
+  constructor(section, { only = null, onAnswered = () => {} } = {}) {
+    loadStyle('runs/questions.css');
     this.section = section;
-    this.source = new RunSource(quiesce, section.dataset.run);
+    this.source = new RunSource(rootUrl, section.dataset.run);
     this.only = only;
-    this.told = told;
-    this.said = element('p', { class: 'ask-said', role: 'status', hidden: true });
+    this.onAnswered = onAnswered;
+    this.message = element('p', { class: 'ask-said', role: 'status', hidden: true });
     this.list = element('div');
     section.classList.add('ask-all');
-    section.replaceChildren(this.said, this.list);
-    this.look = () => {
+    section.replaceChildren(this.message, this.list);
+    this.poll = () => {
       clearTimeout(this.timer);
       if (!this.stopped && !document.hidden) {
-        this.refresh().finally(() => { this.timer = setTimeout(this.look, AGAIN); });
+        this.refresh().finally(() => { this.timer = setTimeout(this.poll, POLL_MILLIS); });
       }
     };
-    document.addEventListener('visibilitychange', this.look);
-    this.look();
+    document.addEventListener('visibilitychange', this.poll);
+    this.poll();
   }
 
-  // Looks at once, for a page that knows that something has changed.
   async refresh() {
     try {
-      const open = await (await answered(this.source.address('questions'))).json();
+      const open = await (await fetchOk(this.source.address('questions'))).json();
       this.update(open.filter(question => this.only === null || question.task === this.only));
-      this.trouble(null);
+      this.showTrouble(null);
     } catch (error) {
-      this.trouble(error);
+      this.showTrouble(error);
     }
   }
 
   stop() {
     this.stopped = true;
     clearTimeout(this.timer);
-    document.removeEventListener('visibilitychange', this.look);
+    document.removeEventListener('visibilitychange', this.poll);
   }
 
   update(open) {
     this.views ??= new Map();
-    keyed(this.list, open, question => question.task, question => {
+    syncChildren(this.list, open, question => question.task, question => {
       const view = new Question(this, question);
       this.views.set(question.task, view);
       return view.host;
     }, (host, question) => this.views.get(question.task).update(question));
-    show(this.section, open.length > 0 || !this.said.hidden);
-    // a link in a mail leads to one question, which was not there when the page came
-    if (!this.led && open.length > 0) {
-      this.led = true;
+    show(this.section, open.length > 0 || !this.message.hidden);
+    // A link in a mail points to one question. The browser could not scroll to it before it was loaded.
+    if (!this.scrolledToLink && open.length > 0) {
+      this.scrolledToLink = true;
       document.getElementById(decodeURIComponent(location.hash.slice(1)))?.scrollIntoView();
     }
   }
 
   async answer(question, values) {
-    const response = await answered(this.source.address('questions', question.task), 'application/json', {
+    const response = await fetchOk(this.source.address('questions', question.task), 'application/json', {
       method: 'POST',
       headers: { 'Content-Type': 'application/json' },
       body: JSON.stringify(values),
     });
     const { text } = await response.json();
-    this.tell(text);
-    this.told(text);
+    this.showMessage(text);
+    this.onAnswered(text);
     await this.refresh();
   }
 
-  tell(text) {
-    this.said.classList.remove('ask-refused');
-    say(this.said, text);
-    show(this.said, true);
+  showMessage(text) {
+    this.message.classList.remove('ask-refused');
+    setText(this.message, text);
+    show(this.message, true);
     show(this.section, true);
-    clearTimeout(this.quiet);
-    this.quiet = setTimeout(() => {
-      show(this.said, false);
+    clearTimeout(this.messageTimer);
+    this.messageTimer = setTimeout(() => {
+      show(this.message, false);
       show(this.section, this.list.childElementCount > 0);
-    }, SAID_FOR);
+    }, MESSAGE_MILLIS);
   }
 
-  trouble(error) {
-    if (error || this.troubled) {
-      say(this.said, error?.status === 401
-        ? 'Your session has ended. Load this page again to log in.'
-        : error ? `The questions may be out of date: ${error.message}. Trying again.` : '');
-      this.said.classList.toggle('ask-refused', error !== null);
-      show(this.said, error !== null);
-      this.troubled = error !== null;
+  showTrouble(error) {
+    if (error || this.showsTrouble) {
+      setText(this.message, error ? troubleSentence(error) : '');
+      this.message.classList.toggle('ask-refused', error !== null);
+      show(this.message, error !== null);
+      this.showsTrouble = error !== null;
     }
   }
 }
 
-// What somebody accepts who approves a plan stands above the answers, and once more in the table.
+// Repeats a plan's findings, except notes, above the buttons: whoever approves the plan accepts these risks.
 function risks(parts) {
   const table = parts.find(part => part.kind === 'table' && part.columns[0] === 'Importance');
   const grave = (table?.rows ?? []).filter(([importance]) => importance !== 'Note');
   return grave.length === 0 ? [] : [element('ul', { class: 'ask-risks' },
-    ...grave.map(([importance, ...what]) => element('li', {}, element('strong', { text: `${importance}: ` }), what.join(': '))))];
+    ...grave.map(([importance, ...what]) =>
+      element('li', {}, element('strong', { text: `${importance}: ` }), what.join(': '))))];
 }
 
 class Question {
@@ -116,29 +116,32 @@ class Question {
     this.questions = questions;
     this.id = `question-${question.task}`;
     this.title = element('h2', { id: this.id });
-    this.why = element('div', { class: 'ask-why' });
-    this.now = element('div', { class: 'ask-now' });
+    this.intro = element('div', { class: 'ask-why' });
+    this.advice = element('div', { class: 'ask-now' });
     this.choices = element('div', { class: 'ask-choices', role: 'group', 'aria-label': 'Your answer' });
-    this.asked = element('div', { class: 'ask-asked', hidden: true });
+    this.formHost = element('div', { class: 'ask-asked', hidden: true });
     this.parts = element('div', { class: 'ask-parts' });
     this.host = element('article', { class: 'ask-one', 'aria-labelledby': this.id },
       element('div', { class: 'ask-top-line' },
-        element('p', { class: 'ask-sign' }, element('span', { class: 'ask-bubble', 'aria-hidden': 'true', text: '?' }), 'Waits for a person'),
-        element('div', { class: 'ask-what' }, this.title, this.why),
-        this.now),
-      this.choices, this.asked, this.parts);
+        element('p', { class: 'ask-sign' },
+          element('span', { class: 'ask-bubble', 'aria-hidden': 'true', text: '?' }), 'Waits for a person'),
+        element('div', { class: 'ask-what' }, this.title, this.intro),
+        this.advice),
+      this.choices, this.formHost, this.parts);
   }
 
   // Rebuilds only what differs: somebody may be reading, or typing.
   update(question) {
     this.question = question;
-    say(this.title, question.title);
-    this.changed('now', [question.person, question.groups, question.mayAnswer, question.choices.length, Math.floor(waited(question) / MINUTE)], () => this.whatNow());
-    this.changed('parts', question.parts, () => this.shown());
-    this.changed('choices', [question.choices, question.fields, question.mayAnswer], () => this.offered());
+    setText(this.title, question.title);
+    const { person, groups, mayAnswer, choices, fields } = question;
+    this.rebuildIfChanged('now', [person, groups, mayAnswer, choices.length, minutesWaited(question)],
+      () => this.showAdvice());
+    this.rebuildIfChanged('parts', question.parts, () => this.showParts());
+    this.rebuildIfChanged('choices', [choices, fields, mayAnswer], () => this.showChoices());
   }
 
-  changed(name, value, rebuild) {
+  rebuildIfChanged(name, value, rebuild) {
     const state = JSON.stringify(value);
     this.states ??= {};
     if (this.states[name] !== state) {
@@ -147,106 +150,116 @@ class Question {
     }
   }
 
-  whatNow() {
+  showAdvice() {
     const { question } = this;
     const who = question.groups.length > 0 ? `Any ${question.groups.join(' or ')} may.` : '';
-    const mine = question.mayAnswer && question.choices.length === 1 && question.choices[0].label === 'Withdraw';
-    this.now.replaceChildren(
+    const remarks = [question.whyNot, ageSentence(question), question.person && `${question.person} has it open.`];
+    this.advice.replaceChildren(
       element('h3', { text: 'What to do now' }),
-      element('p', {}, element('strong', { text: mine ? 'Call a second person.' : question.mayAnswer ? 'Answer below.' : 'Somebody else has to answer.' }), ` ${who}`),
-      ...[question.whyNot, asked(question),
-        question.person ? `${question.person} has it open.` : '']
-        .filter(text => text).map(text => element('p', { text })));
+      element('p', {}, element('strong', { text: instruction(question) }), ` ${who}`),
+      ...paragraphs(remarks.filter(Boolean)));
   }
 
-  // The first text stands at the top; all else below the answers.
-  shown() {
+  // A leading text goes above the buttons; all other parts go below them.
+  showParts() {
     const [first, ...others] = this.question.parts;
-    const text = first?.kind === 'text';
-    this.why.replaceChildren(...(text ? first.lines : []).map(line => element('p', { text: line })), ...risks(this.question.parts));
-    this.parts.replaceChildren(...(text ? others : this.question.parts).map(part => shownPart(part)));
+    const startsWithText = first?.kind === 'text';
+    this.intro.replaceChildren(...paragraphs(startsWithText ? first.lines : []), ...risks(this.question.parts));
+    this.parts.replaceChildren(...(startsWithText ? others : this.question.parts).map(renderPart));
     show(this.parts, this.parts.childElementCount > 0);
   }
 
-  offered() {
-    const { question } = this;
-    const first = question.choices.find(choice => !choice.force && !choice.whyNot);
-    this.close();
-    this.choices.replaceChildren(...question.choices.map((choice, place) => {
-      const cost = element('p', { id: `${this.id}-${place}`, text: choice.whyNot || choice.cost });
-      const refused = element('p', { class: 'ask-refused', role: 'alert', hidden: true });
-      const kind = choice.force ? 'ask-force' : choice === first && question.choices.length > 1 ? 'ask-first' : 'ask-other';
-      const button = question.mayAnswer && !choice.whyNot
-        ? element('button', {
-          type: 'button', class: kind, 'aria-describedby': cost.id, text: choice.label + (this.asksMore(choice) ? '\u2026' : ''),
-          onclick: () => this.choose(choice, button, refused),
-        })
-        : element('strong', { text: choice.label });
-      return element('div', { class: 'ask-choice' }, button, refused, cost);
-    }));
+  showChoices() {
+    this.closeForm();
+    this.choices.replaceChildren(...this.question.choices.map((choice, index) => this.renderChoice(choice, index)));
   }
 
-  asksMore(choice) {
+  renderChoice(choice, index) {
+    const cost = element('p', { id: `${this.id}-${index}`, text: choice.whyNot || choice.cost });
+    const refusal = element('p', { class: 'ask-refused', role: 'alert', hidden: true });
+    const newButton = () => element('button', {
+      type: 'button', class: choiceClass(choice, this.question.choices), 'aria-describedby': cost.id,
+      text: choice.label + (this.needsForm(choice) ? '\u2026' : ''),
+      onclick: event => this.choose(choice, event.currentTarget, refusal),
+    });
+    const control = this.question.mayAnswer && !choice.whyNot ? newButton() : element('strong', { text: choice.label });
+    return element('div', { class: 'ask-choice' }, control, refusal, cost);
+  }
+
+  needsForm(choice) {
     return choice.force || choice.needsComment || this.question.fields.length > 0;
   }
 
-  choose(choice, button, refused) {
-    if (this.asksMore(choice)) {
-      this.ask(choice, button);
+  choose(choice, button, refusal) {
+    if (this.needsForm(choice)) {
+      this.openForm(choice, button);
     } else {
-      this.close();
-      this.send({ decision: choice.value }, button, refused);
+      this.closeForm();
+      this.send({ decision: choice.value }, button, refusal);
     }
   }
 
-  // What has to be said beside the decision itself.
-  ask(choice, button) {
-    const { question } = this;
-    const fields = question.fields.map((field, place) => new Field(field, `${this.id}-field-${place}`));
-    const withComment = choice.needsComment || choice.force;
-    const refused = element('p', { class: 'ask-refused', id: `${this.id}-refused`, role: 'alert', hidden: true });
-    const comment = element('textarea', {
-      id: `${this.id}-comment`, rows: 3, maxlength: 2000, required: choice.needsComment, 'aria-describedby': refused.id,
+  // Asks for the fields and the comment that go with a choice.
+  openForm(choice, choiceButton) {
+    const fields = this.question.fields.map((field, index) => new Field(field, `${this.id}-field-${index}`));
+    const refusal = element('p', { class: 'ask-refused', id: `${this.id}-refused`, role: 'alert', hidden: true });
+    const [commentLabel, comment] = this.commentElements(choice, refusal);
+    const submitButton = element('button', {
+      type: 'submit', class: choice.force ? 'ask-force' : 'ask-first', text: choice.label,
     });
-    const send = element('button', { type: 'submit', class: choice.force ? 'ask-force' : 'ask-first', text: choice.label });
+    const backButton = element('button', { type: 'button', text: 'Back', onclick: () => this.closeForm(choiceButton) });
     const form = element('form', { novalidate: true, 'aria-label': choice.label },
-      ...fields.map(field => field.host),
-      ...(withComment ? [
-        element('label', { for: comment.id, text: choice.needsComment ? 'Why? It is kept with your decision.' : 'Comment, if you like' }),
-        comment] : []),
-      refused,
-      element('div', { class: 'ask-buttons' }, send, element('button', { type: 'button', text: 'Back', onclick: () => this.close(button) })));
+      ...fields.map(field => field.host), commentLabel, comment, refusal,
+      element('div', { class: 'ask-buttons' }, submitButton, backButton));
     form.addEventListener('submit', event => {
       event.preventDefault();
-      if (choice.needsComment && comment.value.trim() === '') {
-        refuse(refused, 'Say why in a few words.');
-        comment.focus();
-        return;
-      }
-      const values = Object.fromEntries(fields.map(field => [field.key, field.value()]).filter(([, value]) => value !== null));
-      this.send({ decision: choice.value, ...(withComment && comment.value ? { comment: comment.value } : {}), ...values }, send, refused);
+      this.submit(choice, { fields, comment, submitButton, refusal });
     });
-    form.addEventListener('keydown', event => event.key === 'Escape' && this.close(button));
-    this.asked.replaceChildren(form);
-    show(this.asked, true);
-    (form.querySelector('input, select, textarea') ?? send).focus();
+    form.addEventListener('keydown', event => event.key === 'Escape' && this.closeForm(choiceButton));
+    this.formHost.replaceChildren(form);
+    show(this.formHost, true);
+    (form.querySelector('input, select, textarea') ?? submitButton).focus();
   }
 
-  close(button) {
-    this.asked.replaceChildren();
-    show(this.asked, false);
+  // The label and the text area, or nothing if the choice takes no comment.
+  commentElements({ needsComment, force }, refusal) {
+    if (!needsComment && !force) {
+      return [];
+    }
+    const id = `${this.id}-comment`;
+    const text = needsComment ? 'Why? It is kept with your decision.' : 'Comment, if you like';
+    return [
+      element('label', { for: id, text }),
+      element('textarea', { id, rows: 3, maxlength: 2000, required: needsComment, 'aria-describedby': refusal.id }),
+    ];
+  }
+
+  submit(choice, { fields, comment, submitButton, refusal }) {
+    if (choice.needsComment && comment.value.trim() === '') {
+      showRefusal(refusal, 'Say why in a few words.');
+      comment.focus();
+      return;
+    }
+    const commentValue = comment?.value ? { comment: comment.value } : {};
+    const entries = fields.map(field => [field.key, field.value()]).filter(([, value]) => value !== null);
+    this.send({ decision: choice.value, ...commentValue, ...Object.fromEntries(entries) }, submitButton, refusal);
+  }
+
+  closeForm(button) {
+    this.formHost.replaceChildren();
+    show(this.formHost, false);
     button?.focus();
   }
 
-  async send(values, button, refused) {
-    show(refused, false);
+  async send(values, button, refusal) {
+    show(refusal, false);
     button.disabled = true;
     try {
       await this.questions.answer(this.question, values);
     } catch (error) {
-      refuse(refused, error.message);
+      showRefusal(refusal, error.message);
       if (error.status === 409) {
-        this.questions.tell(error.message);
+        this.questions.showMessage(error.message);
         await this.questions.refresh();
       }
     } finally {
@@ -261,15 +274,7 @@ class Field {
   constructor(field, id) {
     this.key = field.key;
     this.type = field.type;
-    this.input = field.options.length > 0
-      ? element('select', { id, required: field.required, multiple: many(field.type) },
-        ...(field.required || many(field.type) ? [] : [{ value: '', label: '' }]).concat(field.options)
-          .map(option => element('option', { value: option.value, text: option.label, selected: String(field.initial ?? '') === option.value })))
-      : field.type === 'textarea'
-        ? element('textarea', { id, rows: 3, required: field.required })
-        : element('input', {
-          id, required: field.required, type: { number: 'number', checkbox: 'checkbox' }[field.type] ?? 'text', step: field.type === 'number' ? 'any' : null,
-        });
+    this.input = field.options.length > 0 ? selectFor(field, id) : inputFor(field, id);
     if (field.type === 'checkbox') {
       this.input.checked = field.initial === true;
     } else if (field.options.length === 0 && field.initial !== null) {
@@ -294,52 +299,94 @@ class Field {
   }
 }
 
-function many(type) {
-  return type === 'checklist' || type === 'taglist';
+function selectFor({ type, required, options, initial }, id) {
+  const multiple = type === 'checklist' || type === 'taglist';
+  const entries = required || multiple ? options : [{ value: '', label: '' }, ...options];
+  return element('select', { id, required, multiple }, ...entries.map(({ value, label }) =>
+    element('option', { value, text: label, selected: String(initial ?? '') === value })));
 }
 
-function shownPart(part) {
+function inputFor({ type, required }, id) {
+  if (type === 'textarea') {
+    return element('textarea', { id, rows: 3, required });
+  }
+  const inputType = type === 'number' || type === 'checkbox' ? type : 'text';
+  return element('input', { id, required, type: inputType, step: type === 'number' ? 'any' : null });
+}
+
+// Among several choices, the first that is available and forces nothing stands out.
+function choiceClass(choice, choices) {
+  if (choice.force) {
+    return 'ask-force';
+  }
+  const preferred = choices.find(each => !each.force && !each.whyNot);
+  return choice === preferred && choices.length > 1 ? 'ask-first' : 'ask-other';
+}
+
+function paragraphs(lines) {
+  return lines.map(text => element('p', { text }));
+}
+
+function renderPart(part) {
   if (part.kind === 'text') {
-    return element('div', { class: 'ask-text' }, ...part.lines.map(line => element('p', { text: line })));
+    return element('div', { class: 'ask-text' }, ...paragraphs(part.lines));
   }
-  if (part.kind === 'output') {
-    return element('div', {}, element('h3', { text: part.label }), element('pre', { text: part.lines.join('\n') }));
+  const content = part.kind === 'output' ? [element('pre', { text: part.lines.join('\n') })] : expandableTable(part);
+  return element('div', {}, element('h3', { text: part.label }), ...content);
+}
+
+function expandableTable({ columns, rows }) {
+  if (rows.length === 0) {
+    return paragraphs(['Nothing.']);
   }
-  const rows = from => part.rows.slice(...from).map(row => element('tr', {},
-    ...row.map((cell, place) => element('td', { 'data-label': part.columns[place], text: cell }))));
-  const body = element('tbody', {}, ...rows([0, MOST_ROWS]));
-  const rest = part.rows.length - MOST_ROWS;
-  const more = rest <= 0 ? null : element('button', {
-    type: 'button', class: 'ask-more-rows', text: `Show ${rest} more`, onclick: () => { body.append(...rows([MOST_ROWS])); more.remove(); },
+  const tableRow = row => element('tr', {},
+    ...row.map((text, index) => element('td', { 'data-label': columns[index], text })));
+  const head = element('thead', {}, element('tr', {}, ...columns.map(text => element('th', { scope: 'col', text }))));
+  const body = element('tbody', {}, ...rows.slice(0, INITIAL_ROWS).map(tableRow));
+  const hiddenRows = rows.slice(INITIAL_ROWS);
+  const moreButton = element('button', {
+    type: 'button', class: 'ask-more-rows', text: `Show ${hiddenRows.length} more`,
+    onclick: () => { body.append(...hiddenRows.map(tableRow)); moreButton.remove(); },
   });
-  return element('div', {}, element('h3', { text: part.label }),
-    part.rows.length === 0
-      ? element('p', { text: 'Nothing.' })
-      : element('table', {}, element('thead', {}, element('tr', {}, ...part.columns.map(head => element('th', { scope: 'col', text: head })))), body),
-    more);
+  return [element('table', {}, head, body), hiddenRows.length > 0 ? moreButton : null];
 }
 
-function refuse(place, sentence) {
-  say(place, sentence);
-  show(place, true);
+function showRefusal(target, sentence) {
+  setText(target, sentence);
+  show(target, true);
 }
 
-function asked(question) {
-  const minutes = Math.floor(waited(question) / MINUTE);
+function troubleSentence(error) {
+  return error.status === 401
+    ? 'Your session has ended. Load this page again to log in.'
+    : `The questions may be out of date: ${error.message}. Trying again.`;
+}
+
+function instruction({ mayAnswer, choices }) {
+  if (!mayAnswer) {
+    return 'Somebody else has to answer.';
+  }
+  const isOwnRequest = choices.length === 1 && choices[0].label === 'Withdraw';
+  return isOwnRequest ? 'Call a second person.' : 'Answer below.';
+}
+
+function ageSentence(question) {
+  const minutes = minutesWaited(question);
   if (minutes < 1) {
     return 'Asked just now.';
   }
   const hours = Math.floor(minutes / 60);
+  const age = hours < 2 ? `${minutes} min` : `${hours} h ${minutes % 60} min`;
   return hours < 12
-    ? `Asked ${hours < 2 ? `${minutes} min` : `${hours} h ${minutes % 60} min`} ago, at ${clock(question.since).slice(0, 5)}.`
+    ? `Asked ${age} ago, at ${clock(question.since).slice(0, 5)}.`
     : `Asked ${moment(question.since).slice(0, 16)}.`;
 }
 
-function waited(question) {
-  return Math.max(0, Date.now() - new Date(question.since));
+function minutesWaited(question) {
+  return Math.floor(Math.max(0, Date.now() - new Date(question.since)) / MINUTE);
 }
 
 document.querySelectorAll('section#questions[data-run]').forEach(section => new Questions(section, {
-  // the state of the run stands at the top
-  told: () => scrollTo({ top: 0 }),
+  // The top of the page shows the new state of the run.
+  onAnswered: () => scrollTo({ top: 0 }),
 }));

@@ -1,25 +1,25 @@
-// What people have left out of a run by their answers, and at which steps that shows.
+// Finds the steps at which people decided to leave something out or to force it.
 
-// From where something was asked up to the root: the activity in each process on the way.
-export function way(activity, id, instances) {
+// The given activity, followed by the call activities above it, up to the root process.
+export function callChain(activity, id, instances) {
   const instance = instances.find(each => each.id === id);
   const here = { instance: id, activity };
-  return instance?.parent ? [here, ...way(instance.calledFrom, instance.parent, instances)] : [here];
+  return instance?.parent ? [here, ...callChain(instance.calledFrom, instance.parent, instances)] : [here];
 }
 
-// By the activity of one process, what was left out there or in what it has called, in a few words.
-export function leftOutIn(process, { leftOut, instances }) {
-  const found = new Map();
+// Maps activities of one process instance to a short remark on what was left out there or in a called process.
+export function leftOutIn(instanceId, { leftOut, instances }) {
+  const remarks = new Map();
   for (const each of leftOut) {
-    const here = way(each.activity, each.instance, instances).find(place => place.instance === process);
+    const here = callChain(each.activity, each.instance, instances).find(place => place.instance === instanceId);
     if (here) {
-      found.set(here.activity, words(each));
+      remarks.set(here.activity, remark(each));
     }
   }
-  return found;
+  return remarks;
 }
 
-function words({ way: how, what }) {
+function remark({ way: how, what }) {
   if (how === 'leftOut') {
     return what ? `${what} left out` : 'left out';
   }

@@ -1,327 +1,335 @@
-// The page of one run: what the server has written into it already is brought up to date while the run is on. The same page
-// holds the record of a run, which needs no server.
+// Keeps the page of a run up to date. The same script shows the record of a run, which needs no server.
 
 import { showAnswer } from './answer.js';
 import { CommandList } from './commands.js';
 import { RunDiagram } from './diagram.js';
 import { DrainView } from './drain.js';
-import { element, keyed, say, show } from './elements.js';
-import { folded } from './folded.js';
-import { NodeGrid } from './grid.js';
-import { named } from './nodes.js';
-import { shownAs } from './shown.js';
+import { element, syncChildren, setText, show } from './elements.js';
+import { lazyDetails } from './folded.js';
+import { NodeGrid, nodesOf, stepsOf } from './grid.js';
+import { namesByPresence } from './nodes.js';
+import { renderValue } from './shown.js';
 import { RecordSource, RunSource } from './source.js';
 import { Steps } from './steps.js';
 import { Times } from './times.js';
-import { clockInBar, duration, localTimes, moment } from './words.js';
+import { startClock, duration, localizeTimes, moment } from './words.js';
 
-const TYPED = 300;
+const TYPING_PAUSE_MILLIS = 300;
 const PORTION = 100;
 
 const page = document.getElementById('run');
-const part = id => document.getElementById(id);
-const source = part('record')
-  ? new RecordSource(JSON.parse(part('record').textContent))
+const byId = id => document.getElementById(id);
+const source = byId('record')
+  ? new RecordSource(JSON.parse(byId('record').textContent))
   : new RunSource(page.dataset.root, page.dataset.run);
-const diagram = new RunDiagram(part('diagram'), source);
-const commands = new CommandList(part('commands'), source);
-const drains = new DrainView(part('drain'), part('drain-title'), chooseDrain);
-const steps = new Steps(part('steps'), source);
-const times = new Times(part('times'), source);
-const grid = new NodeGrid(part('grid'), (node, step) => {
+const diagram = new RunDiagram(byId('diagram'), source);
+const commands = new CommandList(byId('commands'), source);
+const drains = new DrainView(byId('drain'), byId('drain-title'), chooseDrain);
+const steps = new Steps(byId('steps'), source);
+const times = new Times(byId('times'), source);
+const grid = new NodeGrid(byId('grid'), (node, step) => {
   search.elements.node.value = node;
   search.elements.step.value = step;
-  searched().catch(troubled);
-  part('commands-title').scrollIntoView({ block: 'start' });
+  runSearch().catch(showTrouble);
+  byId('commands-title').scrollIntoView({ block: 'start' });
 });
-const search = part('command-search');
+const search = byId('command-search');
 
 // Why a run that is over still holds its cluster.
-const KEPT = {
+const KEPT_REASONS = {
   cleaning: 'What this run left behind is being removed. Its cluster is kept until that is done.',
-  stuck: 'What this run left behind could not be removed. Its cluster is kept until that is done, or an administrator has looked at it.',
-  unknown: 'The effect of this run is not known: something that it began may go on. Its cluster is kept until an administrator has looked at it.',
+  stuck: 'What this run left behind could not be removed.'
+    + ' Its cluster is kept until that is done, or an administrator has looked at it.',
+  unknown: 'The effect of this run is not known: something that it began may go on.'
+    + ' Its cluster is kept until an administrator has looked at it.',
 };
 
 let chosenDrain = null;
 let latest = null;
-let answered = null;
-let grids = null;
+let lastFilter = null;
+let gridAtLastSearch = null;
 
-async function take(live) {
+async function showRun(live) {
   latest = live;
-  show(part('trouble'), false);
+  show(byId('trouble'), false);
   showAnswer(live);
-  facts(live);
-  broken(live);
-  tasks(live);
+  showFacts(live);
+  showStuckAndKept(live);
+  showTasks(live);
   diagram.update(live);
   await steps.update(live);
-  await drain(live);
-  decisions(live.decisions);
-  say(part('decision-count'), beside(live.decisions, live.decisionCount));
-  reports(live.reports);
-  notes(live.notes);
-  say(part('note-count'), beside(live.notes, live.noteCount));
-  show(part('times-section'), live.spans.length > 0);
+  await showDrain(live);
+  showDecisions(live.decisions);
+  setText(byId('decision-count'), truncationNote(live.decisions, live.decisionCount));
+  showReports(live.reports);
+  showNotes(live.notes);
+  setText(byId('note-count'), truncationNote(live.notes, live.noteCount));
+  show(byId('times-section'), live.spans.length > 0);
   times.update(live);
-  show(part('grid-section'), live.grid.length > 0);
+  show(byId('grid-section'), live.grid.length > 0);
   grid.update(live.grid);
-  choices(live.grid);
-  await bring(live);
+  offerSearchOptions(live.grid);
+  await showCommands(live);
 }
 
-async function bring(live) {
+async function showCommands(live) {
   const state = JSON.stringify(live.grid);
   if (isSearch()) {
-    if (state !== grids) {
-      await searched();
-      grids = state;
+    if (state !== gridAtLastSearch) {
+      await runSearch();
+      gridAtLastSearch = state;
     }
     return;
   }
   await commands.take(live);
-  counted();
+  showCommandCount();
 }
 
-async function drain(live) {
-  const asked = chosenDrain;
-  const another = asked !== null && asked !== live.drain?.name;
-  const shown = another ? await source.live({ drain: asked }) : live;
-  if (asked !== chosenDrain) {
+async function showDrain(live) {
+  const requested = chosenDrain;
+  const needsFetch = requested !== null && requested !== live.drain?.name;
+  const withDrain = needsFetch ? await source.live({ drain: requested }) : live;
+  if (requested !== chosenDrain) {
     return;
   }
-  show(part('drain-section'), shown.drain !== null);
-  drains.update(shown);
+  show(byId('drain-section'), withDrain.drain !== null);
+  drains.update(withDrain);
 }
 
 function chooseDrain(name) {
   chosenDrain = name === latest.drains[latest.drains.length - 1] ? null : name;
-  drain(latest).catch(troubled);
+  showDrain(latest).catch(showTrouble);
 }
 
-function facts({ run, nodes, noAbort, hindrance }) {
-  say(part('ended-label'), run.ended ? 'Ended' : 'So far');
-  since();
-  say(part('diagram-title'), run.ended ? 'The path it took' : 'Where it is');
+function showFacts({ run, nodes, noAbort, hindrance }) {
+  setText(byId('ended-label'), run.ended ? 'Ended' : 'So far');
+  showDuration();
+  setText(byId('diagram-title'), run.ended ? 'The path it took' : 'Where it is');
   for (const [name, sentence] of [['no-abort', noAbort], ['hindrance', hindrance]]) {
-    if (part(name)) {
-      say(part(name), sentence ?? '');
-      show(part(name), Boolean(sentence));
+    if (byId(name)) {
+      setText(byId(name), sentence ?? '');
+      show(byId(name), Boolean(sentence));
     }
   }
-  if (part('abort')) {
-    show(part('abort'), !run.ended && !noAbort);
-    say(part('abort-nodes'), `Nodes as they were seen last. ${named(nodes)}`);
-    show(part('abort-nodes'), nodes.length > 0);
+  if (byId('abort')) {
+    show(byId('abort'), !run.ended && !noAbort);
+    setText(byId('abort-nodes'), `Nodes as they were seen last. ${namesByPresence(nodes)}`);
+    show(byId('abort-nodes'), nodes.length > 0);
     if (run.ended) {
-      part('abort-dialog').close();
+      byId('abort-dialog').close();
     }
   }
 }
 
-function broken({ kept, instances }) {
+function showStuckAndKept({ kept, instances }) {
   if (source.isRecord) {
     return;
   }
   const stuck = kept === 'stuck' || instances.some(instance => instance.incidents.length > 0);
-  show(part('stuck'), stuck);
+  show(byId('stuck'), stuck);
   if (!stuck) {
-    say(part('retry-answer'), '');
+    setText(byId('retry-answer'), '');
   }
-  show(part('kept'), kept !== null);
-  say(part('kept-why'), KEPT[kept] ?? '');
-  if (part('give-back')) {
-    show(part('give-back'), kept === 'stuck' || kept === 'unknown');
+  show(byId('kept'), kept !== null);
+  setText(byId('kept-why'), KEPT_REASONS[kept] ?? '');
+  if (byId('give-back')) {
+    show(byId('give-back'), kept === 'stuck' || kept === 'unknown');
   }
 }
 
-function since() {
+function showDuration() {
   const { run } = latest;
-  say(part('ended'), run.ended
+  setText(byId('ended'), run.ended
     ? `${moment(run.ended)}, after ${duration(new Date(run.ended) - new Date(run.started))}`
     : duration(Math.max(0, source.now() - new Date(run.started))));
 }
 
-// The page itself has the questions with their answers; a record has their names.
-function tasks(live) {
-  if (!part('waiting')) {
+// Only a record lists the waiting tasks. The live page shows the questions instead.
+function showTasks(live) {
+  if (!byId('waiting')) {
     return;
   }
-  show(part('waiting'), live.tasks.length > 0);
-  keyed(part('tasks'), live.tasks, task => task.id, task => element('li', {},
-    element(source.task(task.id) ? 'a' : 'strong', { href: source.task(task.id), text: task.name }),
+  show(byId('waiting'), live.tasks.length > 0);
+  syncChildren(byId('tasks'), live.tasks, task => task.id, task => element('li', {},
+    element(source.taskUrl(task.id) ? 'a' : 'strong', { href: source.taskUrl(task.id), text: task.name }),
     element('span', { class: 'q-quiet' })), (item, task) => {
-    const whom = task.assignee ? `claimed by ${task.assignee}` : task.groups.length > 0 ? `for ${task.groups.join(' or ')}` : '';
-    say(item.lastElementChild, ` ${whom}, since ${moment(task.since)}`);
+    setText(item.lastElementChild, ` ${addressee(task)}, since ${moment(task.since)}`);
   });
 }
 
-function decisions(list) {
-  show(part('decisions-section'), list.length > 0);
-  keyed(part('decisions'), list, decision => decision.no, decision => element('li', {},
+function addressee({ assignee, groups }) {
+  if (assignee) {
+    return `claimed by ${assignee}`;
+  }
+  return groups.length > 0 ? `for ${groups.join(' or ')}` : '';
+}
+
+function showDecisions(list) {
+  show(byId('decisions-section'), list.length > 0);
+  syncChildren(byId('decisions'), list, decision => decision.no, decision => element('li', {},
     element('p', {},
       element('strong', { text: decision.choice }), ` at ${decision.taskName}, by ${decision.person}, `,
       element('time', { datetime: decision.at, text: moment(decision.at) })),
     decision.comment ? element('blockquote', { text: decision.comment }) : null,
-    folded('What was shown', source, async () => shownAs(await source.shown(decision.no)), { atOnce: true })));
+    lazyDetails('What was shown', source,
+      async () => renderValue(await source.shownValues(decision.no)), { atOnce: true })));
 }
 
-function reports(list) {
-  show(part('reports-section'), list.length > 0);
-  keyed(part('reports'), list, report => report.number, report => element('li', {},
+function showReports(list) {
+  show(byId('reports-section'), list.length > 0);
+  syncChildren(byId('reports'), list, report => report.number, report => element('li', {},
     element('p', {},
       element('strong', { text: `Bug report ${report.number}` }), ', ',
       element('time', { datetime: report.at, text: moment(report.at) })),
     element('p', { text: report.title }),
-    element('dl', { class: 'q-files' }, ...files(report.number, false), ...files(report.number, true))));
+    element('dl', { class: 'q-files' },
+      ...reportFileEntries(report.number, false), ...reportFileEntries(report.number, true))));
 }
 
-function files(number, masked) {
+function reportFileEntries(number, masked) {
   const form = masked ? 'Names and addresses masked' : 'As it is';
   const link = (ending, text) => element('a', {
-    href: source.report(number, ending, masked), download: true, text, 'aria-label': `${text}, ${form.toLowerCase()}`,
+    href: source.reportUrl(number, ending, masked), download: true, text,
+    'aria-label': `${text}, ${form.toLowerCase()}`,
   });
-  const sum = ({ name, bytes, sha256 }) => element('span', {}, `${name}, ${bytes} bytes, SHA-256 `, element('code', { text: sha256 }));
+  const fileLine = ({ name, bytes, sha256 }) =>
+    element('span', {}, `${name}, ${bytes} bytes, SHA-256 `, element('code', { text: sha256 }));
   return [
     element('dt', { text: form }),
     element('dd', {}, ...(source.isRecord
-      ? source.reportFiles(number, masked).map(sum)
+      ? source.reportFiles(number, masked).map(fileLine)
       : [link('zip', 'Report and logs (zip)'), link('md', 'Report alone (Markdown)')])),
   ];
 }
 
-// Where the older ones are, if these are not all.
-function beside(newest, count) {
+function truncationNote(newest, count) {
   return count > newest.length ? `the last ${newest.length} of ${count}; the record has all` : '';
 }
 
-function notes(list) {
-  show(part('notes-section'), list.length > 0);
-  keyed(part('notes'), list, note => note.at + note.text, note => element('li', {},
+function showNotes(list) {
+  show(byId('notes-section'), list.length > 0);
+  syncChildren(byId('notes'), list, note => note.at + note.text, note => element('li', {},
     element('time', { class: 'q-quiet', datetime: note.at, text: moment(note.at) }),
     element('p', { text: note.text })));
 }
 
-// What can be searched for: the nodes and the steps that there are.
-function choices(tallies) {
-  const nodes = [...new Set(tallies.map(tally => tally.node))].sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
-  offer(search.elements.node, nodes.map(node => ({ id: node, name: node })));
-  offer(search.elements.step, [...new Map(tallies.map(tally => [tally.step, tally.stepName]))].map(([id, name]) => ({ id, name })));
+function offerSearchOptions(tallies) {
+  setOptions(search.elements.node, nodesOf(tallies).map(node => ({ id: node, name: node })));
+  setOptions(search.elements.step, stepsOf(tallies));
 }
 
-function offer(select, options) {
-  keyed(select, [{ id: '', name: 'any' }, ...options], option => option.id,
+function setOptions(select, options) {
+  syncChildren(select, [{ id: '', name: 'any' }, ...options], option => option.id,
     option => element('option', { value: option.id, text: option.name }));
 }
 
-function wanted() {
+function searchFilter() {
   return Object.fromEntries([...new FormData(search)].filter(([, value]) => value.trim() !== ''));
 }
 
 function isSearch() {
-  return Object.keys(wanted()).length > 0;
+  return Object.keys(searchFilter()).length > 0;
 }
 
-// A new question is answered by a portion of the newest; the same one is asked again when something has changed.
-async function searched() {
+// Shows the newest matches. When a search is repeated, older matches that the reader has loaded are kept.
+async function runSearch() {
   if (!isSearch()) {
     commands.replace([]);
     await commands.take(latest);
-    counted();
+    showCommandCount();
     return;
   }
-  const asked = JSON.stringify(wanted());
-  const answer = await source.commands(wanted(), { limit: PORTION });
-  if (asked !== JSON.stringify(wanted())) {
+  const requested = JSON.stringify(searchFilter());
+  const answer = await source.commands(searchFilter(), { limit: PORTION });
+  if (requested !== JSON.stringify(searchFilter())) {
     return;
   }
-  if (asked === answered && commands.known.size > PORTION) {
+  if (requested === lastFilter && commands.known.size > PORTION) {
     commands.count = answer.count;
     commands.update(answer.commands);
   } else {
     commands.replace(answer.commands, answer.count);
   }
-  answered = asked;
-  counted();
+  lastFilter = requested;
+  showCommandCount();
 }
 
-function counted() {
-  const shown = commands.known.size;
-  say(part('command-count'), commands.count > shown ? `${shown} of ${commands.count}` : String(shown));
-  show(part('older'), commands.count > shown);
-  say(commands.empty, isSearch() ? 'No command is like that.' : 'No command has been sent yet.');
+function showCommandCount() {
+  const loaded = commands.known.size;
+  setText(byId('command-count'), commands.count > loaded ? `${loaded} of ${commands.count}` : String(loaded));
+  show(byId('older'), commands.count > loaded);
+  setText(commands.empty, isSearch() ? 'No command is like that.' : 'No command has been sent yet.');
 }
 
-let typing = null;
+let typingTimer = null;
 search.addEventListener('input', () => {
-  clearTimeout(typing);
-  typing = setTimeout(() => searched().catch(troubled), TYPED);
+  clearTimeout(typingTimer);
+  typingTimer = setTimeout(() => runSearch().catch(showTrouble), TYPING_PAUSE_MILLIS);
 });
 search.addEventListener('submit', event => event.preventDefault());
 
-part('older').addEventListener('click', () => commands.older(wanted()).then(counted, troubled));
+byId('older').addEventListener('click', () => commands.loadOlder(searchFilter()).then(showCommandCount, showTrouble));
 
-function troubled(error) {
-  const trouble = part('trouble');
+function showTrouble(error) {
+  const trouble = byId('trouble');
   show(trouble, true);
-  say(trouble, error.status === 401
+  setText(trouble, error.status === 401
     ? 'You are logged out. Load this page again to log in.'
     : `What is shown may be out of date: ${error.message}. Trying again.`);
 }
 
-/** A button that opens a dialog, which asks for a reason before anything is done. */
-function asking(what, act, done) {
-  const dialog = part(`${what}-dialog`);
-  const refused = part(`${what}-refused`);
-  part(what).addEventListener('click', () => dialog.showModal());
-  part(`${what}-cancel`).addEventListener('click', () => dialog.close());
-  part(`${what}-form`).addEventListener('submit', async event => {
+// Wires a button to a dialog that asks for a reason before it acts.
+function wireReasonDialog(action, act, done) {
+  const dialog = byId(`${action}-dialog`);
+  const refused = byId(`${action}-refused`);
+  byId(action).addEventListener('click', () => dialog.showModal());
+  byId(`${action}-cancel`).addEventListener('click', () => dialog.close());
+  byId(`${action}-form`).addEventListener('submit', async event => {
     event.preventDefault();
     show(refused, false);
     try {
-      await act(part(`${what}-reason`).value);
+      await act(byId(`${action}-reason`).value);
       dialog.close();
       await done();
     } catch (error) {
-      say(refused, error.message);
+      setText(refused, error.message);
       show(refused, true);
     }
   });
 }
 
-if (part('abort')) {
-  asking('abort', reason => source.abort(reason), () => {});
+if (byId('abort')) {
+  wireReasonDialog('abort', reason => source.abort(reason), () => {});
 }
-if (part('retry')) {
-  part('retry').addEventListener('click', async () => {
-    part('retry').disabled = true;
-    say(part('retry-answer'), await source.retry().catch(error => error.message));
-    part('retry').disabled = false;
+if (byId('retry')) {
+  byId('retry').addEventListener('click', async () => {
+    byId('retry').disabled = true;
+    setText(byId('retry-answer'), await source.retry().catch(error => error.message));
+    byId('retry').disabled = false;
   });
 }
-if (part('give-back')) {
-  asking('give-back', reason => source.giveBack(reason), () => {
-    part('kept').hidden = true;
+if (byId('give-back')) {
+  wireReasonDialog('give-back', reason => source.giveBack(reason), () => {
+    byId('kept').hidden = true;
   });
 }
 
-// What is printed is what is folded too.
-let closed = [];
+// Unfolds everything for printing.
+let foldedBeforePrint = [];
 addEventListener('beforeprint', () => {
-  closed = [...page.querySelectorAll('details:not([open])')];
-  closed.forEach(details => { details.open = true; });
+  foldedBeforePrint = [...page.querySelectorAll('details:not([open])')];
+  foldedBeforePrint.forEach(details => { details.open = true; });
 });
-addEventListener('afterprint', () => closed.forEach(details => { details.open = false; }));
+addEventListener('afterprint', () => foldedBeforePrint.forEach(details => { details.open = false; }));
 
 setInterval(() => {
   if (latest && !latest.run.ended && !source.isRecord && !document.hidden) {
-    since();
+    showDuration();
     commands.tick();
     times.tick();
     steps.tick();
   }
 }, 1000);
-localTimes();
-clockInBar();
-source.follow(take, troubled);
+localizeTimes();
+startClock();
+source.follow(showRun, showTrouble);

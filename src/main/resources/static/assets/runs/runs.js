@@ -1,6 +1,6 @@
-// The list of runs: times in the zone of the page, and an address without what was not asked for.
+// The list of runs: formats the times, and keeps empty search fields out of the URL.
 
-import { clockInBar, localTimes, minute } from './words.js';
+import { startClock, localizeTimes, minute } from './words.js';
 
 const form = document.getElementById('search');
 
@@ -10,14 +10,14 @@ form.querySelectorAll('[data-moment]').forEach(field => {
 
 form.addEventListener('submit', event => {
   event.preventDefault();
-  const asked = new URLSearchParams();
+  const query = new URLSearchParams();
   new FormData(form).forEach((value, name) => {
     if (value.trim() !== '') {
-      asked.set(name, value.trim());
+      query.set(name, value.trim());
     }
   });
-  location.assign(`${form.action}?${asked}`);
+  location.assign(`${form.action}?${query}`);
 });
 
-localTimes();
-clockInBar();
+localizeTimes();
+startClock();

@@ -1,45 +1,50 @@
-// What a task showed when it was answered: names with values, tables of rows, nothing but text.
+// Renders the values that a task showed when it was answered, as lists, tables and plain text.
 
 import { element } from './elements.js';
 
-export function shownAs(value) {
+export function renderValue(value) {
   if (Array.isArray(value)) {
     return value.length > 0 && value.every(isObject) ? table(value) : list(value);
   }
-  return isObject(value) ? names(value) : element('span', { text: word(value) });
+  return isObject(value) ? definitionList(value) : element('span', { text: scalarText(value) });
 }
 
 function isObject(value) {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-function word(value) {
-  return value === null || value === undefined || value === '' ? '–' : value === true ? 'yes' : value === false ? 'no' : String(value);
+function scalarText(value) {
+  if (typeof value === 'boolean') {
+    return value ? 'yes' : 'no';
+  }
+  return String(value ?? '') || '–';
 }
 
-function names(value) {
+function definitionList(value) {
   return element('dl', { class: 'q-shown' }, ...Object.entries(value).flatMap(([name, part]) => [
-    element('dt', { text: inWords(name) }),
-    element('dd', {}, shownAs(part)),
+    element('dt', { text: labelOf(name) }),
+    element('dd', {}, renderValue(part)),
   ]));
 }
 
 function list(values) {
   return values.length === 0
     ? element('span', { class: 'q-quiet', text: 'none' })
-    : element('ul', {}, ...values.map(each => element('li', {}, shownAs(each))));
+    : element('ul', {}, ...values.map(each => element('li', {}, renderValue(each))));
 }
 
 function table(rows) {
   const columns = [...new Set(rows.flatMap(Object.keys))];
+  const headers = columns.map(name => element('th', { scope: 'col', text: labelOf(name) }));
+  const tableRow = row => element('tr', {}, ...columns.map(name => element('td', {}, renderValue(row[name]))));
   return element('div', { class: 'q-scroll', tabindex: '0', role: 'group', 'aria-label': 'What was shown' },
     element('table', {},
-      element('thead', {}, element('tr', {}, ...columns.map(name => element('th', { scope: 'col', text: inWords(name) })))),
-      element('tbody', {}, ...rows.map(row => element('tr', {}, ...columns.map(name => element('td', {}, shownAs(row[name]))))))));
+      element('thead', {}, element('tr', {}, ...headers)),
+      element('tbody', {}, ...rows.map(tableRow))));
 }
 
-// "startedBy" is said as "Started by".
-function inWords(name) {
+// Turns "startedBy" into "Started by".
+function labelOf(name) {
   const words = name.replace(/([a-z])([A-Z])/g, (all, end, begin) => `${end} ${begin.toLowerCase()}`);
   return words.charAt(0).toUpperCase() + words.slice(1);
 }

@@ -1,72 +1,76 @@
-// Where a run is read from: the server while it is on and after, or the record that a page holds.
+// The two sources of a run: the server, or the record that is embedded in a page.
 
-const AGAIN = 5000;
+const RETRY_MILLIS = 5000;
 
 export class RunSource {
 
-  // root: where Quiesce lies on this server, ending in a slash
+  // root: the URL of Quiesce on this server, ending in a slash
   constructor(root, run) {
     this.root = root;
     this.run = run;
     this.isRecord = false;
   }
 
+  resolve(path) {
+    return new URL(path, new URL(this.root, location.href)).href;
+  }
+
   address(...parts) {
-    return new URL(`runs/${[this.run, ...parts].map(encodeURIComponent).join('/')}`, new URL(this.root, location.href)).href;
+    return this.resolve(`runs/${[this.run, ...parts].map(encodeURIComponent).join('/')}`);
   }
 
   async live({ drain = null } = {}) {
-    return (await answered(this.address('live') + (drain === null ? '' : `?${new URLSearchParams({ drain })}`))).json();
+    return (await fetchOk(this.address('live') + (drain === null ? '' : `?${new URLSearchParams({ drain })}`))).json();
   }
 
-  // A portion of the commands that are so, the newest first, and how many there are in all.
-  async commands(wanted, { limit = 100, before = null } = {}) {
-    const query = new URLSearchParams({ ...wanted, limit });
+  // Returns a portion of the matching commands, newest first, and the count of all matches.
+  async commands(filter, { limit = 100, before = null } = {}) {
+    const query = new URLSearchParams({ ...filter, limit });
     if (before !== null) {
       query.set('before', before);
     }
-    return (await answered(this.address('commands') + `?${query}`)).json();
+    return (await fetchOk(this.address('commands') + `?${query}`)).json();
   }
 
   async diagram(definition) {
-    return (await answered(this.address('diagram', definition), 'application/xml')).text();
+    return (await fetchOk(this.address('diagram', definition), 'application/xml')).text();
   }
 
-  async shown(decision) {
-    return (await answered(this.address('decisions', decision))).json();
+  async shownValues(decision) {
+    return (await fetchOk(this.address('decisions', decision))).json();
   }
 
-  // What a command was given on its standard input.
+  // The standard input of a command.
   async input(command) {
-    return (await answered(this.address('commands', command.no, 'in'), 'text/plain')).text();
+    return (await fetchOk(this.address('commands', command.no, 'in'), 'text/plain')).text();
   }
 
-  output(number, stream) {
+  outputUrl(number, stream) {
     return this.address('commands', number, stream);
   }
 
-  report(number, ending, masked) {
+  reportUrl(number, ending, masked) {
     return this.address('reports', `${number}.${ending}`) + (masked ? '?masked=true' : '');
   }
 
-  task(id) {
-    return new URL(`camunda/app/tasklist/default/#/?task=${encodeURIComponent(id)}`, new URL(this.root, location.href)).href;
+  taskUrl(id) {
+    return this.resolve(`camunda/app/tasklist/default/#/?task=${encodeURIComponent(id)}`);
   }
 
   abort(reason) {
-    return this.ask('abort', reason);
+    return this.post('abort', reason);
   }
 
   retry() {
-    return this.ask('retry');
+    return this.post('retry');
   }
 
   giveBack(reason) {
-    return this.ask('give-back', reason);
+    return this.post('give-back', reason);
   }
 
-  async ask(what, reason) {
-    const response = await answered(this.address(what), 'application/json', {
+  async post(action, reason) {
+    const response = await fetchOk(this.address(action), 'application/json', {
       method: 'POST',
       headers: { 'Content-Type': 'application/json' },
       body: JSON.stringify({ reason }),
@@ -74,80 +78,100 @@ export class RunSource {
     return (await response.json()).text;
   }
 
-  // The moment that what is still on lasts until, in milliseconds since 1970.
+  // The time up to which running steps are measured, in milliseconds since 1970.
   now() {
     return Date.now();
   }
 
-  // Calls show with the run as it is, and again each time something in it has changed, until it is over and cleaned up; failed with an
-  // error while that cannot be had. A page that nobody sees asks for nothing: a browser keeps few lines to one server.
-  // Answers a function that stops it.
-  follow(show, failed) {
-    let events = null;
-    let timer = null;
-    let over = false;
-    let turn = Promise.resolve();
-    let latest = null;
-    let silent = null;
-    const took = live => {
-      latest = live;
-      turn = turn.then(() => show(live)).catch(error => {
-        failed(error);
-        setTimeout(() => latest === live && took(live), AGAIN);
-      });
-      if (live.run.state !== 'running' && live.kept !== 'cleaning' && live.kept !== 'stuck') {
-        stop();
-      }
-    };
-    const open = () => {
-      clearTimeout(timer);
-      if (over || events || document.hidden) {
-        return;
-      }
-      events = new EventSource(this.address('events'));
-      events.addEventListener('open', heard);
-      events.addEventListener('run', event => took(JSON.parse(event.data)));
-      events.addEventListener('trouble', event => failed(new Error(event.data)));
-      events.addEventListener('error', () => lost());
-    };
-    // A line that breaks, or that the server ends from time to time, is opened again by the browser; an answer that is no line
-    // is final, and says why if it is asked.
-    const lost = async () => {
-      if (events?.readyState !== EventSource.CLOSED) {
-        silent ??= setTimeout(() => failed(new Error('the line to the server is broken')), AGAIN);
-        return;
-      }
-      close();
-      try {
-        took(await this.live());
-      } catch (error) {
-        failed(error);
-      }
-      timer = setTimeout(open, AGAIN);
-    };
-    const heard = () => {
-      clearTimeout(silent);
-      silent = null;
-    };
-    const close = () => {
-      clearTimeout(timer);
-      heard();
-      events?.close();
-      events = null;
-    };
-    const seen = () => (document.hidden ? close() : open());
-    const stop = () => {
-      over = true;
-      close();
-      document.removeEventListener('visibilitychange', seen);
-    };
-    document.addEventListener('visibilitychange', seen);
-    open();
-    return stop;
+  // Calls onUpdate with the run now and after each change, until it has ended and is cleaned up. Calls onError when
+  // the run cannot be loaded or shown. Returns a function that stops following.
+  follow(onUpdate, onError) {
+    const subscription = new RunSubscription(this, onUpdate, onError);
+    subscription.start();
+    return () => subscription.stop();
   }
 }
 
-// A record as the server writes it: all of a run, and nobody to ask.
+// Receives the events of a run. A hidden page disconnects, because a browser allows few connections per server.
+class RunSubscription {
+
+  constructor(source, onUpdate, onError) {
+    this.source = source;
+    this.onUpdate = onUpdate;
+    this.onError = onError;
+    this.events = null;
+    this.reconnectTimer = null;
+    this.warningTimer = null;
+    this.stopped = false;
+    this.updateQueue = Promise.resolve();
+    this.latest = null;
+    this.onVisibilityChange = () => (document.hidden ? this.disconnect() : this.connect());
+  }
+
+  start() {
+    document.addEventListener('visibilitychange', this.onVisibilityChange);
+    this.connect();
+  }
+
+  stop() {
+    this.stopped = true;
+    this.disconnect();
+    document.removeEventListener('visibilitychange', this.onVisibilityChange);
+  }
+
+  connect() {
+    clearTimeout(this.reconnectTimer);
+    if (this.stopped || this.events || document.hidden) {
+      return;
+    }
+    this.events = new EventSource(this.source.address('events'));
+    this.events.addEventListener('open', () => this.cancelWarning());
+    this.events.addEventListener('run', event => this.deliver(JSON.parse(event.data)));
+    this.events.addEventListener('trouble', event => this.onError(new Error(event.data)));
+    this.events.addEventListener('error', () => this.recover());
+  }
+
+  disconnect() {
+    clearTimeout(this.reconnectTimer);
+    this.cancelWarning();
+    this.events?.close();
+    this.events = null;
+  }
+
+  deliver(live) {
+    this.latest = live;
+    this.updateQueue = this.updateQueue.then(() => this.onUpdate(live)).catch(error => {
+      this.onError(error);
+      setTimeout(() => this.latest === live && this.deliver(live), RETRY_MILLIS);
+    });
+    if (live.run.state !== 'running' && live.kept !== 'cleaning' && live.kept !== 'stuck') {
+      this.stop();
+    }
+  }
+
+  // The browser reopens a broken stream by itself, but gives up if the response is not a stream. A plain request
+  // then gets either the run or the reason for the refusal.
+  async recover() {
+    if (this.events?.readyState !== EventSource.CLOSED) {
+      this.warningTimer ??= setTimeout(() => this.onError(new Error('the line to the server is broken')), RETRY_MILLIS);
+      return;
+    }
+    this.disconnect();
+    try {
+      this.deliver(await this.source.live());
+    } catch (error) {
+      this.onError(error);
+    }
+    this.reconnectTimer = setTimeout(() => this.connect(), RETRY_MILLIS);
+  }
+
+  cancelWarning() {
+    clearTimeout(this.warningTimer);
+    this.warningTimer = null;
+  }
+}
+
+// Reads a run from its record, without any request.
 export class RecordSource {
 
   constructor(record) {
@@ -163,11 +187,15 @@ export class RecordSource {
   }
 
   async commands({ text = '', node = '', step = '', how = '' }, { limit = 100, before = Infinity } = {}) {
-    const part = text.trim().toLowerCase();
-    const found = this.newestFirst.filter(command => (!node || command.node === node) && (!step || command.step === step)
+    const searchText = text.trim().toLowerCase();
+    const hasText = ({ line, detail, out, err }) =>
+      [line, detail, out?.text, err?.text].some(each => each?.toLowerCase().includes(searchText));
+    const matches = this.newestFirst.filter(command => (!node || command.node === node)
+      && (!step || command.step === step)
       && (!how || tone(command) === how)
-      && [command.line, command.detail, command.out?.text, command.err?.text].some(each => each?.toLowerCase().includes(part)));
-    return { commands: found.filter(command => command.no < (before ?? Infinity)).slice(0, limit), count: found.length };
+      && hasText(command));
+    const commands = matches.filter(command => command.no < (before ?? Infinity)).slice(0, limit);
+    return { commands, count: matches.length };
   }
 
   async diagram(definition) {
@@ -176,7 +204,7 @@ export class RecordSource {
     return diagram;
   }
 
-  async shown(decision) {
+  async shownValues(decision) {
     return this.record.shown[decision];
   }
 
@@ -184,31 +212,31 @@ export class RecordSource {
     return this.record.inputs.find(given => given.sha256 === command.input.sha256).text;
   }
 
-  output() {
+  outputUrl() {
     return null;
   }
 
-  // Names, sizes and digests of files that the server has.
+  // A record has only the names, sizes and digests of these files; the server has their content.
   reportFiles(number, masked) {
     return this.record.reportFiles.filter(file => file.report === number && file.masked === masked);
   }
 
-  task() {
+  taskUrl() {
     return null;
   }
 
-  // What was on when the record was read was on until then.
+  // Running steps are measured up to the time when the record was made.
   now() {
     return Date.parse(this.record.made);
   }
 
-  follow(show, failed) {
-    this.live().then(show).catch(failed);
+  follow(onUpdate, onError) {
+    this.live().then(onUpdate).catch(onError);
     return () => {};
   }
 }
 
-// What became of a command; what was sent and got no answer may have had its effect or not.
+// Classifies the outcome of a command. 'unknown' means sent without an answer: it may or may not have taken effect.
 export function tone(command) {
   if (!command.outcome) {
     return 'underway';
@@ -219,7 +247,7 @@ export function tone(command) {
   return command.outcome === 'not started' ? 'answered' : 'unknown';
 }
 
-export class Refused extends Error {
+class HttpError extends Error {
 
   constructor(status, message) {
     super(message);
@@ -227,15 +255,15 @@ export class Refused extends Error {
   }
 }
 
-export async function answered(address, accept = 'application/json', options = {}) {
+export async function fetchOk(address, accept = 'application/json', options = {}) {
   const response = await fetch(address, {
     credentials: 'same-origin',
     ...options,
     headers: { Accept: accept, 'X-Requested-With': 'quiesce', ...options.headers },
   });
   if (!response.ok) {
-    const said = await response.json().catch(() => ({}));
-    throw new Refused(response.status, said.message ?? `the server answered ${response.status}`);
+    const body = await response.json().catch(() => ({}));
+    throw new HttpError(response.status, body.message ?? `the server answered ${response.status}`);
   }
   return response;
 }

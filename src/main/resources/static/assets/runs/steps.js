@@ -1,14 +1,15 @@
-// The steps of a run as a list to tick off: what is done, what is at work, and what comes next on the line of its diagram.
+// Shows the steps of a run as a checklist: done, running, and still ahead on the main line of the diagram.
 
-import { element, keyed, say, show } from './elements.js';
-import { leftOutIn, way } from './remarks.js';
-import { lasted } from './times.js';
+import { element, syncChildren, setText, show } from './elements.js';
+import { leftOutIn, callChain } from './remarks.js';
+import { activeMillis } from './times.js';
 import { duration } from './words.js';
 
-const WORK = /^(task|.+Task|callActivity)$/;
+const STEP_TAG = /^(task|.+Task|callActivity)$/;
+const STATE_REMARKS = { waits: 'waits for an answer', cancelled: 'interrupted', next: 'may follow' };
 
-// A step that is drawn beside the line is for exceptions. It stands in the list only if the run has come there.
-const ON_LINE = 5;
+// A step this far above or below the start event handles an exception. It is listed only once the run reaches it.
+const LINE_TOLERANCE = 5;
 
 export class Steps {
 
@@ -16,17 +17,17 @@ export class Steps {
     this.source = source;
     this.list = element('ol', { class: 'q-steps', 'aria-label': 'Steps of this run' });
     host.append(this.list);
-    this.drawn = null;
+    this.mainLine = null;
   }
 
   async update(live) {
     const root = live.instances[0];
-    this.drawn ??= await this.source.diagram(root.runbook.id).then(line, () => []);
+    this.mainLine ??= await this.source.diagram(root.runbook.id).then(mainLineSteps, () => []);
     this.live = live;
     this.draw();
   }
 
-  // What is on grows.
+  // Updates the durations of the running steps.
   tick() {
     if (this.live && !this.live.run.ended) {
       this.draw();
@@ -34,54 +35,88 @@ export class Steps {
   }
 
   draw() {
-    const { run, spans, tasks, decisions, drain, instances } = this.live;
+    const { run, spans, tasks, instances } = this.live;
+    const reached = this.reachedSteps();
+    const ahead = run.ended ? [] : this.mainLine.filter(step => !reached.has(step.id));
+    const rootSteps = items => new Set(items.map(item => rootStepOf(item.activity, item.instance, instances)));
+    const stepIds = {
+      waiting: rootSteps(tasks),
+      decided: rootSteps(spans.filter(span => span.kind === 'task' && span.instance !== run.id && !span.cancelled)),
+      leftOut: leftOutIn(run.id, this.live),
+    };
+    syncChildren(this.list, [...reached.values(), ...ahead], step => step.id, newItem,
+      (item, step) => this.fillItem(item, step, stepIds));
+  }
+
+  // A repeated step has the start and state of its last pass, and the duration of all passes.
+  reachedSteps() {
     const reached = new Map();
-    for (const span of spans.filter(each => each.instance === run.id)) {
+    for (const span of this.live.spans.filter(each => each.instance === this.live.run.id)) {
       const step = reached.get(span.activity) ?? { id: span.activity, name: span.name, millis: 0 };
-      // the last time counts
       step.since = span.started;
-      step.state = !span.ended ? 'on' : span.cancelled ? 'cancelled' : 'done';
-      step.millis += lasted(span, this.source.now());
+      step.state = spanState(span);
+      step.millis += activeMillis(span, this.source.now());
       reached.set(span.activity, step);
     }
-    const left = run.ended ? [] : this.drawn.filter(step => !reached.has(step.id));
-    // a question of a phase is one of the step that called it
-    const asks = new Set(tasks.map(task => caller(task.activity, task.instance, instances)));
-    const asked = new Set(spans.filter(span => span.kind === 'task' && span.instance !== run.id && !span.cancelled)
-      .map(span => caller(span.activity, span.instance, instances)));
-    const leftOut = leftOutIn(run.id, this.live);
-    keyed(this.list, [...reached.values(), ...left], step => step.id, () => element('li', {},
-      element('span', { class: 'q-step-name' }),
-      element('span', { class: 'q-took' }),
-      element('span', { class: 'q-beside' })), (item, step) => {
-      const state = step.state === 'on' && asks.has(step.id) ? 'waits'
-        : step.state === 'done' && leftOut.has(step.id) ? 'remarks' : step.state ?? 'next';
-      item.className = `q-step-${state}`;
-      const [name, took, beside] = item.children;
-      say(name, step.name);
-      say(took, step.millis === undefined ? '' : duration(step.millis));
-      const decided = decisions.find(decision => decision.task === step.id);
-      const text = state === 'waits' ? 'waits for an answer'
-        : state === 'cancelled' ? 'interrupted'
-        : state === 'remarks' ? leftOut.get(step.id)
-        : state === 'next' ? 'may follow'
-        : state === 'on' && drain?.left > 0 && drain.updated >= step.since ? `left: ${drain.left} of ${drain.total} ${drain.unit}`
-        : decided ? `${decided.choice}, by ${decided.person}`
-        : asked.has(step.id) ? 'a person decided, see Decisions' : '';
-      say(beside, text);
-      show(beside, text !== '');
-      item.setAttribute('aria-current', String(step.state === 'on'));
-    });
+    return reached;
+  }
+
+  fillItem(item, step, stepIds) {
+    const state = displayState(step, stepIds);
+    const remark = this.remark(step, state, stepIds);
+    const [nameCell, durationCell, remarkCell] = item.children;
+    item.className = `q-step-${state}`;
+    setText(nameCell, step.name);
+    setText(durationCell, step.millis === undefined ? '' : duration(step.millis));
+    setText(remarkCell, remark);
+    show(remarkCell, remark !== '');
+    item.setAttribute('aria-current', String(step.state === 'on'));
+  }
+
+  remark(step, state, { decided, leftOut }) {
+    const { decisions, drain } = this.live;
+    if (state in STATE_REMARKS) {
+      return STATE_REMARKS[state];
+    }
+    if (state === 'remarks') {
+      return leftOut.get(step.id);
+    }
+    if (state === 'on' && drain?.left > 0 && drain.updated >= step.since) {
+      return `left: ${drain.left} of ${drain.total} ${drain.unit}`;
+    }
+    const decision = decisions.find(each => each.task === step.id);
+    if (decision) {
+      return `${decision.choice}, by ${decision.person}`;
+    }
+    return decided.has(step.id) ? 'a person decided, see Decisions' : '';
   }
 }
 
-// The step of the root that has led to a question.
-function caller(activity, instance, instances) {
-  return way(activity, instance, instances).at(-1).activity;
+function newItem() {
+  return element('li', {}, ...['q-step-name', 'q-took', 'q-beside'].map(name => element('span', { class: name })));
 }
 
-// The steps that stand on one line with the start of their process or part, from left to right.
-function line(xml) {
+function spanState(span) {
+  if (!span.ended) {
+    return 'on';
+  }
+  return span.cancelled ? 'cancelled' : 'done';
+}
+
+function displayState({ id, state = 'next' }, { waiting, leftOut }) {
+  if (state === 'on' && waiting.has(id)) {
+    return 'waits';
+  }
+  return state === 'done' && leftOut.has(id) ? 'remarks' : state;
+}
+
+// A question inside a called process is listed at the calling step of the root process.
+function rootStepOf(activity, instance, instances) {
+  return callChain(activity, instance, instances).at(-1).activity;
+}
+
+// The steps that are level with the start event of their process or subprocess, from left to right.
+function mainLineSteps(xml) {
   const diagram = new DOMParser().parseFromString(xml, 'application/xml');
   const middles = new Map([...diagram.getElementsByTagNameNS('*', 'BPMNShape')].map(shape => {
     const bounds = shape.getElementsByTagNameNS('*', 'Bounds')[0];
@@ -91,12 +126,14 @@ function line(xml) {
   const steps = scope => {
     const children = [...scope.children];
     const start = middles.get(children.find(each => each.localName === 'startEvent')?.id);
-    const isOnLine = each => start && Math.abs((middles.get(each.id)?.y ?? Infinity) - start.y) < ON_LINE;
+    const isOnLine = each => start && Math.abs((middles.get(each.id)?.y ?? Infinity) - start.y) < LINE_TOLERANCE;
     return children.flatMap(each => {
       if (each.localName === 'subProcess') {
         return each.getAttribute('triggeredByEvent') === 'true' ? [] : steps(each);
       }
-      return WORK.test(each.localName) && isOnLine(each) ? [{ id: each.id, name: each.getAttribute('name') ?? each.id, x: middles.get(each.id).x }] : [];
+      return STEP_TAG.test(each.localName) && isOnLine(each)
+        ? [{ id: each.id, name: each.getAttribute('name') ?? each.id, x: middles.get(each.id).x }]
+        : [];
     });
   };
   return [...diagram.getElementsByTagNameNS('*', 'process')].flatMap(steps).sort((one, other) => one.x - other.x);

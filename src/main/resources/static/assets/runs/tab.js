@@ -1,71 +1,81 @@
-// A tab in one of Camunda's applications that shows something of a run.
+// Builds a plugin tab about a run for Camunda's Tasklist or Cockpit.
 
-import { element, say, show } from './elements.js';
-import { answered, RunSource } from './source.js';
-import { style } from './vendored.js';
+import { element, setText, show } from './elements.js';
+import { fetchOk, RunSource } from './source.js';
+import { loadStyle } from './vendored.js';
 
-const AGAIN = 5000;
-const quiesce = new URL('../../', import.meta.url).href;
+const RETRY_MILLIS = 5000;
+const rootUrl = new URL('../../', import.meta.url).href;
 
-// place: says, of what the application tells the tab, where the run is found
-// fill: puts into an element what there is to see of a run (its source, and the process instance that was asked about) and
-// answers a function that stops it; it says what fails, and null when that is over
-// priority: tabs stand in its order, the highest first
-export function runTab({ id, pluginPoint, label, priority = 900, place, fill }) {
-  let leave = () => {};
-
-  function open(node, told) {
-    style('runs/run.css');
-    const trouble = element('p', { class: 'q-warn', role: 'alert', hidden: true });
-    const host = element('div', { class: 'q-run q-light' }, trouble);
-    node.replaceChildren(host);
-    let close = () => {};
-    let timer = null;
-    let gone = false;
-    const failed = error => {
-      say(trouble, error ? `The run cannot be shown just now: ${error.message}. Trying again.` : '');
-      show(trouble, error !== null);
-    };
-    const find = async () => {
-      try {
-        const { run, instance } = await (await answered(new URL(place(told), quiesce))).json();
-        if (!gone) {
-          failed(null);
-          host.append(element('p', {}, element('a', {
-            href: new URL(`runs/${encodeURIComponent(run)}`, quiesce).href, target: '_blank', rel: 'noopener', text: 'Everything about this run',
-          })));
-          close = fill(host, new RunSource(quiesce, run), instance, failed, told);
-        }
-      } catch (error) {
-        if (error.status === 403 || error.status === 404) {
-          say(trouble, error.message);
-          show(trouble, true);
-          return;
-        }
-        failed(error);
-        timer = gone ? null : setTimeout(find, AGAIN);
-      }
-    };
-    find();
-    return () => {
-      gone = true;
-      clearTimeout(timer);
-      close();
-    };
-  }
-
+// lookupPath(context): gives the path at which the server names the run; Camunda supplies the context
+// fill(host, source, instance, showError, context): renders the run and returns a function that stops its updates;
+//   showError(null) clears the error
+// priority: the tab with the highest comes first
+export function runTab({ id, pluginPoint, label, priority = 900, lookupPath, fill }) {
+  let tab = null;
   return {
     id,
     pluginPoint,
     priority,
     properties: { label },
-    render(node, told) {
-      leave();
-      leave = open(node, told);
+    render(node, context) {
+      tab?.close();
+      tab = new OpenTab(node, context, lookupPath, fill);
+      tab.load();
     },
     unmount() {
-      leave();
-      leave = () => {};
+      tab?.close();
+      tab = null;
     },
   };
+}
+
+class OpenTab {
+
+  constructor(node, context, lookupPath, fill) {
+    loadStyle('runs/run.css');
+    this.context = context;
+    this.lookupPath = lookupPath;
+    this.fill = fill;
+    this.trouble = element('p', { class: 'q-warn', role: 'alert', hidden: true });
+    this.host = element('div', { class: 'q-run q-light' }, this.trouble);
+    node.replaceChildren(this.host);
+  }
+
+  async load() {
+    try {
+      const { run, instance } = await (await fetchOk(new URL(this.lookupPath(this.context), rootUrl))).json();
+      if (!this.closed) {
+        this.showRun(run, instance);
+      }
+    } catch (error) {
+      if (error.status === 403 || error.status === 404) {
+        setText(this.trouble, error.message);
+        show(this.trouble, true);
+        return;
+      }
+      this.showError(error);
+      this.retryTimer = this.closed ? null : setTimeout(() => this.load(), RETRY_MILLIS);
+    }
+  }
+
+  showRun(run, instance) {
+    this.showError(null);
+    const { href } = new URL(`runs/${encodeURIComponent(run)}`, rootUrl);
+    this.host.append(element('p', {},
+      element('a', { href, target: '_blank', rel: 'noopener', text: 'Everything about this run' })));
+    const source = new RunSource(rootUrl, run);
+    this.stopUpdates = this.fill(this.host, source, instance, error => this.showError(error), this.context);
+  }
+
+  showError(error) {
+    setText(this.trouble, error ? `The run cannot be shown just now: ${error.message}. Trying again.` : '');
+    show(this.trouble, error !== null);
+  }
+
+  close() {
+    this.closed = true;
+    clearTimeout(this.retryTimer);
+    this.stopUpdates?.();
+  }
 }

@@ -1,9 +1,9 @@
-// When steps were at work and tasks waited: one row for each, all on one scale.
+// A timeline of the steps and tasks of a run: one row for each, all on one scale.
 
-import { element, keyed, say } from './elements.js';
+import { element, syncChildren, setText } from './elements.js';
 import { clock, duration, moment } from './words.js';
 
-const LEAST_PERCENT = 0.3;
+const MIN_BAR_PERCENT = 0.3;
 const MARKS = 5;
 
 export class Times {
@@ -20,7 +20,7 @@ export class Times {
     this.draw();
   }
 
-  // What is on grows.
+  // Lets the bars of running steps grow.
   tick() {
     if (this.live && !this.live.run.ended) {
       this.draw();
@@ -32,52 +32,63 @@ export class Times {
     const from = new Date(run.started).getTime();
     const to = Math.max(from + 1000, run.ended ? new Date(run.ended).getTime() : this.source.now());
     const depths = depthsOf(instances);
-    keyed(this.scale, marks(from, to), mark => mark.place, () => element('span'), (mark, { place, at }) => {
-      mark.style.left = `${place}%`;
-      say(mark, clock(at));
+    syncChildren(this.scale, marks(from, to), mark => mark.percent, () => element('span'), (mark, { percent, at }) => {
+      mark.style.left = `${percent}%`;
+      setText(mark, clock(at));
     });
-    keyed(this.rows, inRows(spans, instances), row => row.key, row => element('li', { class: `q-span-row q-span-${row.kind}` },
-      element('span', { class: 'q-span-name', text: row.name, title: row.name }),
-      element('span', { class: 'q-track', role: 'img' }),
-      element('span', { class: 'q-took' })), (item, row) => {
-      const [name, track, took] = item.children;
-      name.style.paddingInlineStart = `${depths.get(row.instance) ?? 0}em`;
-      keyed(track, row.spans, span => span.started, () => element('span', { class: 'q-span' }), (bar, span) => {
-        const end = span.ended ? new Date(span.ended).getTime() : to;
-        const begin = new Date(span.started).getTime();
-        const place = Math.min(100 - LEAST_PERCENT, Math.max(0, 100 * (begin - from) / (to - from)));
-        bar.style.left = `${place}%`;
-        bar.style.width = `${Math.min(100 - place, Math.max(LEAST_PERCENT, 100 * (end - begin) / (to - from)))}%`;
-        bar.classList.toggle('q-span-on', !span.ended);
-        bar.classList.toggle('q-span-cancelled', span.cancelled);
-        bar.title = words(span, lasted(span, to));
-      });
-      track.setAttribute('aria-label', row.spans.map(span => words(span, lasted(span, to))).join('; '));
-      const times = row.spans.reduce((sum, span) => sum + span.times, 0);
-      const all = row.spans.reduce((sum, span) => sum + lasted(span, to), 0);
-      say(took, times > 1 ? `${duration(all)} in ${times}` : duration(all));
-    });
+    syncChildren(this.rows, rowsOf(spans, instances), row => row.key, newRow,
+      (item, row) => fillRow(item, row, depths.get(row.instance) ?? 0, { from, to }));
   }
 }
 
-// How long it was on in all, without the pauses between.
-export function lasted(span, now) {
+function newRow(row) {
+  return element('li', { class: `q-span-row q-span-${row.kind}` },
+    element('span', { class: 'q-span-name', text: row.name, title: row.name }),
+    element('span', { class: 'q-track', role: 'img' }),
+    element('span', { class: 'q-took' }));
+}
+
+function fillRow(item, { spans }, depth, range) {
+  const [name, track, total] = item.children;
+  name.style.paddingInlineStart = `${depth}em`;
+  syncChildren(track, spans, span => span.started, () => element('span', { class: 'q-span' }),
+    (bar, span) => drawBar(bar, span, range));
+  track.setAttribute('aria-label', spans.map(span => spanLabel(span, activeMillis(span, range.to))).join('; '));
+  const passes = spans.reduce((sum, span) => sum + span.times, 0);
+  const millis = spans.reduce((sum, span) => sum + activeMillis(span, range.to), 0);
+  setText(total, passes > 1 ? `${duration(millis)} in ${passes}` : duration(millis));
+}
+
+function drawBar(bar, span, { from, to }) {
+  const end = span.ended ? new Date(span.ended).getTime() : to;
+  const begin = new Date(span.started).getTime();
+  const left = Math.min(100 - MIN_BAR_PERCENT, Math.max(0, 100 * (begin - from) / (to - from)));
+  bar.style.left = `${left}%`;
+  bar.style.width = `${Math.min(100 - left, Math.max(MIN_BAR_PERCENT, 100 * (end - begin) / (to - from)))}%`;
+  bar.classList.toggle('q-span-on', !span.ended);
+  bar.classList.toggle('q-span-cancelled', span.cancelled);
+  bar.title = spanLabel(span, activeMillis(span, to));
+}
+
+// Does not count the pauses between the passes of a repeated step.
+export function activeMillis(span, now) {
   return span.ended || span.times > 1 ? span.millis : Math.max(0, now - new Date(span.started));
 }
 
-function words(span, millis) {
+function spanLabel(span, millis) {
   const end = span.ended ? `to ${moment(span.ended)}` : 'until now';
-  const how = span.times > 1 ? `${span.times} times, ${duration(millis)} in all` : duration(millis);
-  return `from ${moment(span.started)} ${end}, ${how}${span.cancelled ? ', interrupted' : ''}`;
+  const length = span.times > 1 ? `${span.times} times, ${duration(millis)} in all` : duration(millis);
+  return `from ${moment(span.started)} ${end}, ${length}${span.cancelled ? ', interrupted' : ''}`;
 }
 
-// The rows of a called process stand below the call, in the order of the beginnings.
-function inRows(spans, instances) {
+// Groups the spans into one row per activity. The rows of a called process follow the row of the call.
+function rowsOf(spans, instances) {
   const rows = new Map();
   for (const span of spans) {
     const key = `${span.instance} ${span.activity}`;
     if (!rows.has(key)) {
-      rows.set(key, { key, instance: span.instance, activity: span.activity, name: span.name, kind: span.kind, spans: [] });
+      const { instance, activity, name, kind } = span;
+      rows.set(key, { key, instance, activity, name, kind, spans: [] });
     }
     rows.get(key).spans.push(span);
   }
@@ -103,7 +114,7 @@ function depthsOf(instances) {
 }
 
 function marks(from, to) {
-  return Array.from({ length: MARKS }, (none, index) => ({
-    place: 100 * index / (MARKS - 1), at: new Date(from + (to - from) * index / (MARKS - 1)).toISOString(),
+  return Array.from({ length: MARKS }, (_, index) => ({
+    percent: 100 * index / (MARKS - 1), at: new Date(from + (to - from) * index / (MARKS - 1)).toISOString(),
   }));
 }

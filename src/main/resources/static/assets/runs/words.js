@@ -1,21 +1,22 @@
 // Times, durations and sizes in words.
 
-// the Swedish way to write them is ISO 8601's
+// The Swedish locale ('sv') writes dates and times as ISO 8601 does.
 const timeZone = document.documentElement.dataset.zone;
 const TIME = new Intl.DateTimeFormat('sv', { timeStyle: 'medium', timeZone });
 const MINUTE = new Intl.DateTimeFormat('sv', { dateStyle: 'short', timeStyle: 'short', timeZone });
 const DATE_TIME = new Intl.DateTimeFormat('sv', { dateStyle: 'short', timeStyle: 'medium', timeZone });
 
 const BAR = new Intl.DateTimeFormat('en-GB', {
-  weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit', timeZone, timeZoneName: 'short',
+  weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit',
+  timeZone, timeZoneName: 'short',
 });
 
-/** Keeps the clock in the bar, which names the zone of all times on the page. */
-export function clockInBar() {
+// Runs the clock in the top bar on the server's time. The clock names the time zone of the page.
+export function startClock() {
   const bar = document.getElementById('clock');
   if (bar) {
-    const ahead = Date.parse(bar.dateTime) - Date.now();
-    const tick = () => { bar.textContent = BAR.format(new Date(Date.now() + ahead)).replaceAll(',', ''); };
+    const serverOffset = Date.parse(bar.dateTime) - Date.now();
+    const tick = () => { bar.textContent = BAR.format(new Date(Date.now() + serverOffset)).replaceAll(',', ''); };
     tick();
     setInterval(tick, 5000);
   }
@@ -29,7 +30,7 @@ export function moment(iso) {
   return DATE_TIME.format(new Date(iso));
 }
 
-/** What a field for a time takes: to the minute, without a zone. */
+// The value for a datetime-local input: to the minute, without a zone.
 export function minute(iso) {
   return MINUTE.format(new Date(iso)).replace(' ', 'T');
 }
@@ -56,8 +57,8 @@ export function bytes(count) {
   return count < 1024 * 1024 ? `${(count / 1024).toFixed(1)} KiB` : `${(count / 1024 / 1024).toFixed(1)} MiB`;
 }
 
-// Each <time> of a page in the zone that the page names.
-export function localTimes(root = document) {
+// Rewrites each <time> in the time zone of the page.
+export function localizeTimes(root = document) {
   root.querySelectorAll('time[datetime]:not(#clock)').forEach(time => {
     time.textContent = moment(time.dateTime);
     time.title = time.dateTime;

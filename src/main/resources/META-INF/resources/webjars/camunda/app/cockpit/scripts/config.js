@@ -1,4 +1,4 @@
-// Takes the place of Cockpit's own settings, which say nothing: the name, and the tab.
+// Replaces Cockpit's empty default settings to set our name and add our tab.
 
 export default {
   app: {

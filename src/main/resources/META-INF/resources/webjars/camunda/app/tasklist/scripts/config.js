@@ -1,5 +1,5 @@
-// Takes the place of Tasklist's own settings. Beside the name and the tab, the shortcuts are those that Tasklist comes
-// with: it has none of its own where this file says none.
+// Replaces Tasklist's settings to set our name and add our scripts. The default shortcuts are repeated here, because
+// Tasklist would otherwise have none.
 
 export default {
   app: {

@@ -1,31 +1,31 @@
-// The tab "Commands" of a process instance: what its run has sent to hosts, and what they said.
+// The tab "Commands" of a process instance: the commands of its run, with their output.
 
 import { CommandList } from '../../../../../assets/runs/commands.js';
-import { element, say, show } from '../../../../../assets/runs/elements.js';
+import { element, setText, show } from '../../../../../assets/runs/elements.js';
 import { runTab } from '../../../../../assets/runs/tab.js';
 
 export default runTab({
   id: 'quiesce-commands',
   pluginPoint: 'cockpit.processInstance.runtime.tab',
   label: 'Commands',
-  place: ({ processInstanceId }) => `runs/of-instance/${encodeURIComponent(processInstanceId)}`,
+  lookupPath: ({ processInstanceId }) => `runs/of-instance/${encodeURIComponent(processInstanceId)}`,
 
-  fill(host, source, instance, failed) {
+  fill(host, source, instance, showError) {
     const count = element('p', { class: 'q-quiet' });
     const older = element('button', { type: 'button', text: 'Show older commands', hidden: true });
     host.append(count);
     const commands = new CommandList(host, source);
     host.append(older);
 
-    function counted() {
-      say(count, `${commands.known.size} of ${commands.count} commands of the run`);
+    function showCount() {
+      setText(count, `${commands.known.size} of ${commands.count} commands of the run`);
       show(older, commands.count > commands.known.size);
     }
-    older.addEventListener('click', () => commands.older().then(counted, failed));
+    older.addEventListener('click', () => commands.loadOlder().then(showCount, showError));
     return source.follow(async live => {
       await commands.take(live);
-      counted();
-      failed(null);
-    }, failed);
+      showCount();
+      showError(null);
+    }, showError);
   },
 });

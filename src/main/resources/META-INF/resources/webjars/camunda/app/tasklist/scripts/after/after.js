@@ -1,34 +1,35 @@
-// Where a run was started or a task was completed, its page opens: Tasklist itself would be empty.
+// Opens the run's page after a person starts a run or completes a task. Tasklist itself would be empty then.
 
-const quiesce = new URL('../../../../../', import.meta.url);
-const SENT = /\/(process-definition|task)\/(?:key\/)?([^/]+)\/(?:submit-form|start|complete)$/;
+const rootUrl = new URL('../../../../../', import.meta.url);
+const SUBMIT_PATH = /\/(process-definition|task)\/(?:key\/)?([^/]+)\/(?:submit-form|start|complete)$/;
 
-async function runOf(kind, id, answer) {
+async function runOf(kind, id, responseText) {
   if (kind === 'process-definition') {
-    return JSON.parse(answer).id;
+    return JSON.parse(responseText).id;
   }
-  const place = await fetch(new URL(`runs/of-task/${id}`, quiesce));
-  return place.ok ? (await place.json()).run : null;
+  const response = await fetch(new URL(`runs/of-task/${id}`, rootUrl));
+  return response.ok ? (await response.json()).run : null;
 }
 
-async function lead(kind, id, answer) {
-  const run = await runOf(kind, id, answer);
+async function openRunPage(kind, id, responseText) {
+  const run = await runOf(kind, id, responseText);
   if (run) {
-    location.assign(new URL(`runs/${encodeURIComponent(run)}`, quiesce));
+    location.assign(new URL(`runs/${encodeURIComponent(run)}`, rootUrl));
   }
 }
 
-// Tasklist tells its plugins nothing of this. All that it sends goes this way.
+// Tasklist has no plugin event for a submitted form, so this watches its requests.
 const open = XMLHttpRequest.prototype.open;
 XMLHttpRequest.prototype.open = function (method, url, ...more) {
-  const sent = method.toUpperCase() === 'POST' && new URL(url, location).pathname.match(SENT);
-  if (sent) {
+  const submission = method.toUpperCase() === 'POST' && new URL(url, location).pathname.match(SUBMIT_PATH);
+  if (submission) {
     this.addEventListener('load', () => {
       if (this.status >= 200 && this.status < 300) {
-        lead(sent[1], sent[2], this.responseText).catch(error => console.error(error));
+        openRunPage(submission[1], submission[2], this.responseText).catch(error => console.error(error));
       } else {
-        // the refusal stands at the top of the form
-        setTimeout(() => document.querySelectorAll('.modal, .modal-body').forEach(part => part.scrollTo({ top: 0 })), 200);
+        // The error message is at the top of the form.
+        setTimeout(() => document.querySelectorAll('.modal, .modal-body')
+          .forEach(part => part.scrollTo({ top: 0 })), 200);
       }
     });
   }

@@ -1,4 +1,4 @@
-// The tab "Answer" of a task: what is asked, and a button for each answer. It needs no claim, as the tab "Form" does.
+// The tab "Answer" of a task: the question, and a button for each answer. Unlike the tab "Form", it needs no claim.
 
 import { element } from '../../../../../assets/runs/elements.js';
 import { Questions } from '../../../../../assets/runs/questions.js';
@@ -8,16 +8,16 @@ export default runTab({
   id: 'quiesce-answer',
   pluginPoint: 'tasklist.task.detail',
   label: 'Answer',
-  // before the engine's own tab "Form", which has 1000 and asks to claim first
+  // Comes before Camunda's tab "Form", whose priority is 1000.
   priority: 1050,
-  place: ({ taskId }) => `runs/of-task/${encodeURIComponent(taskId)}`,
+  lookupPath: ({ taskId }) => `runs/of-task/${encodeURIComponent(taskId)}`,
 
-  fill(host, source, instance, failed, { taskId }) {
+  fill(host, source, instance, showError, { taskId }) {
     const section = element('section', { 'data-run': source.run });
     host.append(section);
     const questions = new Questions(section, {
       only: taskId,
-      told: () => location.assign(new URL(`runs/${encodeURIComponent(source.run)}`, source.root)),
+      onAnswered: () => location.assign(new URL(`runs/${encodeURIComponent(source.run)}`, source.root)),
     });
     return () => questions.stop();
   },

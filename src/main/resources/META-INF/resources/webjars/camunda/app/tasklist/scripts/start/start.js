@@ -1,6 +1,6 @@
-// A link may name the cluster on which a runbook is to start. The cluster is then chosen in the form.
+// Preselects the cluster in a start form if the link names one.
 
-const wanted = new URLSearchParams(location.hash.split('?')[1]).get('cluster');
+const clusterName = new URLSearchParams(location.hash.split('?')[1]).get('cluster');
 
 function press(element) {
   for (const event of ['mousedown', 'mouseup', 'click']) {
@@ -8,20 +8,20 @@ function press(element) {
   }
 }
 
-function choose() {
+function selectCluster() {
   const field = [...document.querySelectorAll('.fjs-form-field-select')]
     .find(each => each.querySelector('label')?.textContent.startsWith('Cluster'));
   const option = [...field?.querySelectorAll('.fjs-dropdownlist-item') ?? []]
-    .find(each => each.textContent.trim() === wanted);
+    .find(each => each.textContent.trim() === clusterName);
   if (option) {
-    watch.disconnect();
+    observer.disconnect();
     press(option);
   } else if (field && !field.querySelector('.fjs-dropdownlist')) {
     press(field.querySelector('.fjs-input-group'));
   }
 }
 
-const watch = new MutationObserver(choose);
-if (wanted) {
-  watch.observe(document.body, { childList: true, subtree: true });
+const observer = new MutationObserver(selectCluster);
+if (clusterName) {
+  observer.observe(document.body, { childList: true, subtree: true });
 }
