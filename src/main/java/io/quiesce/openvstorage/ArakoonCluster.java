@@ -2,6 +2,7 @@ package io.quiesce.openvstorage;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The members of one Arakoon cluster and their current health.
@@ -24,6 +25,10 @@ public record ArakoonCluster(String name, Optional<String> master, List<Member> 
         public boolean healthy() {
             return trouble.isEmpty();
         }
+
+        String troubleSentence() {
+            return node + " " + trouble.orElseThrow();
+        }
     }
 
     public ArakoonCluster {
@@ -37,9 +42,14 @@ public record ArakoonCluster(String name, Optional<String> master, List<Member> 
     List<String> unproved() {
         return members.stream()
                 .filter(Member::healthy)
-                .filter(m -> m.state().filter(state -> !state.proved()).isPresent())
+                .filter(member ->
+                        member.state().filter(state -> !state.proved()).isPresent())
                 .map(Member::node)
                 .toList();
+    }
+
+    Stream<Member> unhealthyMembers() {
+        return members.stream().filter(member -> !member.healthy());
     }
 
     /** How many of all members are healthy now. */
@@ -51,7 +61,7 @@ public record ArakoonCluster(String name, Optional<String> master, List<Member> 
     /** Returns the quorum that remains when this node is gone. The node need not be a member. */
     public Quorum without(String node) {
         long left = members.stream()
-                .filter(m -> m.healthy() && !m.node().equals(node))
+                .filter(member -> member.healthy() && !member.node().equals(node))
                 .count();
         return new Quorum(members.size(), (int) left);
     }

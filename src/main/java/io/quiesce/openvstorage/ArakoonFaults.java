@@ -12,40 +12,39 @@ final class ArakoonFaults {
 
     private ArakoonFaults() {}
 
-    /** Reports an unhealthy member only if its unit runs. The check of the services reports stopped units. */
     static List<Problem> of(Checkup checkup) {
         List<Problem> problems = new ArrayList<>();
         for (ArakoonCluster arakoon :
                 ArakoonHealth.count(checkup.cluster(), checkup.readings(), checkup.every(NodeCheck::arakoon))) {
             Subject subject = new Subject(Subject.Kind.ARAKOON, arakoon.name());
             if (arakoon.master().isEmpty()) {
-                String troubles = arakoon.members().stream()
-                        .filter(m -> !m.healthy())
-                        .map(m -> m.node() + " " + m.trouble().orElse(""))
-                        .collect(Collectors.joining("; "));
-                problems.add(
-                        fault(checkup.cluster().name(), subject, "without a master: " + troubles, "led by a master")
-                                .passing(true));
+                problems.add(leaderless(checkup.cluster().name(), subject, arakoon));
             } else {
-                arakoon.members().stream()
-                        .filter(m -> !m.healthy() && isUp(checkup, arakoon, m))
-                        .forEach(m -> problems.add(fault(
-                                        m.node(),
-                                        subject,
-                                        "out of step: the member " + m.trouble().orElse(""),
-                                        "led by " + arakoon.master().orElse(""))
-                                .passing(m.state().filter(MemberState::mayPass).isPresent())));
+                String master = arakoon.master().get();
+                arakoon.unhealthyMembers()
+                        .filter(member -> unitRuns(checkup, arakoon, member))
+                        .forEach(member -> problems.add(outOfStep(member, subject, master)));
             }
         }
         return problems;
     }
 
-    private static boolean isUp(Checkup checkup, ArakoonCluster arakoon, Member member) {
-        return checkup.facts().entrySet().stream()
-                .filter(e -> e.getKey().node().equals(member.node()))
-                .anyMatch(e -> e.getValue()
-                        .service("ovs-arakoon-" + arakoon.name())
-                        .filter(NodeFacts.Service::running)
-                        .isPresent());
+    /** {@link ServiceHealth} reports stopped units. */
+    private static boolean unitRuns(Checkup checkup, ArakoonCluster arakoon, Member member) {
+        return checkup.nodesWhere(facts -> facts.runs("ovs-arakoon-" + arakoon.name())).stream()
+                .anyMatch(target -> target.node().equals(member.node()));
+    }
+
+    private static Problem leaderless(String cluster, Subject subject, ArakoonCluster arakoon) {
+        String troubles =
+                arakoon.unhealthyMembers().map(Member::troubleSentence).collect(Collectors.joining("; "));
+        return fault(cluster, subject, "without a master: " + troubles, "led by a master")
+                .passing(true);
+    }
+
+    private static Problem outOfStep(Member member, Subject subject, String master) {
+        String state = "out of step: the member " + member.trouble().orElseThrow();
+        return fault(member.node(), subject, state, "led by " + master)
+                .passing(member.state().filter(MemberState::mayPass).isPresent());
     }
 }

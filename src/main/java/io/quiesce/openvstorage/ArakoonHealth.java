@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +34,8 @@ public final class ArakoonHealth {
     private final Cluster cluster;
     private final Map<Target, Reading<NodeFacts>> nodes;
     private final Map<Target, Reading<Map<String, MemberState>>> answers;
+    private final Map<String, NodeFacts> facts = new LinkedHashMap<>();
+    private final Set<String> masters = new TreeSet<>();
 
     private ArakoonHealth(
             Cluster cluster,
@@ -43,6 +44,13 @@ public final class ArakoonHealth {
         this.cluster = cluster;
         this.nodes = nodes;
         this.answers = answers;
+        for (Node node : cluster.nodes()) {
+            Optional<NodeFacts> answer = NodeReadings.answerOf(target(node.name()), nodes);
+            answer.ifPresent(ofNode -> facts.put(node.name(), ofNode));
+            if (answer.map(NodeFacts::isMaster).orElse(node.roles().contains(OpenVStorage.MASTER))) {
+                masters.add(node.name());
+            }
+        }
     }
 
     /**
@@ -61,72 +69,62 @@ public final class ArakoonHealth {
     }
 
     private List<ArakoonCluster> clusters() {
-        Map<String, NodeFacts> facts = new LinkedHashMap<>();
-        Set<String> masters = new TreeSet<>();
-        Set<String> names = new TreeSet<>();
-        for (Node node : cluster.nodes()) {
-            Optional<NodeFacts> known =
-                    Optional.ofNullable(nodes.get(target(node.name()))).flatMap(Reading::asOptional);
-            known.ifPresent(f -> {
-                facts.put(node.name(), f);
-                names.addAll(f.arakoonClusters());
-            });
-            if (known.map(f -> f.role().equals(Optional.of(OpenVStorage.MASTER)))
-                    .orElse(node.roles().contains(OpenVStorage.MASTER))) {
-                masters.add(node.name());
-            }
-        }
         Framework framework = Framework.together(facts.values());
-        Set<String> ofFramework = masters.isEmpty() || framework.isKnown() ? Set.of() : ofFramework(facts);
-        names.addAll(ofFramework);
+        Set<String> onEveryMaster = masters.isEmpty() || framework.isKnown() ? Set.of() : frameworkClusters();
+        Set<String> names = new TreeSet<>(onEveryMaster);
         names.addAll(framework.clusters().keySet());
+        facts.values().forEach(node -> names.addAll(node.arakoonClusters()));
         List<ArakoonCluster> clusters = new ArrayList<>();
         for (String name : names) {
             List<Peer> peers = framework.clusters().get(name);
-            if (peers != null) {
-                List<String> members = members(peers, facts, masters);
-                if (!members.isEmpty()) {
-                    clusters.add(cluster(name, members, facts));
-                }
-                continue;
+            List<String> members =
+                    peers == null ? presumedMembers(name, onEveryMaster.contains(name)) : configuredMembers(peers);
+            boolean isElsewhere = peers != null && members.isEmpty();
+            if (!isElsewhere) {
+                clusters.add(judge(name, members));
             }
-            List<String> members = cluster.nodes().stream()
-                    .map(Node::name)
-                    .filter(n -> Optional.ofNullable(facts.get(n))
-                            .map(f -> f.service(UNIT + name).isPresent()
-                                    || (ofFramework.contains(name) && masters.contains(n)))
-                            .orElse(masters.contains(n)))
-                    .toList();
-            clusters.add(cluster(name, members, facts));
         }
         return clusters;
+    }
+
+    private List<String> presumedMembers(String name, boolean isOnEveryMaster) {
+        List<String> members = new ArrayList<>();
+        for (Node node : cluster.nodes()) {
+            NodeFacts answer = facts.get(node.name());
+            boolean hasUnit = answer != null && answer.service(UNIT + name).isPresent();
+            boolean countsAsMaster = masters.contains(node.name()) && (isOnEveryMaster || answer == null);
+            if (hasUnit || countsAsMaster) {
+                members.add(node.name());
+            }
+        }
+        return members;
     }
 
     /**
      * Returns the node of each configured member, or the member's id if no node matches; empty if none matches at all.
      * A master that did not answer is assumed to be one of the unmatched members.
      */
-    private List<String> members(List<Peer> peers, Map<String, NodeFacts> facts, Set<String> masters) {
-        Set<String> here = new TreeSet<>();
-        List<Peer> left = new ArrayList<>();
+    private List<String> configuredMembers(List<Peer> peers) {
+        Set<String> matched = new TreeSet<>();
+        List<Peer> unmatched = new ArrayList<>();
         for (Peer peer : peers) {
             cluster.nodes().stream()
                     .filter(node -> isOn(peer, node, facts.get(node.name())))
                     .map(Node::name)
                     .findFirst()
-                    .ifPresentOrElse(here::add, () -> left.add(peer));
+                    .ifPresentOrElse(matched::add, () -> unmatched.add(peer));
         }
-        if (here.isEmpty()) {
+        if (matched.isEmpty()) {
             return List.of();
         }
         List<String> silent = masters.stream()
-                .filter(master -> !facts.containsKey(master) && !here.contains(master))
-                .limit(left.size())
+                .filter(master -> !facts.containsKey(master) && !matched.contains(master))
+                .limit(unmatched.size())
                 .toList();
-        here.addAll(silent);
+        matched.addAll(silent);
         return Stream.concat(
-                        cluster.nodes().stream().map(Node::name).filter(here::contains),
-                        left.stream().skip(silent.size()).map(Peer::id))
+                        cluster.nodes().stream().map(Node::name).filter(matched::contains),
+                        unmatched.stream().skip(silent.size()).map(Peer::id))
                 .toList();
     }
 
@@ -137,67 +135,65 @@ public final class ArakoonHealth {
     }
 
     /** Returns the framework's own clusters. A configuration store in etcd needs no {@code config} cluster. */
-    private static Set<String> ofFramework(Map<String, NodeFacts> facts) {
-        boolean store = facts.values().stream()
-                .anyMatch(f -> f.era() == Era.CONFIG_STORE
-                        && f.role().equals(Optional.of(OpenVStorage.MASTER))
-                        && f.service("ovs-etcd-config").isEmpty());
-        return store ? Set.of("ovsdb", "voldrv", "config") : Set.of("ovsdb", "voldrv");
+    private Set<String> frameworkClusters() {
+        boolean hasStore = facts.values().stream()
+                .anyMatch(node -> node.era() == Era.CONFIG_STORE && node.isMaster() && !node.hasEtcd());
+        return hasStore ? Set.of("ovsdb", "voldrv", "config") : Set.of("ovsdb", "voldrv");
     }
 
-    private ArakoonCluster cluster(String name, List<String> members, Map<String, NodeFacts> facts) {
+    private ArakoonCluster judge(String name, List<String> members) {
         Map<String, String> troubles = new HashMap<>();
-        List<String> leaders = new ArrayList<>();
-        List<String> silent = new ArrayList<>();
         for (String member : members) {
-            Optional<String> trouble = troubleOfUnit(name, member, facts).or(() -> troubleOfMember(name, member));
-            trouble.ifPresent(t -> troubles.put(member, t));
-            if (trouble.isEmpty()
-                    && state(member, name).filter(MemberState::leads).isPresent()) {
-                leaders.add(member);
-            } else if (!facts.containsKey(member)) {
-                silent.add(member);
-            }
+            troubleOfUnit(name, member)
+                    .or(() -> troubleOfMember(name, member))
+                    .ifPresent(trouble -> troubles.put(member, trouble));
         }
-        if (leaders.isEmpty()) {
-            // the leader may have a name that matches no node, or be on a node that did not answer
-            Stream.concat(named(name, members).stream(), silent.stream())
-                    .findFirst()
-                    .ifPresent(leaders::add);
-        }
+        List<String> leaders = leaders(name, members, troubles.keySet());
         if (leaders.size() != 1) {
-            String why = leaders.isEmpty()
-                    ? "follows a master that is not there"
-                    : "is one of several that lead: " + String.join(", ", leaders);
-            members.forEach(member -> troubles.putIfAbsent(member, why));
+            members.forEach(member -> troubles.putIfAbsent(member, troubleOfLeaders(leaders)));
         }
         boolean majority = new Quorum(members.size(), members.size() - troubles.size()).holds();
         return new ArakoonCluster(
                 name,
                 majority ? Optional.of(leaders.get(0)) : Optional.empty(),
                 members.stream()
-                        .map(m -> new Member(m, Optional.ofNullable(troubles.get(m)), state(m, name)))
+                        .map(node -> new Member(node, Optional.ofNullable(troubles.get(node)), state(node, name)))
                         .toList());
     }
 
-    /** Returns the leaders that members named in answer to {@code --who-master}. */
-    private Set<String> named(String name, List<String> members) {
-        return members.stream()
+    /** If no healthy member leads, the leader is one that {@code --who-master} named, or else on a silent node. */
+    private List<String> leaders(String name, List<String> members, Set<String> unhealthy) {
+        List<String> leaders = members.stream()
+                .filter(member -> !unhealthy.contains(member))
+                .filter(member -> state(member, name).filter(MemberState::leads).isPresent())
+                .toList();
+        if (!leaders.isEmpty()) {
+            return leaders;
+        }
+        Stream<String> named = members.stream()
                 .flatMap(member -> state(member, name).stream())
                 .filter(state -> !state.proved())
                 .map(MemberState::said)
-                .collect(Collectors.toCollection(TreeSet::new));
+                .sorted();
+        Stream<String> silent = members.stream().filter(member -> !facts.containsKey(member));
+        return Stream.concat(named, silent).limit(1).toList();
     }
 
-    private Optional<String> troubleOfUnit(String name, String member, Map<String, NodeFacts> facts) {
+    private static String troubleOfLeaders(List<String> leaders) {
+        return leaders.isEmpty()
+                ? "follows a master that is not there"
+                : "is one of several that lead: " + String.join(", ", leaders);
+    }
+
+    private Optional<String> troubleOfUnit(String name, String member) {
         if (cluster.node(member).isEmpty()) {
             return Optional.of("is on no node of the inventory, so nobody asked it");
         }
-        NodeFacts known = facts.get(member);
-        if (known == null) {
-            return Optional.of("does not answer: " + why(nodes.get(target(member))));
+        NodeFacts answer = facts.get(member);
+        if (answer == null) {
+            return Optional.of("does not answer: " + failure(nodes.get(target(member))));
         }
-        Optional<Service> unit = known.service(UNIT + name);
+        Optional<Service> unit = answer.service(UNIT + name);
         if (unit.isEmpty()) {
             return Optional.of("has no unit " + UNIT + name);
         }
@@ -207,19 +203,17 @@ public final class ArakoonHealth {
     }
 
     private Optional<MemberState> state(String member, String name) {
-        return Optional.ofNullable(answers.get(target(member)))
-                .flatMap(Reading::asOptional)
-                .map(all -> all.get(name));
+        return NodeReadings.answerOf(target(member), answers).map(all -> all.get(name));
     }
 
     private Optional<String> troubleOfMember(String name, String member) {
         Optional<MemberState> state = state(member, name);
         return state.isEmpty()
-                ? Optional.of("could not be asked how it is: " + why(answers.get(target(member))))
-                : state.filter(s -> !s.inStep()).map(MemberState::trouble);
+                ? Optional.of("could not be asked how it is: " + failure(answers.get(target(member))))
+                : state.filter(reported -> !reported.inStep()).map(MemberState::trouble);
     }
 
-    private static String why(@Nullable Reading<?> reading) {
+    private static String failure(@Nullable Reading<?> reading) {
         return reading instanceof NotRead<?> failed ? failed.why() : "it was not asked";
     }
 

@@ -33,6 +33,10 @@ public record Broker(Target node, Reading<RabbitState> state, Optional<Duration>
         return is(BrokerStopped.class);
     }
 
+    boolean refusesToTell() {
+        return is(NotAllowed.class);
+    }
+
     boolean isUnread() {
         return state instanceof NotRead;
     }
@@ -51,20 +55,19 @@ public record Broker(Target node, Reading<RabbitState> state, Optional<Duration>
         if (state instanceof NotRead<RabbitState> failed) {
             return "not known: " + failed.why();
         }
-        RabbitState found = state.asOptional().orElseThrow();
-        if (found instanceof Down down) {
+        RabbitState answer = state.asOptional().orElseThrow();
+        if (answer instanceof Down down) {
             return "down: " + down.why();
         }
-        if (found instanceof BrokerStopped stopped) {
+        if (answer instanceof BrokerStopped stopped) {
             return "up without its broker: " + stopped.why();
         }
-        if (found instanceof NotAllowed notAllowed) {
+        if (answer instanceof NotAllowed notAllowed) {
             return "not known: " + notAllowed.why();
         }
-        Answering answering = (Answering) found;
-        return "runs, and sees %d of %d members running"
-                .formatted(
-                        answering.nodes().size() - answering.down().size(),
-                        answering.nodes().size());
+        Answering answering = (Answering) answer;
+        int members = answering.nodes().size();
+        int running = members - answering.down().size();
+        return "runs, and sees %d of %d members running".formatted(running, members);
     }
 }

@@ -25,22 +25,20 @@ public final class BrokerLook {
 
     /** An unparsable answer counts as not read. Skips RabbitMQ if the master does not answer the uptime probe. */
     public Broker look(Target node) {
-        Reading<Optional<Duration>> up = Reading.readable(() -> up(node));
+        Reading<Optional<Duration>> up = Reading.readable(() -> uptime(node));
         if (up instanceof Reading.NotRead<Optional<Duration>> silent) {
             return new Broker(node, new Reading.NotRead<>(silent.why(), silent.result()), Optional.empty());
         }
-        return new Broker(
-                node,
-                Reading.readable(() -> new RabbitMq(runner).status(node)),
-                up.asOptional().orElseThrow());
+        Reading<RabbitState> state = Reading.readable(() -> new RabbitMq(runner).status(node));
+        return new Broker(node, state, up.asOptional().orElseThrow());
     }
 
-    private Reading<Optional<Duration>> up(Target node) {
+    private Reading<Optional<Duration>> uptime(Target node) {
         String script = Sections.PRELUDE + "section up cat /proc/uptime\n" + Sections.END;
         CommandResult result = runner.run(node, Command.read("uptime", script, DEADLINE));
         return Reading.of(
                 result,
                 exited -> new Reading.Read<>(
-                        NodeLook.up(Sections.read(WHAT, exited).get(WHAT, "up"))));
+                        NodeLook.uptime(Sections.read(WHAT, exited).get(WHAT, "up"))));
     }
 }

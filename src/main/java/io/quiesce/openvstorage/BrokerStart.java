@@ -1,7 +1,6 @@
 package io.quiesce.openvstorage;
 
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.RabbitState.NotAllowed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,25 +112,25 @@ public final class BrokerStart {
         if (brokers.stream().allMatch(Broker::runs)) {
             return new Next.AllRun();
         }
-        List<Repair> due = isIncomplete()
+        List<Repair> due = mustWaitForAll()
                 ? List.of()
-                : brokers.stream().flatMap(broker -> due(broker).stream()).toList();
+                : brokers.stream().flatMap(broker -> dueRepair(broker).stream()).toList();
         if (!due.isEmpty()) {
             return new Next.Begin(due);
         }
         List<Target> coming =
-                brokers.stream().filter(this::mayCome).map(Broker::node).toList();
-        return coming.isEmpty() ? new Next.Ask(why()) : new Next.Wait(coming);
+                brokers.stream().filter(this::mayComeUp).map(Broker::node).toList();
+        return coming.isEmpty() ? new Next.Ask(obstacles()) : new Next.Wait(coming);
     }
 
     /** Whether the start must wait: no broker runs, so all must start together, and one is not ready yet. */
-    private boolean isIncomplete() {
+    private boolean mustWaitForAll() {
         return brokers.stream().noneMatch(Broker::runs)
-                && brokers.stream().filter(broker -> !broker.isWithoutBroker()).anyMatch(this::mayCome);
+                && brokers.stream().filter(broker -> !broker.isWithoutBroker()).anyMatch(this::mayComeUp);
     }
 
-    private Optional<Repair> due(Broker broker) {
-        if (tries(broker) >= TRIES || mayCome(broker)) {
+    private Optional<Repair> dueRepair(Broker broker) {
+        if (tries(broker) >= TRIES || mayComeUp(broker)) {
             return Optional.empty();
         }
         if (broker.isDown()) {
@@ -142,7 +141,7 @@ public final class BrokerStart {
                 : Optional.empty();
     }
 
-    private boolean mayCome(Broker broker) {
+    private boolean mayComeUp(Broker broker) {
         if (broker.isDown()) {
             return broker.isYoung(patience.bootsWithin()) || tries(broker) > 0 && isWithin(patience.settlesWithin());
         }
@@ -153,8 +152,8 @@ public final class BrokerStart {
     }
 
     private Duration waitsWithin() {
-        boolean company = brokers.stream().anyMatch(Broker::runs);
-        return company && patience.waitsWithin().compareTo(RabbitHealth.BROKER_BOOT) > 0
+        boolean anotherRuns = brokers.stream().anyMatch(Broker::runs);
+        return anotherRuns && patience.waitsWithin().compareTo(RabbitHealth.BROKER_BOOT) > 0
                 ? RabbitHealth.BROKER_BOOT
                 : patience.waitsWithin();
     }
@@ -169,16 +168,13 @@ public final class BrokerStart {
                 .count();
     }
 
-    private String why() {
+    private String obstacles() {
         List<String> sentences = new ArrayList<>();
         for (Broker broker : brokers) {
             String node = broker.node().node();
             if (broker.isUnread()) {
                 sentences.add(node + " does not say whether its broker runs.");
-            } else if (broker.state()
-                    .asOptional()
-                    .filter(NotAllowed.class::isInstance)
-                    .isPresent()) {
+            } else if (broker.refusesToTell()) {
                 sentences.add(node + " lets only others ask for its broker.");
             } else if (!broker.runs()) {
                 sentences.add("The broker of %s was started %d times and does not run.".formatted(node, tries(broker)));

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The answers of a cluster's nodes in one health check.
@@ -44,23 +45,22 @@ public record Checkup(
     /** The first sample of the queues as all masters saw it; empty when no master could list them. */
     public Optional<Queues.Sample> queues() {
         List<Queues.Sample> samples = new ArrayList<>();
-        targets()
-                .forEach(t ->
-                        part(t, NodeCheck::queues).flatMap(Reading::asOptional).ifPresent(samples::add));
+        Map<Target, Reading<Queues.Sample>> listings = every(NodeCheck::queues);
+        targets().forEach(target -> NodeReadings.answerOf(target, listings).ifPresent(samples::add));
         return samples.isEmpty() ? Optional.empty() : Optional.of(Queues.together(samples));
     }
 
     /** In the order of the inventory. */
     List<Target> targets() {
         return cluster.nodes().stream()
-                .map(n -> new Target(cluster.name(), n.name()))
+                .map(node -> new Target(cluster.name(), node.name()))
                 .toList();
     }
 
     /** The nodes that answered, in the order of the inventory. */
     Map<Target, NodeFacts> facts() {
         Map<Target, NodeFacts> facts = new LinkedHashMap<>();
-        targets().forEach(t -> facts(t).ifPresent(f -> facts.put(t, f)));
+        targets().forEach(target -> facts(target).ifPresent(answer -> facts.put(target, answer)));
         return facts;
     }
 
@@ -78,19 +78,18 @@ public record Checkup(
     /** Returns one part of the check by node. Nodes to which the part does not apply are left out. */
     <T> Map<Target, Reading<T>> every(Function<NodeCheck, Optional<Reading<T>>> part) {
         Map<Target, Reading<T>> readings = new TreeMap<>();
-        nodes.forEach((target, check) -> part.apply(check).ifPresent(r -> readings.put(target, r)));
+        nodes.forEach((target, check) -> part.apply(check).ifPresent(reading -> readings.put(target, reading)));
         return readings;
     }
 
-    private <T> Optional<Reading<T>> part(Target target, Function<NodeCheck, Optional<Reading<T>>> part) {
-        return Optional.ofNullable(nodes.get(target)).flatMap(part);
+    Optional<RabbitState> rabbitState(Target target) {
+        return NodeReadings.answerOf(target, every(NodeCheck::rabbit));
     }
 
-    /** The nodes that say they are masters, in the order of the inventory. */
-    List<Target> masters() {
-        return facts().entrySet().stream()
-                .filter(e -> e.getValue().role().equals(Optional.of(OpenVStorage.MASTER)))
-                .map(Map.Entry::getKey)
+    /** Selects among the nodes that answered, in the order of the inventory. */
+    List<Target> nodesWhere(Predicate<NodeFacts> condition) {
+        return targets().stream()
+                .filter(target -> facts(target).filter(condition).isPresent())
                 .toList();
     }
 
@@ -109,11 +108,11 @@ public record Checkup(
     /** Whether a host's name, with or without its domain, is that of this node. */
     boolean isCalled(Target target, String host) {
         Set<String> names = new TreeSet<>(Set.of(target.node()));
-        facts(target).map(NodeFacts::hostname).filter(h -> !h.isEmpty()).ifPresent(names::add);
-        return names.stream().anyMatch(n -> n.equalsIgnoreCase(host) || bare(n).equalsIgnoreCase(bare(host)));
+        facts(target).map(NodeFacts::hostname).filter(name -> !name.isEmpty()).ifPresent(names::add);
+        return names.stream().anyMatch(name -> withoutDomain(name).equalsIgnoreCase(withoutDomain(host)));
     }
 
-    private static String bare(String host) {
+    private static String withoutDomain(String host) {
         int dot = host.indexOf('.');
         return dot < 0 ? host : host.substring(0, dot);
     }

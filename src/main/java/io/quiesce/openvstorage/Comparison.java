@@ -10,7 +10,6 @@ import io.quiesce.openvstorage.VirtualMachines.Listed;
 import io.quiesce.plan.Naming;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,25 +109,25 @@ public final class Comparison {
         Set<Target> all = new TreeSet<>(nodes.keySet());
         before.services().keySet().forEach(node -> all.add(new Target(before.cluster(), node)));
         before.machines().forEach(machine -> all.add(new Target(before.cluster(), machine.node())));
-        all.forEach(comparison::node);
+        all.forEach(comparison::compareNode);
         return comparison.differences.stream().sorted().toList();
     }
 
-    private void node(Target target) {
+    private void compareNode(Target target) {
         String node = target.node();
         Reading<NodeFacts> reading = nodes.get(target);
         if (before.leftAlone().contains(node)) {
             if (reading != null && reading.asOptional().isPresent()) {
-                more(node, "node", "not up", "up");
+                addHarmless(node, "node", "not up", "up");
             }
         } else if (reading == null) {
             add(node, "node", "up", "not known: it was not looked at");
         } else if (reading instanceof NotRead<NodeFacts> silent) {
             addUnlessKnown(node, "node", wasUp(node) ? "up" : "not in the record", silence(silent));
         } else if (wasUp(node)) {
-            facts(target, reading.asOptional().orElseThrow());
+            compareFacts(target, reading.asOptional().orElseThrow());
         } else {
-            more(node, "node", "not in the record", "up");
+            addHarmless(node, "node", "not in the record", "up");
         }
     }
 
@@ -140,13 +139,13 @@ public final class Comparison {
         return (silent.result() instanceof NotStarted ? "not answering: " : "not known: ") + silent.why();
     }
 
-    private void facts(Target target, NodeFacts facts) {
-        role(target.node(), facts);
-        services(target.node(), facts);
-        machines(target, facts);
+    private void compareFacts(Target target, NodeFacts facts) {
+        compareRole(target.node(), facts);
+        compareServices(target.node(), facts);
+        compareMachines(target, facts);
     }
 
-    private void role(String node, NodeFacts facts) {
+    private void compareRole(String node, NodeFacts facts) {
         String was = before.roles().get(node);
         String is = facts.role().map(Role::word).orElse("not known: " + facts.roleSource());
         if (was != null && !was.equals(is)) {
@@ -154,78 +153,73 @@ public final class Comparison {
         }
     }
 
-    private void services(String node, NodeFacts facts) {
+    private void compareServices(String node, NodeFacts facts) {
         Set<String> ran = new TreeSet<>(before.services().getOrDefault(node, List.of()));
         for (String name : ran) {
-            if (facts.service(name).filter(Service::running).isEmpty()) {
-                addUnlessKnown(
-                        node,
-                        name,
-                        RUNNING,
-                        facts.service(name).map(Service::state).orElse("not installed"));
+            if (!facts.runs(name)) {
+                String state = facts.service(name).map(Service::state).orElse("not installed");
+                addUnlessKnown(node, name, RUNNING, state);
             }
         }
         for (Service service : facts.services()) {
             if (service.running() && !ran.contains(service.name())) {
-                more(node, service.name(), NOT_RUNNING, RUNNING);
+                addHarmless(node, service.name(), NOT_RUNNING, RUNNING);
             }
         }
     }
 
-    private void machines(Target target, NodeFacts facts) {
+    private void compareMachines(Target target, NodeFacts facts) {
         String node = target.node();
         List<String> ran = before.machines().stream()
                 .filter(machine -> machine.node().equals(node))
                 .map(RestartPlan.Machine::name)
                 .distinct()
                 .toList();
-        boolean mayRunSome =
-                facts.role().filter(role -> role.equals(OpenVStorage.BACKEND)).isEmpty();
+        boolean mayRunSome = !facts.hasRole(OpenVStorage.BACKEND);
         Reading<Listed> reading = machines.get(target);
         if (reading == null && (mayRunSome || !ran.isEmpty())) {
-            add(node, "virtual machines", running(ran), "not known: they were not looked for");
+            add(node, "virtual machines", runningText(ran), "not known: they were not looked for");
         } else if (reading instanceof NotRead<Listed> silent) {
-            add(node, "virtual machines", running(ran), "not known: " + silent.why());
+            add(node, "virtual machines", runningText(ran), "not known: " + silent.why());
         } else if (reading != null) {
-            machines(node, ran, reading.asOptional().orElseThrow());
+            compareMachines(node, ran, reading.asOptional().orElseThrow());
         }
     }
 
-    private static String running(List<String> ran) {
+    private static String runningText(List<String> ran) {
         return ran.isEmpty() ? "none running" : Naming.some(ran, NAMED) + " running";
     }
 
-    private void machines(String node, List<String> ran, Listed listed) {
+    private void compareMachines(String node, List<String> ran, Listed listed) {
         Map<String, VirtualMachine> now = new TreeMap<>();
         listed.machines().forEach(machine -> now.put(machine.name(), machine));
         for (String name : ran) {
             VirtualMachine machine = now.get(name);
             boolean runs = machine != null && machine.state().runs();
-            Optional<String> other = runs ? Optional.empty() : movedTo(name);
+            Optional<String> other = runs ? Optional.empty() : newHostOf(name);
             if (other.isPresent()) {
-                more(node, subject(name), RUNNING, "running on " + other.get());
+                addHarmless(node, subject(name), RUNNING, "running on " + other.get());
             } else if (machine == null) {
                 add(node, subject(name), RUNNING, listed.libvirt() ? "not there" : "not there, nor is libvirt");
             } else if (!runs) {
                 add(node, subject(name), RUNNING, machine.state().word());
             }
         }
-        Set<String> others = new HashSet<>(now.keySet());
-        others.removeAll(ran);
-        VirtualMachines.notStopped(listed.machines()).stream()
-                .filter(machine -> others.contains(machine.name()))
-                .forEach(machine -> more(
+        for (VirtualMachine machine : VirtualMachines.notStopped(listed.machines())) {
+            if (!ran.contains(machine.name())) {
+                addHarmless(
                         node,
                         subject(machine.name()),
                         NOT_RUNNING,
-                        machine.state().word()));
+                        machine.state().word());
+            }
+        }
     }
 
     /** The node on which a machine of this name runs now, and did not before. */
-    private Optional<String> movedTo(String name) {
-        return machines.entrySet().stream()
-                .filter(node -> node.getValue().asOptional().stream()
-                        .flatMap(listed -> listed.machines().stream())
+    private Optional<String> newHostOf(String name) {
+        return NodeReadings.answers(machines).entrySet().stream()
+                .filter(node -> node.getValue().machines().stream()
                         .anyMatch(machine ->
                                 machine.name().equals(name) && machine.state().runs()))
                 .map(node -> node.getKey().node())
@@ -243,7 +237,7 @@ public final class Comparison {
         }
     }
 
-    private void more(String node, String subject, String was, String is) {
+    private void addHarmless(String node, String subject, String was, String is) {
         differences.add(new Difference(node, subject, was, is, true));
     }
 

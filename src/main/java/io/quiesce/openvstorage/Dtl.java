@@ -37,11 +37,8 @@ public record Dtl(List<Volume> behind, List<Volume> silent, List<String> notList
         List<Volume> silent = new ArrayList<>();
         for (Volume volume : listing.volumes()) {
             boolean leaves = leaving.equals(listing.holders().get(volume.key()));
-            boolean counts = volume.state() != VolumeState.TEMPLATE && volume.state() != VolumeState.GONE;
-            if (!leaves && counts && !SAFE.contains(volume.dtl())) {
-                boolean isSpokenFor =
-                        volume.owner().isPresent() && volume.state().local();
-                (isSpokenFor ? behind : silent).add(volume);
+            if (!leaves && volume.takesWrites() && !SAFE.contains(volume.dtl())) {
+                (volume.reportedByOwner() ? behind : silent).add(volume);
             }
         }
         List<String> notListed = new ArrayList<>();

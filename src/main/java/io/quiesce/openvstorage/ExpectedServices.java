@@ -58,7 +58,7 @@ public final class ExpectedServices {
         served(facts, vpools).forEach(vpool -> expected.addAll(ofVPool(facts, vpool, vpools)));
         facts.services().stream()
                 .map(Service::name)
-                .filter(ExpectedServices::belongs)
+                .filter(ExpectedServices::mustRunIfInstalled)
                 .forEach(expected::add);
         expected.removeAll(OPTIONAL);
         expected.removeAll(framework.outside());
@@ -67,25 +67,23 @@ public final class ExpectedServices {
                 .toList();
     }
 
-    /** Whether the unit must run wherever it is installed. */
-    private static boolean belongs(String service) {
+    private static boolean mustRunIfInstalled(String service) {
         return Layer.of(service) != Layer.DEPENDANT || FRAMEWORK.contains(service);
     }
 
     private static Set<String> ofRole(NodeFacts facts, Role role, Set<String> backends, Framework framework) {
-        boolean store = facts.era() == Era.CONFIG_STORE;
         if (role.equals(OpenVStorage.BACKEND)) {
             return ofBackendNode(facts);
         }
         Set<String> expected = new TreeSet<>(ON_EVERY_FRAMEWORK_NODE);
-        boolean etcd = facts.service("ovs-etcd-config").isPresent();
-        if (store && !etcd) {
+        boolean hasStore = facts.era() == Era.CONFIG_STORE && !facts.hasEtcd();
+        if (hasStore) {
             expected.add("ovs-watcher-config");
         }
         if (role.equals(OpenVStorage.MASTER)) {
             expected.addAll(Daemons.NAMES);
             expected.addAll(ON_MASTERS);
-            expected.addAll(framework.isKnown() ? members(facts, framework) : usualMembers(store && !etcd, backends));
+            expected.addAll(framework.isKnown() ? members(facts, framework) : usualMembers(hasStore, backends));
             if (facts.era() == Era.CONFIG_FILES) {
                 expected.add("ovs-snmp");
                 // later releases may run these on storage nodes, so they are expected only where installed
@@ -105,9 +103,9 @@ public final class ExpectedServices {
     }
 
     /** Returns a master's usual Arakoon units. This is the fallback if no node could read the configuration. */
-    private static List<String> usualMembers(boolean store, Set<String> backends) {
+    private static List<String> usualMembers(boolean hasStore, Set<String> backends) {
         List<String> members = new ArrayList<>(List.of(ARAKOON + "ovsdb", ARAKOON + "voldrv"));
-        if (store) {
+        if (hasStore) {
             members.add(ARAKOON + Arakoon.STORE);
         }
         backends.forEach(backend -> members.addAll(List.of(ARAKOON + backend + "-abm", ARAKOON + backend + "-nsm_0")));
@@ -125,8 +123,8 @@ public final class ExpectedServices {
     private static List<String> ofVPool(NodeFacts facts, String vpool, Collection<String> vpools) {
         List<String> expected =
                 new ArrayList<>(List.of("ovs-watcher-volumedriver", "ovs-volumedriver_" + vpool, "ovs-dtl_" + vpool));
-        boolean proxy = facts.services().stream().anyMatch(s -> isProxyOf(s.name(), vpool, vpools));
-        if (!proxy) {
+        boolean hasProxy = facts.services().stream().anyMatch(unit -> isProxyOf(unit.name(), vpool, vpools));
+        if (!hasProxy) {
             expected.add("ovs-albaproxy_" + vpool + (facts.era() == Era.CONFIG_STORE ? "_0" : ""));
         }
         return expected;
@@ -136,12 +134,12 @@ public final class ExpectedServices {
     public static Set<String> served(NodeFacts facts, Collection<String> vpools) {
         Set<String> served = new TreeSet<>();
         for (String vpool : vpools) {
-            boolean unit = facts.services().stream()
-                    .anyMatch(s -> s.name().equals("ovs-volumedriver_" + vpool)
-                            || s.name().equals("ovs-dtl_" + vpool)
-                            || isProxyOf(s.name(), vpool, vpools));
+            boolean hasUnit = facts.services().stream()
+                    .anyMatch(unit -> unit.name().equals("ovs-volumedriver_" + vpool)
+                            || unit.name().equals("ovs-dtl_" + vpool)
+                            || isProxyOf(unit.name(), vpool, vpools));
             Mount mount = facts.vpools().getOrDefault(vpool, Mount.NOT_MOUNTED);
-            if (unit || mount != Mount.NOT_MOUNTED) {
+            if (hasUnit || mount != Mount.NOT_MOUNTED) {
                 served.add(vpool);
             }
         }

@@ -4,10 +4,8 @@ import io.quiesce.openvstorage.HealthLook.Quick;
 import io.quiesce.openvstorage.NodeFacts.Mount;
 import io.quiesce.openvstorage.NodeFacts.Service;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -27,12 +25,11 @@ public final class FirstStage {
      * @param known the keys of the problems that existed before the shutdown, such as a dead disk
      */
     public static Optional<String> backend(String node, Quick quick, Set<String> known) {
-        String missing = new TreeMap<>(quick.disks())
-                .entrySet().stream()
-                        .filter(disk -> disk.getValue() != Mount.MOUNTED)
-                        .map(Map.Entry::getKey)
-                        .filter(disk -> !known.contains(node + "/" + new Subject(Subject.Kind.DISK, disk)))
-                        .collect(Collectors.joining(", "));
+        String missing = quick.disks().keySet().stream()
+                .sorted()
+                .filter(disk -> quick.disks().get(disk) != Mount.MOUNTED)
+                .filter(disk -> !known.contains(node + "/" + new Subject(Subject.Kind.DISK, disk)))
+                .collect(Collectors.joining(", "));
         return missing.isEmpty() ? Optional.empty() : Optional.of("not mounted under /mnt/alba-asd: " + missing);
     }
 

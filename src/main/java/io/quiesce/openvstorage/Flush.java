@@ -1,7 +1,6 @@
 package io.quiesce.openvstorage;
 
 import io.quiesce.command.Reading;
-import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.VPool;
 import io.quiesce.openvstorage.Volumes.Access;
@@ -11,11 +10,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Decides about a flush: whom to ask for which vPool, who owns which volume, what is left. Pure functions. */
 public final class Flush {
@@ -24,17 +22,17 @@ public final class Flush {
 
     /** Returns the vPools to query on each node. Nodes that serve no vPool or have no machine id are left out. */
     public static Map<Target, List<Access>> asks(Map<Target, NodeFacts> nodes, List<VPool> vpools) {
-        Map<Target, List<Access>> asks = new TreeMap<>();
+        Map<Target, List<Access>> accesses = new TreeMap<>();
         nodes.forEach((target, facts) -> facts.machineId().ifPresent(id -> {
             List<Access> pools = vpools.stream()
-                    .filter(p -> facts.serves(p.name()))
-                    .map(p -> Access.of(p, id))
+                    .filter(vpool -> facts.serves(vpool.name()))
+                    .map(vpool -> Access.of(vpool, id))
                     .toList();
             if (!pools.isEmpty()) {
-                asks.put(target, pools);
+                accesses.put(target, pools);
             }
         }));
-        return asks;
+        return accesses;
     }
 
     /**
@@ -65,21 +63,15 @@ public final class Flush {
         /** Returns the volumes that are neither at rest nor excused by a person. */
         public List<Volume> left(Set<String> excused) {
             return volumes.stream()
-                    .filter(v -> !v.state().atRest() && !excused.contains(v.key()))
+                    .filter(volume -> !volume.state().atRest() && !excused.contains(volume.key()))
                     .toList();
         }
 
         /** Returns the volumes of {@link #left} that will not come to rest by waiting. */
         public List<Volume> stuck(Set<String> excused) {
-            return left(excused).stream().filter(v -> v.state().stuck()).toList();
-        }
-
-        /**
-         * Whether every volume is at rest or excused. False if a node did not answer or no node could list a vPool,
-         * because either may hold unreported volumes.
-         */
-        public boolean drained(Set<String> excused) {
-            return notRead.isEmpty() && silentPools.isEmpty() && left(excused).isEmpty();
+            return left(excused).stream()
+                    .filter(volume -> volume.state().stuck())
+                    .toList();
         }
 
         /**
@@ -91,66 +83,62 @@ public final class Flush {
                     || (volume.state() == VolumeState.UNOWNED && notRead.isEmpty() && faults.isEmpty());
         }
 
-        /** How many volumes are in each state. */
-        public Map<VolumeState, Long> counts() {
-            Map<VolumeState, Long> counts = new TreeMap<>();
-            volumes.forEach(v -> counts.merge(v.state(), 1L, Long::sum));
-            return counts;
+        Map<String, List<Volume>> volumesByVPool() {
+            return volumes.stream().collect(Collectors.groupingBy(Volume::vpool));
         }
 
         /** The total size of the snapshots that have not reached the backend yet. Unknown sizes count as zero. */
         public long waitingBytes() {
-            return volumes.stream().mapToLong(v -> v.waitingBytes().orElse(0)).sum();
+            return volumes.stream()
+                    .mapToLong(volume -> volume.waitingBytes().orElse(0))
+                    .sum();
         }
     }
 
     /** Merges the answers of the nodes. */
     public static Sample sample(Map<Target, Reading<Seen>> readings) {
+        Map<Target, Seen> reports = NodeReadings.answers(readings);
         Map<String, Volume> best = new TreeMap<>();
         Map<String, Target> holders = new TreeMap<>();
         Map<Target, List<PoolFault>> faults = new TreeMap<>();
-        Set<String> silent = new TreeSet<>();
-        Map<Target, String> notRead = new TreeMap<>();
-        new TreeMap<>(readings).forEach((target, reading) -> {
-            if (reading instanceof NotRead<Seen> failed) {
-                notRead.put(target, failed.why());
+        reports.forEach((target, report) -> {
+            if (!report.faults().isEmpty()) {
+                faults.put(target, report.faults());
             }
-            reading.asOptional().ifPresent(seen -> {
-                if (!seen.faults().isEmpty()) {
-                    faults.put(target, seen.faults());
+            for (Volume volume : report.volumes()) {
+                Volume bestSoFar = best.merge(volume.key(), volume, Flush::better);
+                if (volume.equals(bestSoFar) && volume.reportedByOwner()) {
+                    holders.put(volume.key(), target);
                 }
-                for (Volume volume : seen.volumes()) {
-                    if (volume.equals(best.merge(volume.key(), volume, Flush::better)) && knowledge(volume) == 2) {
-                        holders.put(volume.key(), target);
-                    }
-                }
-            });
+            }
         });
-        faults.values().forEach(list -> list.forEach(f -> silent.add(f.vpool())));
-        readings.values().forEach(r -> r.asOptional().ifPresent(seen -> silent.removeAll(seen.listed())));
         List<Volume> volumes = best.values().stream()
-                .map(v -> v.state() == VolumeState.NOT_LOCAL ? v.with(VolumeState.UNOWNED) : v)
+                .map(volume -> volume.state() == VolumeState.NOT_LOCAL ? volume.with(VolumeState.UNOWNED) : volume)
                 .toList();
-        return new Sample(volumes, holders, faults, silent, notRead);
+        return new Sample(volumes, holders, faults, listedByNobody(reports.values()), NodeReadings.failures(readings));
+    }
+
+    private static Set<String> listedByNobody(Collection<Seen> reports) {
+        Set<String> vpools = new TreeSet<>();
+        reports.forEach(report -> report.faults().forEach(fault -> vpools.add(fault.vpool())));
+        reports.forEach(report -> vpools.removeAll(report.listed()));
+        return vpools;
     }
 
     /** Like {@link #sample}, but leaves out volumes that none of these nodes owns. Their owners were not asked. */
     public static Sample ownOnly(Map<Target, Reading<Seen>> readings) {
         Sample all = sample(readings);
-        return new Sample(
-                all.volumes().stream().filter(v -> v.state().local()).toList(),
-                all.holders(),
-                all.faults(),
-                all.silentPools(),
-                all.notRead());
+        List<Volume> owned =
+                all.volumes().stream().filter(volume -> volume.state().local()).toList();
+        return new Sample(owned, all.holders(), all.faults(), all.silentPools(), all.notRead());
     }
 
     /** Picks the report with more {@link #knowledge}. On a tie, picks the one with more work left. */
-    private static Volume better(Volume a, Volume b) {
-        if (knowledge(a) != knowledge(b)) {
-            return knowledge(a) > knowledge(b) ? a : b;
+    private static Volume better(Volume one, Volume other) {
+        if (knowledge(one) != knowledge(other)) {
+            return knowledge(one) > knowledge(other) ? one : other;
         }
-        return b.state().compareTo(a.state()) > 0 ? b : a;
+        return other.state().compareTo(one.state()) > 0 ? other : one;
     }
 
     /** Ranks a report: 2 from the owner, 1 from a node that could not ask the owner, 0 from any other node. */
@@ -158,37 +146,18 @@ public final class Flush {
         if (volume.state() == VolumeState.NOT_LOCAL) {
             return 0;
         }
-        return volume.owner().isPresent() && volume.state().local() ? 2 : 1;
+        return volume.reportedByOwner() ? 2 : 1;
     }
 
-    /**
-     * Which node flushes which volume.
-     *
-     * @param byNode the volumes each node owns and can flush
-     * @param halted volumes that their owner reports as halted or faulty
-     * @param withoutOwner volumes whose owner did not answer
-     */
-    public record Assignment(Map<Target, List<Volume>> byNode, List<Volume> halted, List<Volume> withoutOwner) {
-        public Assignment {
-            byNode = Map.copyOf(byNode);
-            halted = List.copyOf(halted);
-            withoutOwner = List.copyOf(withoutOwner);
+    /** Returns the volumes that each node owns and can flush. Templates and deleted volumes need no flush. */
+    static Map<Target, List<Volume>> flushableByOwner(Sample listing) {
+        Map<Target, List<Volume>> byOwner = new TreeMap<>();
+        for (Volume volume : listing.volumes()) {
+            Target owner = listing.holders().get(volume.key());
+            if (owner != null && volume.state().outstanding()) {
+                byOwner.computeIfAbsent(owner, any -> new ArrayList<>()).add(volume);
+            }
         }
-    }
-
-    /** Assigns each volume of a listing to its owner. Templates and deleted volumes need no flush. */
-    public static Assignment assign(Sample listing) {
-        Map<Target, List<Volume>> byNode = new TreeMap<>();
-        for (Volume volume : only(listing.volumes(), VolumeState::outstanding)) {
-            Optional.ofNullable(listing.holders().get(volume.key()))
-                    .ifPresent(t ->
-                            byNode.computeIfAbsent(t, k -> new ArrayList<>()).add(volume));
-        }
-        List<Volume> stuck = only(listing.volumes(), VolumeState::stuck);
-        return new Assignment(byNode, only(stuck, VolumeState::local), only(stuck, s -> !s.local()));
-    }
-
-    private static List<Volume> only(Collection<Volume> volumes, Predicate<VolumeState> which) {
-        return volumes.stream().filter(v -> which.test(v.state())).toList();
+        return byOwner;
     }
 }

@@ -81,14 +81,14 @@ public final class ForcedBoot {
     }
 
     private static Outcome refused(Exited exited) {
-        String said = Stream.of(exited.err(), exited.out())
+        String error = Stream.of(exited.err(), exited.out())
                 .flatMap(output -> RabbitMq.plain(output).lines())
                 .filter(line -> !line.isBlank())
                 .findFirst()
                 .orElse("exit code " + exited.code());
         return new Outcome.Refused(
-                said.contains("could not recognise command")
+                error.contains("could not recognise command")
                         ? "this RabbitMQ does not know force_boot, which came with 3.4"
-                        : "rabbitmqctl force_boot: " + said);
+                        : "rabbitmqctl force_boot: " + error);
     }
 }

@@ -47,8 +47,8 @@ public record Framework(Map<String, List<Peer>> clusters, Set<String> outside) {
         for (NodeFacts node : nodes) {
             outside.addAll(node.framework().outside());
             node.framework().clusters().forEach((name, peers) -> {
-                List<Peer> known = clusters.computeIfAbsent(name, any -> new ArrayList<>());
-                peers.stream().filter(peer -> !known.contains(peer)).forEach(known::add);
+                List<Peer> merged = clusters.computeIfAbsent(name, any -> new ArrayList<>());
+                peers.stream().filter(peer -> !merged.contains(peer)).forEach(merged::add);
             });
         }
         return new Framework(clusters, outside);

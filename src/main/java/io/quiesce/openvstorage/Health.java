@@ -27,30 +27,30 @@ public record Health(List<Problem> problems) {
      * @param known the keys of the earlier problems, see {@link Survey#known}
      */
     public static Health of(Checkup checkup, Set<String> known) {
-        return judged(checkup, known).excusing(known);
-    }
 
-    private static Health judged(Checkup checkup, Set<String> known) {
         return new Health(Stream.of(
-                        NodeHealth.of(checkup),
-                        ServiceHealth.of(checkup),
-                        RabbitHealth.of(checkup),
-                        QueueHealth.of(checkup),
-                        ArakoonFaults.of(checkup),
-                        VPoolHealth.of(checkup, known))
-                .flatMap(List::stream)
-                .toList());
+                                NodeHealth.of(checkup),
+                                ServiceHealth.of(checkup),
+                                RabbitHealth.of(checkup),
+                                QueueHealth.of(checkup),
+                                ArakoonFaults.of(checkup),
+                                VPoolHealth.of(checkup, known))
+                        .flatMap(List::stream)
+                        .toList())
+                .excusing(known);
     }
 
     /** Excuses a problem if it is known, or all its services are. It still blocks the repair of dependent services. */
     Health excusing(Set<String> known) {
         return new Health(problems.stream()
-                .map(p -> known.contains(p.key()) || known.containsAll(p.keys()) ? p.excused() : p)
+                .map(problem -> known.contains(problem.key()) || known.containsAll(problem.keys())
+                        ? problem.excused()
+                        : problem)
                 .toList());
     }
 
     /** Whether nothing but notices is left. */
     public boolean healthy() {
-        return problems.stream().allMatch(p -> p.severity() == Severity.NOTICE);
+        return problems.stream().allMatch(problem -> problem.severity() == Severity.NOTICE);
     }
 }

@@ -8,6 +8,7 @@ import io.quiesce.command.CommandResult.TimedOut;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Label;
 import io.quiesce.command.Reading;
+import io.quiesce.command.Reading.Read;
 import io.quiesce.command.Sections;
 import io.quiesce.command.Sections.Section;
 import io.quiesce.command.Sends;
@@ -78,26 +79,26 @@ public final class HealthLook {
     public NodeCheck look(Target target, List<VPool> vpools) {
         Reading<Quick> quick = configured(target, vpools);
         Optional<NodeFacts> facts = quick.asOptional().map(Quick::facts);
-        boolean rabbit = facts.filter(NodeFacts::hasBroker).isPresent();
+        boolean hasBroker = facts.filter(NodeFacts::hasBroker).isPresent();
         List<Access> pools = facts.map(
-                        f -> Flush.asks(Map.of(target, f), vpools).getOrDefault(target, List.of()))
+                        node -> Flush.asks(Map.of(target, node), vpools).getOrDefault(target, List.of()))
                 .orElse(List.of());
         return new NodeCheck(
                 quick,
-                when(rabbit, () -> new Queues(runner).sample(target)),
-                when(rabbit, () -> new RabbitMq(runner).status(target)),
-                facts.filter(f -> !f.arakoonClusters().isEmpty())
-                        .map(f -> Reading.readable(() -> new Arakoon(runner).members(target, f))),
-                when(!pools.isEmpty(), () -> new Volumes(runner).list(target, pools)));
+                readIf(hasBroker, () -> new Queues(runner).sample(target)),
+                readIf(hasBroker, () -> new RabbitMq(runner).status(target)),
+                facts.filter(node -> !node.arakoonClusters().isEmpty())
+                        .map(node -> Reading.readable(() -> new Arakoon(runner).members(target, node))),
+                readIf(!pools.isEmpty(), () -> new Volumes(runner).list(target, pools)));
     }
 
-    private static <T> Optional<Reading<T>> when(boolean wanted, Supplier<Reading<T>> look) {
+    private static <T> Optional<Reading<T>> readIf(boolean wanted, Supplier<Reading<T>> look) {
         return wanted ? Optional.of(Reading.readable(look)) : Optional.empty();
     }
 
     /** Reads only the node's facts and, on a master, the configuration. An unparsable answer counts as not read. */
     public Reading<NodeFacts> facts(Target target) {
-        return Reading.readable(() -> new NodeLook(runner, clock).look(target, List.of()))
+        return Reading.readable(() -> new NodeLook(runner, clock).look(target))
                 .map(node -> new FrameworkLook(runner).look(target, node));
     }
 
@@ -116,14 +117,14 @@ public final class HealthLook {
         Instant before = clock.instant();
         CommandResult result = runner.run(target, Command.read("health-look", script(), DEADLINE));
         Instant after = clock.instant();
-        Reading<Quick> quick = Reading.of(result, exited -> new Reading.Read<>(quick(exited, before, after)));
-        boolean mounts = quick.asOptional()
-                .filter(q -> !q.facts().role().equals(Optional.of(OpenVStorage.BACKEND)))
-                .isPresent();
-        return mounts ? mounted(target, vpools, quick.asOptional().orElseThrow()) : quick;
+        Reading<Quick> quick = Reading.of(result, exited -> new Read<>(parse(exited, before, after)));
+        if (quick instanceof Read<Quick> read && !read.value().facts().hasRole(OpenVStorage.BACKEND)) {
+            return withMounts(target, vpools, read.value());
+        }
+        return quick;
     }
 
-    private Reading<Quick> mounted(Target target, List<VPool> vpools, Quick quick) {
+    private Reading<Quick> withMounts(Target target, List<VPool> vpools, Quick quick) {
         Map<String, Mount> mounts = new TreeMap<>();
         for (VPool vpool : vpools) {
             String script = Sections.PRELUDE + "section mount "
@@ -139,17 +140,16 @@ public final class HealthLook {
                 return new Reading.NotRead<>(Reading.why(result), result);
             }
         }
-        return new Reading.Read<>(new Quick(quick.facts().mounting(mounts), quick.daemons(), quick.disks()));
+        return new Read<>(new Quick(quick.facts().mounting(mounts), quick.daemons(), quick.disks()));
     }
 
     static String script() {
-        return NodeLook.probes(List.of()) + Daemons.script() + DISKS + Sections.END;
+        return NodeLook.SCRIPT + Daemons.script() + DISKS + Sections.END;
     }
 
-    private static Quick quick(Exited exited, Instant before, Instant after) {
+    private static Quick parse(Exited exited, Instant before, Instant after) {
         Sections sections = Sections.read(WHAT, exited);
-        return new Quick(
-                NodeLook.facts(exited, List.of(), before, after), Daemons.read(sections, exited), disks(sections));
+        return new Quick(NodeLook.facts(exited, before, after), Daemons.read(sections, exited), disks(sections));
     }
 
     /** A missing directory means that the node has no ALBA disks. Any other failure of {@code ls} throws. */

@@ -63,26 +63,24 @@ public final class Inquiry {
 
         /** Returns the node's entry in the report. Takes the role from the inventory if the node reported none. */
         public Host host(Node node) {
-            Optional<NodeFacts> known = facts.asOptional();
-            return new Host(
-                    node.name(),
-                    known.flatMap(NodeFacts::role).map(Role::word).orElseGet(() -> node.roles().stream()
-                            .sorted(Comparator.comparing(OpenVStorage.STACK.roles()::indexOf))
-                            .map(Role::word)
-                            .collect(Collectors.joining(", "))),
-                    known.map(NodeFacts::era).map(Answers::kept).orElse("not known"),
-                    known.map(NodeFacts::init).map(Answers::word).orElse("not known"),
-                    installed
-                            .asOptional()
-                            .orElseGet(() -> new Installed(
-                                    Optional.empty(), Optional.empty(), Map.of(), Optional.of(why(installed)))));
+            Optional<NodeFacts> answer = facts.asOptional();
+            String role = answer.flatMap(NodeFacts::role).map(Role::word).orElseGet(() -> inventoryRoles(node));
+            String release = configurationPlace(answer.map(NodeFacts::era).orElse(Era.UNKNOWN));
+            String init = answer.isPresent() ? answer.get().init().name().toLowerCase(Locale.ROOT) : "not known";
+            Installed software = installed instanceof NotRead<Installed> failed
+                    ? new Installed(Optional.empty(), Optional.empty(), Map.of(), Optional.of(failed.why()))
+                    : installed.asOptional().orElseThrow();
+            return new Host(node.name(), role, release, init, software);
         }
 
-        private static String word(Enum<?> value) {
-            return value.name().toLowerCase(Locale.ROOT);
+        private static String inventoryRoles(Node node) {
+            return node.roles().stream()
+                    .sorted(Comparator.comparing(OpenVStorage.STACK.roles()::indexOf))
+                    .map(Role::word)
+                    .collect(Collectors.joining(", "));
         }
 
-        private static String kept(Era era) {
+        private static String configurationPlace(Era era) {
             return switch (era) {
                 case CONFIG_FILES -> "files";
                 case CONFIG_STORE -> "store";
@@ -113,29 +111,30 @@ public final class Inquiry {
          * @param nodes the names of all nodes; a problem on none of them concerns the whole cluster
          */
         public static Wanted of(String node, Collection<Problem> problems, Set<String> nodes) {
-            List<Problem> real = problems.stream()
-                    .filter(p -> p.severity() != Severity.NOTICE)
+            List<Problem> serious = problems.stream()
+                    .filter(problem -> problem.severity() != Severity.NOTICE)
                     .toList();
-            List<Problem> here =
-                    real.stream().filter(p -> p.where().equals(node)).toList();
+            List<Problem> here = serious.stream()
+                    .filter(problem -> problem.where().equals(node))
+                    .toList();
             return new Wanted(
                     !here.isEmpty(),
                     services(here.stream()),
-                    services(real.stream().filter(p -> !nodes.contains(p.where()))));
+                    services(serious.stream().filter(problem -> !nodes.contains(problem.where()))));
         }
 
         private static Set<String> services(Stream<Problem> problems) {
-            return problems.flatMap(p -> p.services().stream()).collect(Collectors.toSet());
+            return problems.flatMap(problem -> problem.services().stream()).collect(Collectors.toSet());
         }
 
-        private Set<String> on(NodeFacts facts) {
-            return Stream.concat(services.stream(), anywhere.stream().filter(s -> has(facts, s)))
+        private Set<String> servicesOn(NodeFacts facts) {
+            return Stream.concat(services.stream(), anywhere.stream().filter(service -> has(facts, service)))
                     .collect(Collectors.toCollection(TreeSet::new));
         }
 
         private static boolean has(NodeFacts facts, String service) {
             return Daemons.NAMES.contains(service)
-                    ? facts.role().filter(r -> r.equals(OpenVStorage.MASTER)).isPresent()
+                    ? facts.isMaster()
                     : facts.service(service).isPresent();
         }
     }
@@ -147,27 +146,25 @@ public final class Inquiry {
      * @param kibPerLog how much of the end of each log is wanted, in KiB; see {@link #kibPerLog}
      */
     public Answers ask(Target target, Collection<String> vpools, Wanted wanted, int kibPerLog) {
-        Reading<NodeFacts> facts = Reading.readable(() -> new NodeLook(runner, clock).look(target, List.of()));
+        Reading<NodeFacts> facts = Reading.readable(() -> new NodeLook(runner, clock).look(target));
         if (facts instanceof NotRead<NodeFacts> failed) {
-            return new Answers(
-                    facts,
-                    new NotRead<>(failed.why(), failed.result()),
-                    Map.of(),
-                    wanted.concerned() ? Map.of(path(target.node(), ""), failed.why()) : Map.of());
+            Map<String, String> missing = wanted.concerned() ? Map.of(folder(target.node()), failed.why()) : Map.of();
+            return new Answers(facts, new NotRead<>(failed.why(), failed.result()), Map.of(), missing);
         }
-        NodeFacts known = facts.asOptional().orElseThrow();
+        NodeFacts answer = facts.asOptional().orElseThrow();
         Reading<Installed> installed = new Versions(runner).look(target);
-        Set<String> services = wanted.on(known);
+        Set<String> services = wanted.servicesOn(answer);
         if (!wanted.concerned() && services.isEmpty()) {
             return new Answers(facts, installed, Map.of(), Map.of());
         }
-        Reading<Collected> logs = new Logs(runner).collect(target, known, vpools, services, kibPerLog);
-        return logs.asOptional()
-                .map(all -> collected(target.node(), facts, installed, all))
-                .orElseGet(() -> new Answers(facts, installed, Map.of(), Map.of(path(target.node(), ""), why(logs))));
+        Reading<Collected> logs = new Logs(runner).collect(target, answer, vpools, services, kibPerLog);
+        if (logs instanceof NotRead<Collected> failed) {
+            return new Answers(facts, installed, Map.of(), Map.of(folder(target.node()), failed.why()));
+        }
+        return withLogs(target.node(), facts, installed, logs.asOptional().orElseThrow());
     }
 
-    private static Answers collected(
+    private static Answers withLogs(
             String node, Reading<NodeFacts> facts, Reading<Installed> installed, Collected all) {
         Map<String, String> logs = new TreeMap<>();
         Map<String, String> missing = new TreeMap<>();
@@ -195,10 +192,10 @@ public final class Inquiry {
                 .filter(step -> !step.isEmpty())
                 .map(step -> "/" + step)
                 .collect(Collectors.joining());
-        return "logs/" + node + steps;
+        return folder(node) + steps;
     }
 
-    private static String why(Reading<?> reading) {
-        return reading instanceof NotRead<?> failed ? failed.why() : "";
+    private static String folder(String node) {
+        return "logs/" + node;
     }
 }

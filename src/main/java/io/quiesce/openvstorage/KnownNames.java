@@ -13,8 +13,6 @@ import java.util.Set;
  */
 public record KnownNames(Map<String, String> hosts, Set<String> machines, List<Person> people) {
 
-    public static final KnownNames NONE = new KnownNames(Map.of(), Set.of(), List.of());
-
     public KnownNames {
         hosts = Map.copyOf(hosts);
         machines = Set.copyOf(machines);

@@ -97,15 +97,15 @@ public final class Logs {
             sources.addAll(of(facts, "ovs-volumedriver_" + vpool));
             sources.addAll(of(facts, "ovs-dtl_" + vpool));
         }
-        facts.service("ovs-volumerouter-consumer").ifPresent(s -> sources.addAll(of(facts, s.name())));
-        services.forEach(s -> sources.addAll(of(facts, s)));
+        facts.service("ovs-volumerouter-consumer").ifPresent(unit -> sources.addAll(of(facts, unit.name())));
+        services.forEach(service -> sources.addAll(of(facts, service)));
         List<Source> all = List.copyOf(sources);
         if (all.isEmpty()) {
             return new Read<>(new Collected(Map.of(), Map.of()));
         }
         int bytes = Math.min(kibPerLog * 1024, NODE_BYTES / all.size());
         StringBuilder script = new StringBuilder(Sections.PRELUDE).append(JOURNAL);
-        all.forEach(s -> script.append(end(s, bytes)));
+        all.forEach(source -> script.append(lastBytes(source, bytes)));
         Command command = Command.read("logs", script + Sections.END, deadline(all.size()));
         return Reading.readable(
                 () -> Reading.of(runner.run(target, command), exited -> new Read<>(collected(exited, all, bytes))));
@@ -129,7 +129,7 @@ public final class Logs {
             counts.put(service, own.size());
         }
         StringBuilder script = new StringBuilder(Sections.PRELUDE);
-        sources.forEach(s -> script.append(lastLines(s, lines)));
+        sources.forEach(source -> script.append(lastLines(source, lines)));
         Command command = Command.read("last-lines", script + Sections.END, deadline(sources.size()));
         return Reading.readable(
                 () -> Reading.of(runner.run(target, command), exited -> new Read<>(byService(exited, counts))));
@@ -141,14 +141,14 @@ public final class Logs {
      */
     static List<Source> of(NodeFacts facts, String service) {
         List<Source> sources = new ArrayList<>();
-        boolean files = facts.era() == Era.CONFIG_FILES;
-        if (files && service.startsWith("ovs-volumedriver_")) {
-            sources.add(Source.file("/var/log/ovs/volumedriver/" + rest(service) + ".log"));
+        boolean isEarlyRelease = facts.era() == Era.CONFIG_FILES;
+        if (isEarlyRelease && service.startsWith("ovs-volumedriver_")) {
+            sources.add(Source.file("/var/log/ovs/volumedriver/" + vpoolOf(service) + ".log"));
         }
-        if (files && service.startsWith("ovs-dtl_")) {
-            sources.add(Source.file("/var/log/ovs/volumedriver/dtl_" + rest(service) + ".log"));
+        if (isEarlyRelease && service.startsWith("ovs-dtl_")) {
+            sources.add(Source.file("/var/log/ovs/volumedriver/dtl_" + vpoolOf(service) + ".log"));
         }
-        if (files && service.equals("ovs-workers")) {
+        if (isEarlyRelease && service.equals("ovs-workers")) {
             sources.add(Source.file("/var/log/ovs/celery.log"));
             sources.add(Source.file("/var/log/ovs/lib.log"));
         }
@@ -167,7 +167,7 @@ public final class Logs {
         return sources;
     }
 
-    private static String rest(String service) {
+    private static String vpoolOf(String service) {
         return service.substring(service.indexOf('_') + 1);
     }
 
@@ -175,7 +175,7 @@ public final class Logs {
         return Duration.ofSeconds(15L + (long) logs * SECONDS);
     }
 
-    private static String end(Source source, int bytes) {
+    private static String lastBytes(Source source, int bytes) {
         String most = Integer.toString(bytes);
         return source.journal()
                 ? "section log " + CommandLine.of("journal", source.place(), Integer.toString(JOURNAL_LINES), most)
@@ -201,16 +201,16 @@ public final class Logs {
         for (int i = 0; i < sources.size(); i++) {
             Section answer = answers.get(i);
             if (answer.ok()) {
-                texts.put(sources.get(i).name(), whole(answer.text(), bytes));
+                texts.put(sources.get(i).name(), wholeLines(answer.text(), bytes));
             } else {
-                missing.put(sources.get(i).name(), why(answer));
+                missing.put(sources.get(i).name(), failure(answer));
             }
         }
         return new Collected(texts, missing);
     }
 
     /** Drops the first line of a truncated log, because that line is incomplete. */
-    private static String whole(String text, int bytes) {
+    private static String wholeLines(String text, int bytes) {
         boolean cut = text.getBytes(StandardCharsets.UTF_8).length >= bytes - 1;
         return cut ? text.substring(text.indexOf('\n') + 1) : text;
     }
@@ -225,7 +225,7 @@ public final class Logs {
             at += service.getValue();
             List<String> texts =
                     own.stream().filter(Section::ok).map(Section::text).toList();
-            lines.put(service.getKey(), texts.isEmpty() ? why(own.get(0)) : String.join("\n", texts));
+            lines.put(service.getKey(), texts.isEmpty() ? failure(own.get(0)) : String.join("\n", texts));
         }
         return lines;
     }
@@ -238,7 +238,7 @@ public final class Logs {
         return answers;
     }
 
-    private static String why(Section answer) {
+    private static String failure(Section answer) {
         return answer.killed() ? "no answer in " + SECONDS + " s" : "exit code " + answer.code() + ": " + answer.text();
     }
 }

@@ -29,7 +29,7 @@ final class Markdown {
     /** Adds a table and escapes its cells. Writes "None." if there are no rows, and counts rows beyond the limit. */
     Markdown table(List<String> head, List<List<String>> rows) {
         if (rows.isEmpty()) {
-            return none();
+            return sayNone();
         }
         StringBuilder table = new StringBuilder("| " + String.join(" | ", head) + " |\n");
         table.append("|").append(" --- |".repeat(head.size()));
@@ -38,29 +38,29 @@ final class Markdown {
                 .forEach(row -> table.append(
                         row.stream().map(Markdown::cell).collect(Collectors.joining(" | ", "\n| ", " |"))));
         block(table.toString());
-        return leftOut(rows.size() - MOST_ROWS);
+        return countOmitted(rows.size() - MOST_ROWS);
     }
 
     /** Adds a list without escaping its lines. The row limit of tables applies. */
     Markdown list(List<String> lines) {
         if (lines.isEmpty()) {
-            return none();
+            return sayNone();
         }
         block(lines.stream().limit(MOST_ROWS).map(line -> "- " + line).collect(Collectors.joining("\n")));
-        return leftOut(lines.size() - MOST_ROWS);
+        return countOmitted(lines.size() - MOST_ROWS);
     }
 
     /** Adds a command or its output as a code block. The fence is longer than any run of backticks inside. */
     Markdown verbatim(String content) {
-        String fence = "`".repeat(Math.max(3, longestRow(content) + 1));
+        String fence = "`".repeat(Math.max(3, longestRunOfBackticks(content) + 1));
         return block(fence + "text\n" + printable(content).stripTrailing() + "\n" + fence);
     }
 
-    Markdown none() {
+    Markdown sayNone() {
         return block("None.");
     }
 
-    private Markdown leftOut(int rows) {
+    private Markdown countOmitted(int rows) {
         return rows > 0 ? block("… and " + rows + " more.") : this;
     }
 
@@ -90,30 +90,30 @@ final class Markdown {
     }
 
     private static String cell(String content) {
-        String shown = line(content);
-        if (shown.isEmpty()) {
+        String line = oneLine(content);
+        if (line.isEmpty()) {
             return " ";
         }
-        return code(shown.length() <= LONGEST_CELL ? shown : shown.substring(0, LONGEST_CELL - 1) + "…")
+        return code(line.length() <= LONGEST_CELL ? line : line.substring(0, LONGEST_CELL - 1) + "…")
                 .replace("|", "\\|");
     }
 
     /** Wraps the text in a code span, in which GitHub ignores mentions, links and markup. */
     static String code(String content) {
-        String ticks = "`".repeat(longestRow(content) + 1);
+        String ticks = "`".repeat(longestRunOfBackticks(content) + 1);
         String pad = content.startsWith("`") || content.endsWith("`") ? " " : "";
-        return ticks + pad + line(content) + pad + ticks;
+        return ticks + pad + oneLine(content) + pad + ticks;
     }
 
     /** Escapes prose so that GitHub sees no markup, mention or issue number in it. */
     static String plain(String content) {
-        return line(content)
+        return oneLine(content)
                 .replaceAll("([\\\\`*_{}\\[\\]<>|~])", "\\\\$1")
                 .replace("@", "@\u200B")
                 .replaceAll("#(?=\\d)", "#\u200B");
     }
 
-    private static int longestRow(String content) {
+    private static int longestRunOfBackticks(String content) {
         int longest = 0;
         int row = 0;
         for (int i = 0; i < content.length(); i++) {
@@ -123,7 +123,7 @@ final class Markdown {
         return longest;
     }
 
-    private static String line(String content) {
+    private static String oneLine(String content) {
         return printable(content).strip().replaceAll("\\s*\\R\\s*", " ");
     }
 

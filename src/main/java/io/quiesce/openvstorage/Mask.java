@@ -32,17 +32,17 @@ public final class Mask {
     static final String UUID = "[0-9a-f]{8}-(?:[0-9a-f]{4}-){3}[0-9a-f]{12}(?![0-9a-f])";
 
     private static final String OCTET = "(?:25[0-5]|2[0-4]\\d|1?\\d?\\d)";
-    private static final Pattern KEPT =
+    private static final Pattern NEVER_MASKED =
             Pattern.compile("127\\..*|0\\.0\\.0\\.0|255\\..*|::|::1", Pattern.CASE_INSENSITIVE);
 
     /** Kinds of values that are recognised by a pattern, not by a list of names. */
-    private enum Form {
+    private enum MaskedForm {
         /** The id of a volume, a virtual machine or a task. */
         UUID("(?<![0-9a-f])" + Mask.UUID, "00000000-0000-4000-8000-%012x"::formatted),
         /** The name of a virtual machine's disk file or settings file. */
         DISK("(?<![^\\s/\"'])[^\\s/\"']{1,100}?(?=\\.(?:raw|vmdk|vmx|qcow2)(?![A-Za-z0-9]))", "disk-%d"::formatted),
         MAC("(?<![\\w:])(?:[0-9a-f]{2}[:-]){5}[0-9a-f]{2}(?![\\w:])", n -> "00:00:5E:00:53:%02X".formatted(n & 0xFF)),
-        IPV4("(?<![\\d.])(?:" + OCTET + "\\.){3}" + OCTET + "(?!\\d|\\.\\d)", Mask::forDocuments),
+        IPV4("(?<![\\d.])(?:" + OCTET + "\\.){3}" + OCTET + "(?!\\d|\\.\\d)", Mask::exampleAddress),
         IPV6(
                 "(?<![\\w:])(?=[0-9a-f:]*::|(?:[0-9a-f]{1,4}:){7})[0-9a-f]{0,4}"
                         + "(?::[0-9a-f]{0,4}){2,7}(?:%\\w+)?(?![\\w:])",
@@ -53,7 +53,7 @@ public final class Mask {
         private final String regex;
         private final IntFunction<String> mask;
 
-        Form(String regex, IntFunction<String> mask) {
+        MaskedForm(String regex, IntFunction<String> mask) {
             this.regex = regex;
             this.mask = mask;
         }
@@ -64,19 +64,14 @@ public final class Mask {
     }
 
     private final MaskedNames names;
-    private final Map<Form, Map<String, String>> met = new EnumMap<>(Form.class);
+    private final Map<MaskedForm, Map<String, String>> placeholders = new EnumMap<>(MaskedForm.class);
     private final Pattern pattern;
-
-    /** Creates a mask that knows only the names in the inventory and in the nodes' answers. */
-    public Mask(Cluster cluster, Map<Target, NodeFacts> facts) {
-        this(cluster, facts, KnownNames.NONE);
-    }
 
     /** A mask for a cluster; nodes are numbered in the order of the inventory. */
     public Mask(Cluster cluster, Map<Target, NodeFacts> facts, KnownNames known) {
         this.names = new MaskedNames(cluster, facts, known, this::address);
-        Stream<String> forms =
-                Arrays.stream(Form.values()).map(form -> form.group(form == Form.SILENT ? names.beforeAnId() : ""));
+        Stream<String> forms = Arrays.stream(MaskedForm.values())
+                .map(form -> form.group(form == MaskedForm.SILENT ? names.beforeAnId() : ""));
         this.pattern = Pattern.compile(
                 Stream.concat(names.patterns().stream(), forms).collect(Collectors.joining("|")),
                 Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
@@ -86,7 +81,7 @@ public final class Mask {
     public String apply(String text) {
         return names.whole(text).orElseGet(() -> {
             Matcher matcher = pattern.matcher(text);
-            return matcher.replaceAll(found -> Matcher.quoteReplacement(replacement(matcher)));
+            return matcher.replaceAll(match -> Matcher.quoteReplacement(replacement(matcher)));
         });
     }
 
@@ -95,31 +90,31 @@ public final class Mask {
         return names.person(login);
     }
 
-    private String replacement(Matcher found) {
-        for (Form form : Form.values()) {
-            String text = found.group(form.name());
+    private String replacement(Matcher match) {
+        for (MaskedForm form : MaskedForm.values()) {
+            String text = match.group(form.name());
             if (text != null) {
                 return masked(form, text);
             }
         }
-        return names.of(found.group());
+        return names.of(match.group());
     }
 
-    private String address(String listed) {
-        return masked(listed.indexOf(':') < 0 ? Form.IPV4 : Form.IPV6, listed);
+    private String address(String ip) {
+        return masked(ip.indexOf(':') < 0 ? MaskedForm.IPV4 : MaskedForm.IPV6, ip);
     }
 
-    private String masked(Form form, String text) {
-        if (KEPT.matcher(text).matches()) {
+    private String masked(MaskedForm form, String text) {
+        if (NEVER_MASKED.matcher(text).matches()) {
             return text;
         }
-        Map<String, String> ofForm = met.computeIfAbsent(form, first -> new HashMap<>());
+        Map<String, String> ofForm = placeholders.computeIfAbsent(form, first -> new HashMap<>());
         int next = ofForm.size() + 1;
         return ofForm.computeIfAbsent(text.toLowerCase(Locale.ROOT), first -> form.mask.apply(next));
     }
 
     /** Returns an address from the three networks that RFC 5737 reserves for documentation. */
-    private static String forDocuments(int number) {
+    private static String exampleAddress(int number) {
         List<String> networks = List.of("192.0.2.", "198.51.100.", "203.0.113.");
         int network = (number - 1) / 254;
         return network < networks.size() ? networks.get(network) + ((number - 1) % 254 + 1) : "address-" + number;

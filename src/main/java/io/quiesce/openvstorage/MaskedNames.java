@@ -21,6 +21,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Maps every known name of a cluster and its people to its placeholder in masked texts.
@@ -36,12 +37,12 @@ final class MaskedNames {
     private static final String BEGINNING = "(?<![\\p{L}\\p{N}])";
     private static final String END = "(?![\\p{L}\\p{N}])";
 
-    private final UnaryOperator<String> address;
+    private final UnaryOperator<String> maskAddress;
     private final List<String> vpools;
     private final Set<String> hosts = new LinkedHashSet<>();
 
     /** Placeholders by lower-case name, for everything except people. */
-    private final Map<String, String> words = new HashMap<>();
+    private final Map<String, String> placeholders = new HashMap<>();
     /** Placeholders for texts that consist of one name only. */
     private final Map<String, String> whole = new HashMap<>();
     /** Maps each login, e-mail address and name of a person to the login. */
@@ -52,126 +53,129 @@ final class MaskedNames {
     /** Ids that are replaced even inside longer words. */
     private final Set<String> ids = new TreeSet<>();
     /** Names that are replaced as whole words, ignoring case. */
-    private final Set<String> telling = new HashSet<>();
+    private final Set<String> distinctive = new HashSet<>();
     /** First and last names. They are replaced as whole words, and only if the case matches. */
     private final Set<String> partsOfPeople = new LinkedHashSet<>();
 
-    /** @param address returns the placeholder for an IP address */
-    MaskedNames(Cluster cluster, Map<Target, NodeFacts> facts, KnownNames known, UnaryOperator<String> address) {
-        this.address = address;
+    /** @param maskAddress returns the placeholder for an IP address */
+    MaskedNames(Cluster cluster, Map<Target, NodeFacts> facts, KnownNames known, UnaryOperator<String> maskAddress) {
+        this.maskAddress = maskAddress;
         this.vpools = cluster.vpools().stream().map(VPool::name).toList();
         int number = 0;
         for (Node node : cluster.nodes()) {
             number++;
-            String mask = "node-" + number;
-            whole.put(lower(node.name()), mask);
-            host(node.name(), mask);
-            always(cluster.name() + "/" + node.name(), CLUSTER + "/" + mask);
-            if (node.address().matches(".*[A-Za-z].*") && node.address().indexOf(':') < 0) {
-                host(node.address(), mask);
-            } else {
-                listed(node.address());
-            }
-            NodeFacts answer = facts.get(new Target(cluster.name(), node.name()));
-            if (answer != null) {
-                host(answer.hostname(), mask);
-                id(answer.machineId(), "machine-" + number);
-                id(answer.osId(), "system-" + number);
-            }
-            host(known.hosts().getOrDefault(node.name(), ""), mask);
+            addNode(cluster, node, number, facts.get(new Target(cluster.name(), node.name())));
+            addHost(known.hosts().getOrDefault(node.name(), ""), "node-" + number);
         }
         whole.put(lower(cluster.name()), CLUSTER);
-        ifItTells(cluster.name(), CLUSTER);
+        addIfDistinctive(cluster.name(), CLUSTER);
         for (int i = 0; i < vpools.size(); i++) {
             whole.putIfAbsent(lower(vpools.get(i)), "vpool-" + (i + 1));
-            ifItTells(vpools.get(i), "vpool-" + (i + 1));
+            addIfDistinctive(vpools.get(i), "vpool-" + (i + 1));
         }
         int machine = 0;
         for (String name : new TreeSet<>(known.machines())) {
             machine++;
-            ifItTells(name, "vm-" + machine);
+            addIfDistinctive(name, "vm-" + machine);
         }
-        known.people().forEach(this::person);
+        known.people().forEach(this::addPerson);
     }
 
-    private void always(String name, String mask) {
-        words.putIfAbsent(lower(name), mask);
-        telling.add(lower(name));
+    private void addNode(Cluster cluster, Node node, int number, @Nullable NodeFacts answer) {
+        String mask = "node-" + number;
+        whole.put(lower(node.name()), mask);
+        addHost(node.name(), mask);
+        addAlways(cluster.name() + "/" + node.name(), CLUSTER + "/" + mask);
+        if (node.address().matches(".*[A-Za-z].*") && node.address().indexOf(':') < 0) {
+            addHost(node.address(), mask);
+        } else {
+            addAddress(node.address());
+        }
+        if (answer != null) {
+            addHost(answer.hostname(), mask);
+            addId(answer.machineId(), "machine-" + number);
+            addId(answer.osId(), "system-" + number);
+        }
     }
 
-    private void ifItTells(String name, String mask) {
-        words.putIfAbsent(lower(name), mask);
+    private void addAlways(String name, String mask) {
+        placeholders.putIfAbsent(lower(name), mask);
+        distinctive.add(lower(name));
+    }
+
+    private void addIfDistinctive(String name, String mask) {
+        placeholders.putIfAbsent(lower(name), mask);
         if (OrdinaryWords.tells(name)) {
-            telling.add(lower(name));
+            distinctive.add(lower(name));
         }
     }
 
     /** Registers a host name. Its short name and its domain are registered too, because each may appear alone. */
-    private void host(String name, String mask) {
+    private void addHost(String name, String mask) {
         if (name.isEmpty()) {
             return;
         }
         int dot = name.indexOf('.');
-        hostWord(name, mask);
+        addHostName(name, mask);
         if (dot > 0) {
-            hostWord(name.substring(0, dot), mask);
+            addHostName(name.substring(0, dot), mask);
             // a one-word domain such as "local" is also an ordinary word, so it is not masked
             if (name.indexOf('.', dot + 1) > 0) {
-                always(name.substring(dot + 1), "example.invalid");
+                addAlways(name.substring(dot + 1), "example.invalid");
             }
         }
     }
 
     /** Masks even very short host names, because reports are about nodes. */
-    private void hostWord(String name, String mask) {
-        words.putIfAbsent(lower(name), mask);
+    private void addHostName(String name, String mask) {
+        placeholders.putIfAbsent(lower(name), mask);
         hosts.add(lower(name));
         if (!OrdinaryWords.has(name)) {
-            telling.add(lower(name));
+            distinctive.add(lower(name));
         }
     }
 
     /** Registers an address with "_" and "-" for its dots, as host names and announcements spell it. */
-    private void listed(String listed) {
-        String masked = address.apply(listed);
+    private void addAddress(String ip) {
+        String masked = maskAddress.apply(ip);
         for (String separator : List.of("_", "-")) {
-            always(listed.replace(".", separator), masked.replace(".", separator));
+            addAlways(ip.replace(".", separator), masked.replace(".", separator));
         }
     }
 
     /** Registers an id. A long id is also replaced inside other words, such as the id of a storagedriver. */
-    private void id(Optional<String> id, String mask) {
+    private void addId(Optional<String> id, String mask) {
         id.ifPresent(text -> {
-            always(text, mask);
+            addAlways(text, mask);
             if (text.length() >= SHORTEST_ID) {
                 ids.add(lower(text));
             }
         });
     }
 
-    private void person(Person person) {
+    private void addPerson(Person person) {
         String fullName = (person.firstName() + " " + person.lastName()).strip();
-        called(person.login(), person, OrdinaryWords.tells(person.login()));
-        called(person.email(), person, true);
-        called(fullName, person, fullName.contains(" "));
+        addAlias(person.login(), person, OrdinaryWords.tells(person.login()));
+        addAlias(person.email(), person, true);
+        addAlias(fullName, person, fullName.contains(" "));
         for (String part : fullName.split("\\s+")) {
             if (part.length() >= SHORTEST_NAME_OF_A_PERSON
                     && Character.isUpperCase(part.codePointAt(0))
                     && !OrdinaryWords.has(part)) {
-                called(part, person, false);
+                addAlias(part, person, false);
                 partsOfPeople.add(part);
             }
         }
     }
 
-    private void called(String name, Person person, boolean tells) {
+    private void addAlias(String name, Person person, boolean isDistinctive) {
         if (name.isBlank()) {
             return;
         }
         // a name that two people share gets a placeholder of its own
         logins.merge(lower(name), person.login(), (one, other) -> one.equals(other) ? one : lower(name));
-        if (tells) {
-            telling.add(lower(name));
+        if (isDistinctive) {
+            distinctive.add(lower(name));
         }
     }
 
@@ -181,8 +185,8 @@ final class MaskedNames {
         if (!ids.isEmpty()) {
             patterns.add(oneOf(ids));
         }
-        telling.removeAll(ids);
-        patterns.add(BEGINNING + oneOf(telling) + END);
+        distinctive.removeAll(ids);
+        patterns.add(BEGINNING + oneOf(distinctive) + END);
         if (!partsOfPeople.isEmpty()) {
             patterns.add("(?-iu:" + BEGINNING + oneOf(partsOfPeople) + END + ")");
         }
@@ -205,7 +209,7 @@ final class MaskedNames {
 
     /** Builds an alternation that tests common prefixes once. Logs are long, and there may be a thousand names. */
     static String oneOf(Collection<String> names) {
-        String beginning = names.stream().reduce(MaskedNames::common).orElse("");
+        String beginning = names.stream().reduce(MaskedNames::commonPrefix).orElse("");
         boolean isWhole = false;
         Map<Integer, List<String>> ends = new TreeMap<>();
         for (String name : names) {
@@ -223,7 +227,7 @@ final class MaskedNames {
         return (beginning.isEmpty() ? "" : Pattern.quote(beginning)) + rest + (isWhole && !ends.isEmpty() ? "?" : "");
     }
 
-    private static String common(String one, String other) {
+    private static String commonPrefix(String one, String other) {
         int length = 0;
         while (length < Math.min(one.length(), other.length())
                 && one.codePointAt(length) == other.codePointAt(length)) {
@@ -237,9 +241,9 @@ final class MaskedNames {
     }
 
     /** Returns the placeholder for a name that one of the {@link #patterns} matched. */
-    String of(String found) {
-        String word = words.get(lower(found));
-        return word == null ? person(logins.getOrDefault(lower(found), found)) : word;
+    String of(String match) {
+        String placeholder = placeholders.get(lower(match));
+        return placeholder == null ? person(logins.getOrDefault(lower(match), match)) : placeholder;
     }
 
     String person(String login) {

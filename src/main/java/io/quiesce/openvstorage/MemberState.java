@@ -43,7 +43,7 @@ public record MemberState(Standing standing, boolean proved, String said) {
     static MemberState of(Section answer) {
         String text = answer.text().strip();
         if (!answer.ok()) {
-            return new MemberState(Standing.UNKNOWN, true, why(answer, text));
+            return new MemberState(Standing.UNKNOWN, true, failure(answer, text));
         }
         // use the last line, because a library may have printed warnings first
         String word = text.substring(text.lastIndexOf('\n') + 1);
@@ -57,7 +57,7 @@ public record MemberState(Standing standing, boolean proved, String said) {
     }
 
     /** Explains a failure. The client first looks up the configuration store's master, and exits if there is none. */
-    private static String why(Section answer, String text) {
+    private static String failure(Section answer, String text) {
         if (answer.killed()) {
             return "no answer in time";
         }

@@ -39,11 +39,7 @@ public record NodeFacts(
         Optional<Duration> up,
         Framework framework) {
 
-    private static final String VOLUMEDRIVER = "ovs-volumedriver_";
-
-    /** The states in which a unit's process exists. In the last two, upstart has not finished the start yet. */
-    private static final Set<String> RUNNING =
-            Set.of("active", "reloading", "start/running", "start/post-start", "start/spawned");
+    static final String VOLUMEDRIVER = "ovs-volumedriver_";
 
     public NodeFacts {
         services = List.copyOf(services);
@@ -85,6 +81,10 @@ public record NodeFacts(
      */
     public record Service(String name, String state, long pid) {
 
+        /** The states in which a unit's process exists. In the last two, upstart has not finished the start yet. */
+        private static final Set<String> RUNNING =
+                Set.of("active", "reloading", "start/running", "start/post-start", "start/spawned");
+
         public boolean running() {
             return RUNNING.contains(state);
         }
@@ -95,7 +95,7 @@ public record NodeFacts(
          */
         public boolean waiting() {
             return state.equals("activating")
-                    || state.equals("auto-restart") && !name.startsWith(VOLUMEDRIVER)
+                    || state.equals("auto-restart") && !name.startsWith(NodeFacts.VOLUMEDRIVER)
                     || state.startsWith("start/") && !running();
         }
     }
@@ -106,11 +106,11 @@ public record NodeFacts(
     }
 
     /** Returns a copy with this configuration. */
-    NodeFacts configured(Framework read) {
-        return with(vpools, read);
+    NodeFacts configured(Framework configuration) {
+        return with(vpools, configuration);
     }
 
-    private NodeFacts with(Map<String, Mount> mounts, Framework read) {
+    private NodeFacts with(Map<String, Mount> mounts, Framework configuration) {
         return new NodeFacts(
                 machineId,
                 osId,
@@ -124,11 +124,24 @@ public record NodeFacts(
                 rootFreePercent,
                 mounts,
                 up,
-                read);
+                configuration);
+    }
+
+    boolean hasRole(Role wanted) {
+        return role.equals(Optional.of(wanted));
     }
 
     public boolean isMaster() {
-        return role.equals(Optional.of(OpenVStorage.MASTER));
+        return hasRole(OpenVStorage.MASTER);
+    }
+
+    boolean runs(String unit) {
+        return service(unit).filter(Service::running).isPresent();
+    }
+
+    /** Releases 2.7.0 to 2.7.2 keep their configuration in etcd. */
+    boolean hasEtcd() {
+        return service("ovs-etcd-config").isPresent();
     }
 
     /** Whether the node should run a RabbitMQ broker. Each master does, unless the cluster uses an external one. */
@@ -147,7 +160,7 @@ public record NodeFacts(
     }
 
     public Optional<Service> service(String name) {
-        return services.stream().filter(s -> s.name().equals(name)).findFirst();
+        return services.stream().filter(unit -> unit.name().equals(name)).findFirst();
     }
 
     /** The Arakoon clusters that have a member here, by name: {@code ovsdb}, {@code voldrv}, {@code <backend>-abm} … */
@@ -158,8 +171,8 @@ public record NodeFacts(
     private List<String> withPrefix(String prefix) {
         return services.stream()
                 .map(Service::name)
-                .filter(n -> n.startsWith(prefix))
-                .map(n -> n.substring(prefix.length()))
+                .filter(name -> name.startsWith(prefix))
+                .map(name -> name.substring(prefix.length()))
                 .sorted()
                 .toList();
     }

@@ -9,6 +9,7 @@ import io.quiesce.command.Target;
 import io.quiesce.openvstorage.HealthLook.Quick;
 import io.quiesce.openvstorage.NodeFacts.Era;
 import io.quiesce.openvstorage.NodeFacts.Mount;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -22,7 +23,12 @@ final class NodeHealth {
      */
     static final int ROOT_FULL_PERCENT = 3;
 
-    private NodeHealth() {}
+    private final String node;
+    private final List<Problem> problems = new ArrayList<>();
+
+    private NodeHealth(String node) {
+        this.node = node;
+    }
 
     static List<Problem> of(Checkup checkup) {
         List<Problem> problems = new ArrayList<>();
@@ -33,48 +39,57 @@ final class NodeHealth {
             } else if (check.quick() instanceof NotRead<Quick> failed) {
                 problems.add(unknown(target.node(), Subject.NODE, "silent: " + failed.why(), "an answer"));
             } else {
-                problems.addAll(of(target.node(), check.quick().asOptional().orElseThrow()));
+                Quick quick = check.quick().asOptional().orElseThrow();
+                problems.addAll(new NodeHealth(target.node()).judge(quick));
             }
         }
         return problems;
     }
 
-    private static List<Problem> of(String node, Quick quick) {
-        NodeFacts facts = quick.facts();
-        List<Problem> problems = new ArrayList<>();
+    private List<Problem> judge(Quick quick) {
+        checkRole(quick.facts());
+        checkRelease(quick.facts());
+        checkClock(quick.facts().skew());
+        checkRootDisk(quick.facts().rootFreePercent());
+        new TreeMap<>(quick.disks()).forEach(this::checkAlbaDisk);
+        return problems;
+    }
+
+    private void checkRole(NodeFacts facts) {
         if (facts.role().isEmpty()) {
             problems.add(unknown(node, Subject.NODE, "of unknown role: " + facts.roleSource(), "a role"));
         }
+    }
+
+    private void checkRelease(NodeFacts facts) {
         if (facts.era() == Era.UNKNOWN) {
-            problems.add(unknown(
-                    node,
-                    Subject.NODE,
-                    facts.service("ovs-etcd-config").isPresent()
-                            ? "of a release that keeps its configuration in etcd"
-                            : "of unknown release: neither ovs.json nor arakoon_cacc.ini nor a unit of ALBA is there",
-                    "a known release of Open vStorage"));
+            String state = facts.hasEtcd()
+                    ? "of a release that keeps its configuration in etcd"
+                    : "of unknown release: neither ovs.json nor arakoon_cacc.ini nor a unit of ALBA is there";
+            problems.add(unknown(node, Subject.NODE, state, "a known release of Open vStorage"));
         }
-        if (facts.skew().compareTo(SurveyFindings.CLOCK_LIMIT) > 0) {
-            problems.add(fault(
-                    node,
-                    Subject.CLOCK,
-                    "off by at least " + facts.skew().toSeconds() + " s",
-                    "off by " + SurveyFindings.CLOCK_LIMIT.toSeconds() + " s at most"));
+    }
+
+    private void checkClock(Duration skew) {
+        if (skew.compareTo(SurveyFindings.CLOCK_LIMIT) > 0) {
+            String expected = "off by " + SurveyFindings.CLOCK_LIMIT.toSeconds() + " s at most";
+            problems.add(fault(node, Subject.CLOCK, "off by at least " + skew.toSeconds() + " s", expected));
         }
-        int free = facts.rootFreePercent();
-        if (free < ROOT_FULL_PERCENT) {
-            problems.add(fault(node, Subject.ROOT_DISK, free + "% free", ROOT_FULL_PERCENT + "% free at least"));
-        } else if (free < SurveyFindings.ROOT_FREE_PERCENT) {
-            problems.add(notice(
-                    node, Subject.ROOT_DISK, free + "% free", SurveyFindings.ROOT_FREE_PERCENT + "% free at least"));
+    }
+
+    private void checkRootDisk(int freePercent) {
+        String state = freePercent + "% free";
+        if (freePercent < ROOT_FULL_PERCENT) {
+            problems.add(fault(node, Subject.ROOT_DISK, state, ROOT_FULL_PERCENT + "% free at least"));
+        } else if (freePercent < SurveyFindings.ROOT_FREE_PERCENT) {
+            problems.add(notice(node, Subject.ROOT_DISK, state, SurveyFindings.ROOT_FREE_PERCENT + "% free at least"));
         }
-        new TreeMap<>(quick.disks()).forEach((disk, mount) -> {
-            if (mount != Mount.MOUNTED) {
-                String state = mount == Mount.STALE ? "not answering" : "not mounted";
-                problems.add(
-                        fault(node, new Subject(Subject.Kind.DISK, disk), state, "mounted at /mnt/alba-asd/" + disk));
-            }
-        });
-        return problems;
+    }
+
+    private void checkAlbaDisk(String disk, Mount mount) {
+        if (mount != Mount.MOUNTED) {
+            String state = mount == Mount.STALE ? "not answering" : "not mounted";
+            problems.add(fault(node, new Subject(Subject.Kind.DISK, disk), state, "mounted at /mnt/alba-asd/" + disk));
+        }
     }
 }

@@ -1,9 +1,7 @@
 package io.quiesce.openvstorage;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.command.Command;
-import io.quiesce.command.CommandLine;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandRunner;
@@ -14,7 +12,7 @@ import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
 import io.quiesce.inventory.Role;
-import io.quiesce.inventory.VPool;
+import io.quiesce.json.Json;
 import io.quiesce.openvstorage.NodeFacts.Era;
 import io.quiesce.openvstorage.NodeFacts.Init;
 import io.quiesce.openvstorage.NodeFacts.Mount;
@@ -24,7 +22,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +29,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a node's identity, role, services, clock, root disk and mounts with one command. */
+/** Reads a node's identity, role, services, clock and root disk with one command. */
 @Sends(value = "systemctl list-unit-files, is-active, show", source = "systemd 252, systemctl(1)", seen = "252")
 @Sends(value = "initctl list", source = "Upstart 1.12, initctl(8)")
 @Sends(value = "ovs config get", source = "openvstorage/framework 2.9, scripts/system/ovs")
@@ -42,7 +39,6 @@ public final class NodeLook {
 
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final String WHAT = "the look at a node";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Units whose names begin as ours do, but which belong to Open vSwitch. */
     private static final Set<String> OPEN_VSWITCH =
@@ -50,6 +46,7 @@ public final class NodeLook {
 
     private static final Pattern SERVICE = Pattern.compile("([^|\\s]+)\\|([a-z]+(?:[/-][a-z-]+)?)\\|(\\d*)");
     private static final Pattern DATE = Pattern.compile("(\\d{1,12}(?:\\.\\d{1,9})?)(?:\\.?%?N?)");
+    private static final Pattern UPTIME = Pattern.compile("(\\d{1,12})\\.\\d+ .*");
     private static final Pattern DF = Pattern.compile("\\S.*\\s(\\d+)\\s+(\\d+)\\s+(-?\\d+)\\s+(\\d+)%\\s+/");
 
     /**
@@ -101,6 +98,9 @@ public final class NodeLook {
             section up cat /proc/uptime
             """;
 
+    /** Lacks the end marker, so that a caller can append more probes. */
+    static final String SCRIPT = Sections.PRELUDE + SERVICES + PROBES;
+
     private final CommandRunner runner;
     private final Clock clock;
 
@@ -112,36 +112,19 @@ public final class NodeLook {
     /**
      * Looks at a node.
      *
-     * @param vpools the vPools whose mounts are wanted
      * @throws Unreadable if an answer has a form that we do not know, for example an unknown init system
      */
-    public Reading<NodeFacts> look(Target target, List<VPool> vpools) {
+    public Reading<NodeFacts> look(Target target) {
         Instant before = clock.instant();
-        CommandResult result = runner.run(target, Command.read("node-look", script(vpools), DEADLINE));
+        CommandResult result = runner.run(target, Command.read("node-look", SCRIPT + Sections.END, DEADLINE));
         Instant after = clock.instant();
-        return Reading.of(result, exited -> new Reading.Read<>(facts(exited, vpools, before, after)));
+        return Reading.of(result, exited -> new Reading.Read<>(facts(exited, before, after)));
     }
 
-    static String script(List<VPool> vpools) {
-        return probes(vpools) + Sections.END;
-    }
-
-    /** Returns the script without its end marker, so that the caller can append more probes. */
-    static String probes(List<VPool> vpools) {
-        StringBuilder script =
-                new StringBuilder(Sections.PRELUDE).append(SERVICES).append(PROBES);
-        for (VPool vpool : vpools) {
-            script.append("section mount ")
-                    .append(CommandLine.of("timeout", "-s", "KILL", "10", "mountpoint", vpool.mount()))
-                    .append('\n');
-        }
-        return script.toString();
-    }
-
-    static NodeFacts facts(Exited exited, List<VPool> vpools, Instant before, Instant after) {
+    static NodeFacts facts(Exited exited, Instant before, Instant after) {
         Sections sections = Sections.read(WHAT, exited);
-        Optional<String> osId = word(sections.get(WHAT, "os-id"));
-        Optional<String> ovsId = word(sections.get(WHAT, "id"));
+        Optional<String> osId = firstLine(sections.get(WHAT, "os-id"));
+        Optional<String> ovsId = firstLine(sections.get(WHAT, "id"));
         Init init = init(sections.get(WHAT, "init"));
         List<Service> services = services(sections.get(WHAT, "services"));
         Era era = era(sections, services);
@@ -149,7 +132,7 @@ public final class NodeLook {
         return new NodeFacts(
                 ovsId.or(() -> osId),
                 osId,
-                word(sections.get(WHAT, "hostname")).orElse(""),
+                firstLine(sections.get(WHAT, "hostname")).orElse(""),
                 init,
                 era,
                 role.role(),
@@ -157,12 +140,12 @@ public final class NodeLook {
                 services,
                 skew(sections.get(WHAT, "clock"), before, after),
                 rootFreePercent(sections.get(WHAT, "root")),
-                mounts(sections.every("mount"), vpools),
-                up(sections.get(WHAT, "up")),
+                Map.of(),
+                uptime(sections.get(WHAT, "up")),
                 Framework.UNKNOWN);
     }
 
-    private static Optional<String> word(Section section) {
+    static Optional<String> firstLine(Section section) {
         return section.ok() && !section.firstLine().isEmpty() ? Optional.of(section.firstLine()) : Optional.empty();
     }
 
@@ -196,13 +179,13 @@ public final class NodeLook {
      * Releases 2.7.0 to 2.7.2 keep the configuration in etcd. Quiesce has no commands for etcd, so they are unknown.
      */
     private static Era era(Sections sections, List<Service> services) {
-        if (named(services, "ovs-etcd-config") && !sections.get(WHAT, "store").ok()) {
+        if (hasAny(services, "ovs-etcd-config") && !sections.get(WHAT, "store").ok()) {
             return Era.UNKNOWN;
         }
-        if (sections.get(WHAT, "store").ok() || named(services, "asd-manager", "asd-watcher")) {
+        if (sections.get(WHAT, "store").ok() || hasAny(services, "asd-manager", "asd-watcher")) {
             return Era.CONFIG_STORE;
         }
-        if (sections.get(WHAT, "files").ok() || named(services, "alba-asdmanager")) {
+        if (sections.get(WHAT, "files").ok() || hasAny(services, "alba-asdmanager")) {
             return Era.CONFIG_FILES;
         }
         return Era.UNKNOWN;
@@ -215,26 +198,26 @@ public final class NodeLook {
         Optional<Section> type = sections.find("type").filter(Section::ok);
         if (type.isPresent() && !type.get().lines().isEmpty()) {
             List<String> lines = type.get().lines();
-            return named(lines.get(lines.size() - 1).strip().replace("\"", ""), "the configuration store");
+            return roleOfType(lines.get(lines.size() - 1).strip().replace("\"", ""), "the configuration store");
         }
         Section files = sections.get(WHAT, "files");
         if (files.ok() && sections.find("type").isEmpty()) {
-            return named(nodeType(files), "ovs.json");
+            return roleOfType(nodeType(files), "ovs.json");
         }
-        if (named(services, "ovs-arakoon-ovsdb")) {
+        if (hasAny(services, "ovs-arakoon-ovsdb")) {
             return new RoleRead(Optional.of(OpenVStorage.MASTER), "its unit ovs-arakoon-ovsdb");
         }
-        if (named(services, "ovs-watcher-framework", "ovs-workers")) {
+        if (hasAny(services, "ovs-watcher-framework", "ovs-workers")) {
             return new RoleRead(Optional.of(OpenVStorage.EXTRA), "its units: a framework without Arakoon");
         }
-        if (named(services, "alba-asdmanager", "asd-manager", "asd-watcher")
-                || services.stream().anyMatch(s -> s.name().startsWith("alba-asd-"))) {
+        if (hasAny(services, "alba-asdmanager", "asd-manager", "asd-watcher")
+                || services.stream().anyMatch(unit -> unit.name().startsWith("alba-asd-"))) {
             return new RoleRead(Optional.of(OpenVStorage.BACKEND), "its units: ALBA without a framework");
         }
         return new RoleRead(Optional.empty(), "nothing on the node tells its role");
     }
 
-    private static RoleRead named(String type, String source) {
+    private static RoleRead roleOfType(String type, String source) {
         return switch (type) {
             case "MASTER" -> new RoleRead(Optional.of(OpenVStorage.MASTER), source);
             case "EXTRA" -> new RoleRead(Optional.of(OpenVStorage.EXTRA), source);
@@ -244,16 +227,14 @@ public final class NodeLook {
     }
 
     private static String nodeType(Section files) {
-        try {
-            return JSON.readTree(files.text()).path("core").path("nodetype").asText();
-        } catch (JsonProcessingException e) {
-            throw new Unreadable("ovs.json", files.text(), "JSON with core.nodetype");
-        }
+        JsonNode settings = Json.parse(files.text())
+                .orElseThrow(() -> new Unreadable("ovs.json", files.text(), "JSON with core.nodetype"));
+        return settings.path("core").path("nodetype").asText();
     }
 
-    private static boolean named(List<Service> services, String... names) {
+    private static boolean hasAny(List<Service> services, String... names) {
         Set<String> wanted = Set.of(names);
-        return services.stream().anyMatch(s -> wanted.contains(s.name()));
+        return services.stream().anyMatch(unit -> wanted.contains(unit.name()));
     }
 
     private static Duration skew(Section section, Instant before, Instant after) {
@@ -283,18 +264,6 @@ public final class NodeLook {
     }
 
     /** For a directory that is not a mount, mountpoint exits with 1 or 32, depending on the util-linux version. */
-    private static Map<String, Mount> mounts(List<Section> sections, List<VPool> vpools) {
-        if (sections.size() != vpools.size()) {
-            throw new Unreadable(WHAT, sections.toString(), vpools.size() + " answers of mountpoint");
-        }
-        Map<String, Mount> mounts = new LinkedHashMap<>();
-        for (int i = 0; i < sections.size(); i++) {
-            Section section = sections.get(i);
-            mounts.put(vpools.get(i).name(), mount(section));
-        }
-        return mounts;
-    }
-
     static Mount mount(Section section) {
         if (section.ok()) {
             return Mount.MOUNTED;
@@ -308,10 +277,10 @@ public final class NodeLook {
         throw new Unreadable("mountpoint", section.text(), "an exit code of 0, 1 or 32, not " + section.code());
     }
 
-    static Optional<Duration> up(Section section) {
-        return section.ok() && section.firstLine().matches("\\d{1,12}\\.\\d+ .*")
-                ? Optional.of(Duration.ofSeconds(Long.parseLong(
-                        section.firstLine().substring(0, section.firstLine().indexOf('.')))))
+    static Optional<Duration> uptime(Section section) {
+        Matcher uptime = UPTIME.matcher(section.firstLine());
+        return section.ok() && uptime.matches()
+                ? Optional.of(Duration.ofSeconds(Long.parseLong(uptime.group(1))))
                 : Optional.empty();
     }
 }

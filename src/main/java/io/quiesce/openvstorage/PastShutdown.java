@@ -44,4 +44,9 @@ public record PastShutdown(
     public boolean isBrokenOffEarly() {
         return isOfServers() && stopped.isEmpty();
     }
+
+    /** Whether the node was down already when the whole environment was shut down. */
+    boolean foundDown(String node) {
+        return !isOfServers() && !roles.containsKey(node) && !stopped.contains(node);
+    }
 }

@@ -63,8 +63,8 @@ public record Problem(
     }
 
     /** Returns a copy with {@code mayPass} set to this value. */
-    Problem passing(boolean may) {
-        return new Problem(severity, where, subject, state, expected, may, repairs);
+    Problem passing(boolean mayPass) {
+        return new Problem(severity, where, subject, state, expected, mayPass, repairs);
     }
 
     /** Returns a copy with these repairs. */
@@ -74,7 +74,19 @@ public record Problem(
 
     /** Returns a copy as a notice without repairs, for a problem that already existed earlier. */
     Problem excused() {
-        return new Problem(Severity.NOTICE, where, subject, state, expected, false, List.of());
+        return notice(where, subject, state, expected);
+    }
+
+    Problem withoutSecrets() {
+        return new Problem(
+                severity, where, subject, Secrets.without(state), Secrets.without(expected), mayPass, repairs);
+    }
+
+    /** Drops the repairs, because they name the nodes. */
+    Problem masked(Mask mask) {
+        String place = mask.apply(where);
+        Subject masked = new Subject(subject.kind(), mask.apply(subject.name()));
+        return new Problem(severity, place, masked, mask.apply(state), mask.apply(expected), mayPass, List.of());
     }
 
     /** Identifies the problem across checks by its place and subject, regardless of its state. */
@@ -97,7 +109,7 @@ public record Problem(
     /** Returns the services whose logs may explain the problem; empty if no service is affected. */
     public Set<String> services() {
         Set<String> services = new TreeSet<>();
-        repairs.forEach(r -> services.add(r.service()));
+        repairs.forEach(repair -> services.add(repair.service()));
         subject.service().ifPresent(services::add);
         return services;
     }
@@ -107,11 +119,11 @@ public record Problem(
         if (subject.equals(Subject.RABBITMQ)) {
             return Set.of("rabbitmq");
         }
-        Set<String> words = services();
+        Set<String> terms = services();
         if (!subject.name().isEmpty()) {
-            words.add(subject.name());
+            terms.add(subject.name());
         }
-        return words;
+        return terms;
     }
 
     /** One line for people. */

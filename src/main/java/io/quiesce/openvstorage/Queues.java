@@ -1,8 +1,6 @@
 package io.quiesce.openvstorage;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandRunner;
@@ -12,6 +10,7 @@ import io.quiesce.command.Reading.Read;
 import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
+import io.quiesce.json.Json;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -33,7 +33,7 @@ public final class Queues {
 
     private static final Duration DEADLINE = Duration.ofSeconds(90);
     private static final String WHAT = "rabbitmqctl list_queues";
-    private static final ObjectMapper JSON = new ObjectMapper();
+
     private static final Pattern FRAME =
             Pattern.compile("Timeout: [0-9.]+ seconds \\.\\.\\.|Listing queues .*\\.\\.\\.|\\.\\.\\.done\\.");
     private static final Pattern CELERY = Pattern.compile("celery@(.+)\\.celery\\.pidbox");
@@ -71,8 +71,8 @@ public final class Queues {
             for (Set<String> names : List.of(messages.keySet(), uncounted)) {
                 names.stream()
                         .map(CELERY::matcher)
-                        .filter(java.util.regex.Matcher::matches)
-                        .forEach(m -> hosts.add(m.group(1)));
+                        .filter(Matcher::matches)
+                        .forEach(queue -> hosts.add(queue.group(1)));
             }
             return hosts;
         }
@@ -103,14 +103,14 @@ public final class Queues {
         Set<String> growing = new TreeSet<>();
         after.messages().forEach((name, count) -> {
             long earlier = before.messages().getOrDefault(name, 0L);
-            if (isOurs(name) && earlier > 0 && count > earlier) {
+            if (isOfFramework(name) && earlier > 0 && count > earlier) {
                 growing.add(name);
             }
         });
         return growing;
     }
 
-    private static boolean isOurs(String name) {
+    private static boolean isOfFramework(String name) {
         return name.startsWith("ovs_") || name.equals("volumerouter");
     }
 
@@ -125,10 +125,10 @@ public final class Queues {
         if (exited.err().text().contains("{aborted,{no_exists,") || out.contains("{aborted,{no_exists,")) {
             return new NotRead<>("the broker is stopped: it has no table of queues", exited);
         }
-        return new NotRead<>(why(RabbitMq.failed(WHAT, exited, out)), exited);
+        return new NotRead<>(failure(RabbitMq.failed(WHAT, exited, out)), exited);
     }
 
-    private static String why(RabbitState state) {
+    private static String failure(RabbitState state) {
         if (state instanceof RabbitState.BrokerStopped stopped) {
             return "the broker is stopped: " + stopped.why();
         }
@@ -170,15 +170,11 @@ public final class Queues {
     private static Sample ofJson(String out) {
         Map<String, Long> messages = new TreeMap<>();
         Set<String> uncounted = new TreeSet<>();
-        try {
-            for (JsonNode queue : JSON.readTree(out)) {
-                if (!queue.hasNonNull("name")) {
-                    throw new Unreadable(WHAT, queue.toString(), "a queue with a name");
-                }
-                add(queue.get("name").asText(), queue.path("messages").asText(), queue.toString(), messages, uncounted);
+        for (JsonNode queue : Json.parse(out).orElseThrow(() -> new Unreadable(WHAT, out, "a list of queues"))) {
+            if (!queue.hasNonNull("name")) {
+                throw new Unreadable(WHAT, queue.toString(), "a queue with a name");
             }
-        } catch (JsonProcessingException e) {
-            throw new Unreadable(WHAT, out, "a list of queues");
+            add(queue.get("name").asText(), queue.path("messages").asText(), queue.toString(), messages, uncounted);
         }
         return new Sample(messages, uncounted);
     }

@@ -21,13 +21,4 @@ public record Quorum(int members, int healthy) {
     public boolean holds() {
         return healthy * 2 > members;
     }
-
-    /** Whether more than half stay healthy when this many healthy members go. */
-    public boolean survives(int leaving) {
-        if (leaving < 0 || leaving > healthy) {
-            throw new IllegalArgumentException(
-                    leaving + " of " + healthy + " healthy members are to leave, expected 0 to " + healthy);
-        }
-        return (healthy - leaving) * 2 > members;
-    }
 }

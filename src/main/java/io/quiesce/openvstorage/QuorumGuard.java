@@ -1,8 +1,10 @@
 package io.quiesce.openvstorage;
 
+import io.quiesce.openvstorage.ArakoonCluster.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -61,7 +63,8 @@ public final class QuorumGuard {
      * @param node the name of the server
      */
     public static Verdict decide(List<ArakoonCluster> clusters, String node) {
-        List<Count> numbers = clusters.stream().map(c -> count(c, node)).toList();
+        List<Count> numbers =
+                clusters.stream().map(cluster -> count(cluster, node)).toList();
         if (clusters.isEmpty()) {
             return new Verdict.Refused(
                     numbers, "No Arakoon cluster was found, so whether one keeps its majority is not known.");
@@ -72,14 +75,13 @@ public final class QuorumGuard {
                 reasons.add(reason(clusters.get(i), numbers.get(i), node));
             }
         }
-        return reasons.isEmpty()
-                ? new Verdict.Allowed(
-                        numbers,
-                        clusters.stream()
-                                .flatMap(c -> c.unproved().stream())
-                                .filter(member -> !member.equals(node))
-                                .collect(Collectors.toSet()))
-                : new Verdict.Refused(numbers, String.join(" ", reasons));
+        if (!reasons.isEmpty()) {
+            return new Verdict.Refused(numbers, String.join(" ", reasons));
+        }
+        Set<String> unproved = new TreeSet<>();
+        clusters.forEach(cluster -> unproved.addAll(cluster.unproved()));
+        unproved.remove(node);
+        return new Verdict.Allowed(numbers, unproved);
     }
 
     /** Returns the counts as a sentence, or the reason for the refusal. */
@@ -87,36 +89,25 @@ public final class QuorumGuard {
         if (verdict instanceof Verdict.Refused refused) {
             return refused.why();
         }
-        return "Without %s, more than half stay healthy in every Arakoon cluster: %s."
-                .formatted(
-                        node,
-                        verdict.numbers().stream()
-                                .map(count -> "%s %d of %d".formatted(count.arakoon(), count.left(), count.members()))
-                                .collect(Collectors.joining(", ")));
+        String counts = verdict.numbers().stream()
+                .map(count -> "%s %d of %d".formatted(count.arakoon(), count.left(), count.members()))
+                .collect(Collectors.joining(", "));
+        return "Without %s, more than half stay healthy in every Arakoon cluster: %s.".formatted(node, counts);
     }
 
     private static Count count(ArakoonCluster cluster, String node) {
         Quorum now = cluster.quorum();
-        return new Count(
-                cluster.name(),
-                now.members(),
-                now.healthy(),
-                cluster.without(node).healthy(),
-                now.members() / 2 + 1);
+        int left = cluster.without(node).healthy();
+        return new Count(cluster.name(), now.members(), now.healthy(), left, now.members() / 2 + 1);
     }
 
     private static String reason(ArakoonCluster cluster, Count count, String node) {
-        String troubles = cluster.members().stream()
-                .filter(m -> !m.healthy() && !m.node().equals(node))
-                .map(m -> m.node() + " " + m.trouble().orElse(""))
+        String troubles = cluster.unhealthyMembers()
+                .filter(member -> !member.node().equals(node))
+                .map(Member::troubleSentence)
                 .collect(Collectors.joining("; "));
+        String details = troubles.isEmpty() ? "" : " (" + troubles + ")";
         return "Without %s, %d of %d members of the Arakoon cluster %s would be healthy, and at least %d must be%s."
-                .formatted(
-                        node,
-                        count.left(),
-                        count.members(),
-                        count.arakoon(),
-                        count.needed(),
-                        troubles.isEmpty() ? "" : " (" + troubles + ")");
+                .formatted(node, count.left(), count.members(), count.arakoon(), count.needed(), details);
     }
 }

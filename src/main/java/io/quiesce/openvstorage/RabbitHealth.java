@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -50,26 +51,28 @@ final class RabbitHealth {
         if (Framework.together(checkup.facts().values()).outside().contains(SERVICE)) {
             return List.of();
         }
-        RabbitHealth health = new RabbitHealth(checkup);
-        checkup.masters().forEach(health::master);
-        health.members();
-        health.sides();
-        return health.problems;
+        RabbitHealth rules = new RabbitHealth(checkup);
+        List<Target> masters = checkup.nodesWhere(NodeFacts::isMaster);
+        masters.forEach(rules::checkMaster);
+        rules.checkClusterSize(masters.size());
+        rules.checkMissedMembers();
+        rules.checkSilentMembers();
+        rules.checkPartitions();
+        return rules.problems;
     }
 
-    private void master(Target target) {
-        Optional<Reading<RabbitState>> reading =
-                Optional.ofNullable(checkup.nodes().get(target)).flatMap(NodeCheck::rabbit);
-        if (reading.isEmpty()) {
+    private void checkMaster(Target target) {
+        Reading<RabbitState> reading = checkup.every(NodeCheck::rabbit).get(target);
+        if (reading == null) {
             problems.add(unknown(target.node(), Subject.RABBITMQ, "not looked at", "an answer"));
-        } else if (reading.get() instanceof NotRead<RabbitState> failed) {
+        } else if (reading instanceof NotRead<RabbitState> failed) {
             problems.add(unknown(target.node(), Subject.RABBITMQ, "silent: " + failed.why(), "an answer"));
         } else {
-            state(target, reading.get().asOptional().orElseThrow());
+            checkState(target, reading.asOptional().orElseThrow());
         }
     }
 
-    private void state(Target target, RabbitState state) {
+    private void checkState(Target target, RabbitState state) {
         String node = target.node();
         if (state instanceof Answering answering) {
             views.put(target, answering);
@@ -91,51 +94,53 @@ final class RabbitHealth {
         return Repair.restart(target, SERVICE);
     }
 
-    /** Reports members that other brokers miss or see without a listener, and masters outside the common cluster. */
-    private void members() {
-        Map<String, Set<String>> missedBy = new TreeMap<>();
-        Map<String, Set<String>> believedBy = new TreeMap<>();
-        int masters = checkup.masters().size();
+    /** Reports masters outside the common cluster. */
+    private void checkClusterSize(int masters) {
         views.forEach((target, view) -> {
-            view.down().forEach(member -> (view.silent().contains(member) ? believedBy : missedBy)
-                    .computeIfAbsent(member, k -> new TreeSet<>())
-                    .add(target.node()));
-            if (view.nodes().size() < masters) {
-                problems.add(fault(
-                        target.node(),
-                        Subject.RABBITMQ,
-                        "in a cluster of %d: %s"
-                                .formatted(view.nodes().size(), String.join(", ", new TreeSet<>(view.nodes()))),
-                        "in one cluster with all " + masters + " masters"));
+            Set<String> members = new TreeSet<>(view.nodes());
+            if (members.size() < masters) {
+                String state = "in a cluster of %d: %s".formatted(members.size(), String.join(", ", members));
+                String expected = "in one cluster with all " + masters + " masters";
+                problems.add(fault(target.node(), Subject.RABBITMQ, state, expected));
             }
         });
-        missedBy.forEach((member, by) -> {
-            if (speaks(member).isEmpty()) {
-                problems.add(fault(where(member), DAEMON, "missed by " + String.join(", ", by), "running"));
-            }
-        });
-        believedBy.forEach((member, by) -> problems.add(fault(
-                        where(member),
-                        DAEMON,
-                        "without a listener, though " + String.join(", ", by) + " still list it as running",
-                        "running")
-                .passing(true)));
     }
 
-    /** Returns the member's node if that node reported its own RabbitMQ state, which overrides the others' view. */
-    private Optional<Target> speaks(String member) {
-        return target(member).filter(t -> Optional.ofNullable(checkup.nodes().get(t))
-                .flatMap(NodeCheck::rabbit)
-                .flatMap(Reading::asOptional)
-                .isPresent());
+    /** A node's report of its own state overrides the others' view. */
+    private void checkMissedMembers() {
+        witnessesByMember(Answering::missed).forEach((member, witnesses) -> {
+            if (target(member).flatMap(checkup::rabbitState).isEmpty()) {
+                problems.add(fault(nodeName(member), DAEMON, "missed by " + String.join(", ", witnesses), "running"));
+            }
+        });
+    }
+
+    private void checkSilentMembers() {
+        witnessesByMember(Answering::silent).forEach((member, witnesses) -> {
+            String state = "without a listener, though " + String.join(", ", witnesses) + " still list it as running";
+            problems.add(fault(nodeName(member), DAEMON, state, "running").passing(true));
+        });
+    }
+
+    /** Returns for each member the nodes that have it in this part of their view. */
+    private Map<String, Set<String>> witnessesByMember(Function<Answering, Set<String>> part) {
+        Map<String, Set<String>> witnesses = new TreeMap<>();
+        views.forEach((target, view) -> {
+            for (String member : part.apply(view)) {
+                witnesses.computeIfAbsent(member, any -> new TreeSet<>()).add(target.node());
+            }
+        });
+        return witnesses;
     }
 
     private Optional<Target> target(String member) {
         String host = member.substring(member.indexOf('@') + 1);
-        return checkup.targets().stream().filter(t -> checkup.isCalled(t, host)).findFirst();
+        return checkup.targets().stream()
+                .filter(target -> checkup.isCalled(target, host))
+                .findFirst();
     }
 
-    private String where(String member) {
+    private String nodeName(String member) {
         return target(member).map(Target::node).orElse(member);
     }
 
@@ -143,70 +148,72 @@ final class RabbitHealth {
      * Reports partitions. The remedy is to restart the brokers outside the trusted side. It runs automatically only if
      * one side has more than half of all members; that side is then trusted.
      */
-    private void sides() {
-        Map<String, Target> speaking = new TreeMap<>();
+    private void checkPartitions() {
+        Map<String, Target> answering = new TreeMap<>();
         views.forEach((target, view) -> view.nodes().stream()
-                .filter(m -> target(m).equals(Optional.of(target)))
-                .forEach(m -> speaking.put(m, target)));
-        List<Set<String>> sides = sides(speaking);
+                .filter(member -> target(member).equals(Optional.of(target)))
+                .forEach(member -> answering.put(member, target)));
+        List<Set<String>> sides = sides(answering);
         if (views.values().stream().noneMatch(Answering::partitioned)) {
-            doubts(speaking);
+            checkViewsAgree(answering);
         } else if (sides.size() > 1) {
-            String shown = sides.stream().map(s -> String.join(", ", s)).collect(Collectors.joining(" | "));
-            problems.add(split("partitioned: " + shown).with(remedy(sides, speaking)));
+            String listing = sides.stream().map(side -> String.join(", ", side)).collect(Collectors.joining(" | "));
+            problems.add(splitCluster("partitioned: " + listing).with(remedy(sides, answering)));
         } else {
-            Map<String, Set<String>> said = new TreeMap<>();
-            views.values().forEach(v -> said.putAll(v.partitions()));
-            problems.add(split("partitioned by its own account: " + said));
+            Map<String, Set<String>> partitions = new TreeMap<>();
+            views.values().forEach(view -> partitions.putAll(view.partitions()));
+            problems.add(splitCluster("partitioned by its own account: " + partitions));
         }
     }
 
-    private Problem split(String state) {
+    private Problem splitCluster(String state) {
         return fault(checkup.cluster().name(), Subject.RABBITMQ, state, "one cluster in which all see all");
     }
 
-    private List<Repair> remedy(List<Set<String>> sides, Map<String, Target> speaking) {
+    private List<Repair> remedy(List<Set<String>> sides, Map<String, Target> answering) {
         Set<String> members = new TreeSet<>();
-        views.values().forEach(v -> members.addAll(v.nodes()));
+        views.values().forEach(view -> members.addAll(view.nodes()));
         Optional<Set<String>> trusted = sides.stream()
-                .filter(s -> new Quorum(members.size(), s.size()).holds())
+                .filter(side -> new Quorum(members.size(), side.size()).holds())
                 .findFirst();
         return trusted.isEmpty()
                 ? List.of()
-                : speaking.entrySet().stream()
-                        .filter(e -> !trusted.get().contains(e.getKey()))
-                        .map(e -> restart(e.getValue()))
+                : answering.entrySet().stream()
+                        .filter(member -> !trusted.get().contains(member.getKey()))
+                        .map(member -> restart(member.getValue()))
                         .toList();
     }
 
     /** Reports differing views as temporary. Without a partition, they differ because they were read moments apart. */
-    private void doubts(Map<String, Target> speaking) {
+    private void checkViewsAgree(Map<String, Target> answering) {
         List<String> doubts = new ArrayList<>();
-        for (String member : speaking.keySet()) {
-            for (String other : speaking.keySet()) {
-                if (!believes(speaking, member, other)) {
+        for (String member : answering.keySet()) {
+            for (String other : answering.keySet()) {
+                if (!seesRunning(answering, member, other)) {
                     doubts.add(member + " misses " + other);
                 }
             }
         }
         if (!doubts.isEmpty()) {
-            problems.add(split("of two minds: " + String.join(", ", doubts)).passing(true));
+            problems.add(
+                    splitCluster("of two minds: " + String.join(", ", doubts)).passing(true));
         }
     }
 
     /** Groups the members that answered. Two members are on the same side if each lists the other as running. */
-    private List<Set<String>> sides(Map<String, Target> speaking) {
+    private List<Set<String>> sides(Map<String, Target> answering) {
         List<Set<String>> sides = new ArrayList<>();
-        Set<String> left = new LinkedHashSet<>(speaking.keySet());
-        while (!left.isEmpty()) {
+        Set<String> unplaced = new LinkedHashSet<>(answering.keySet());
+        while (!unplaced.isEmpty()) {
             Set<String> side = new TreeSet<>();
-            List<String> next = new ArrayList<>(List.of(left.iterator().next()));
+            List<String> next = new ArrayList<>(List.of(unplaced.iterator().next()));
             while (!next.isEmpty()) {
                 String member = next.remove(0);
-                if (left.remove(member)) {
+                if (unplaced.remove(member)) {
                     side.add(member);
-                    left.stream()
-                            .filter(other -> believes(speaking, member, other) && believes(speaking, other, member))
+                    unplaced.stream()
+                            .filter(other ->
+                                    seesRunning(answering, member, other) && seesRunning(answering, other, member))
                             .forEach(next::add);
                 }
             }
@@ -215,8 +222,8 @@ final class RabbitHealth {
         return sides;
     }
 
-    private boolean believes(Map<String, Target> speaking, String member, String other) {
-        Answering view = views.get(speaking.get(member));
+    private boolean seesRunning(Map<String, Target> answering, String member, String other) {
+        Answering view = views.get(answering.get(member));
         return view != null && view.running().contains(other);
     }
 }

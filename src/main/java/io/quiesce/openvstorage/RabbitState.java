@@ -37,16 +37,18 @@ public sealed interface RabbitState {
             return !partitions.isEmpty();
         }
 
-        /** Members that do not run, or only seem to. */
-        public Set<String> down() {
-            Set<String> down = new TreeSet<>(nodes);
-            down.removeAll(running);
-            down.addAll(silent);
-            return down;
+        /** Members that this broker does not list as running. */
+        Set<String> missed() {
+            Set<String> missed = new TreeSet<>(nodes);
+            missed.removeAll(running);
+            return missed;
         }
 
-        public boolean healthy() {
-            return down().isEmpty() && !partitioned();
+        /** Members that do not run, or only seem to. */
+        public Set<String> down() {
+            Set<String> down = missed();
+            down.addAll(silent);
+            return down;
         }
     }
 

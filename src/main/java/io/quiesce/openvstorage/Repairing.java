@@ -29,7 +29,7 @@ import java.time.Duration;
 @Sends(value = "service … start, stop, status", source = "sysvinit-utils, service(8)", seen = "3.06")
 public final class Repairing {
 
-    private static final Duration LOOK = Duration.ofSeconds(40);
+    private static final Duration LOOK_DEADLINE = Duration.ofSeconds(40);
     private static final Duration MARGIN = Duration.ofSeconds(20);
     private static final String WHAT = "a repair";
     private static final int KILLED = 137;
@@ -84,7 +84,7 @@ public final class Repairing {
 
     private Reading<Outcome> act(Repair repair) {
         String id = Label.of(repair.verb() == Verb.START ? "start" : "restart", repair.service());
-        Duration deadline = Duration.ofSeconds(seconds(repair.service()))
+        Duration deadline = Duration.ofSeconds(timeoutSeconds(repair.service()))
                 .multipliedBy(repair.verb() == Verb.START ? 1 : 2)
                 .plus(MARGIN);
         CommandResult result = runner.run(repair.target(), Command.act(id, script(repair), deadline));
@@ -95,7 +95,7 @@ public final class Repairing {
         if (after instanceof NotRead<ServiceStatus> failed) {
             return new NotRead<>("what came of it is not known: " + failed.why(), failed.result());
         }
-        return new Read<>(outcome(after.asOptional().orElseThrow(), said(result)));
+        return new Read<>(outcome(after.asOptional().orElseThrow(), output(result)));
     }
 
     private static Outcome outcome(ServiceStatus status, String start) {
@@ -110,7 +110,7 @@ public final class Repairing {
         String service = repair.service();
         String script = Sections.PRELUDE + "SYSTEMD_PAGER=cat; export SYSTEMD_PAGER\nsection status "
                 + Daemons.status(service) + "\n" + Sections.END;
-        Command command = Command.read(Label.of("status", service), script, LOOK);
+        Command command = Command.read(Label.of("status", service), script, LOOK_DEADLINE);
         return Reading.readable(() -> Reading.of(runner.run(repair.target(), command), exited -> {
             Section status = Sections.read(WHAT, exited).get(WHAT, "status");
             return Daemons.status(service, status, exited);
@@ -123,7 +123,7 @@ public final class Repairing {
      */
     static String script(Repair repair) {
         String service = repair.service();
-        int seconds = seconds(service);
+        int seconds = timeoutSeconds(service);
         boolean start = repair.verb() == Verb.START;
         return "if [ \"$(cat /proc/1/comm)\" = systemd ]; then\n"
                 + command(start ? seconds : 2 * seconds, "systemctl", start ? "start" : "restart", service)
@@ -133,14 +133,14 @@ public final class Repairing {
                 + "fi\n";
     }
 
-    private static String command(int seconds, String program, String verb, String last) {
+    private static String command(int seconds, String program, String first, String second) {
         return "  "
-                + CommandLine.leavingDaemon("timeout", "-s", "KILL", Integer.toString(seconds), program, verb, last)
+                + CommandLine.leavingDaemon("timeout", "-s", "KILL", Integer.toString(seconds), program, first, second)
                 + "\n";
     }
 
     /** RabbitMQ needs 30 s or more for its peers, a volumedriver restarts its volumes. A watcher would only block. */
-    private static int seconds(String service) {
+    private static int timeoutSeconds(String service) {
         if (service.equals("rabbitmq-server")) {
             return 90;
         }
@@ -150,12 +150,12 @@ public final class Repairing {
         return Layer.of(service) == Layer.WATCHER ? 30 : 60;
     }
 
-    private static String said(CommandResult result) {
+    private static String output(CommandResult result) {
         if (!(result instanceof Exited exited)) {
             return Reading.why(result);
         }
         String text = (exited.out().text() + exited.err().text()).strip();
-        String shown = text.substring(Math.max(0, text.length() - SHOWN_CHARACTERS));
-        return exited.code() == KILLED ? (shown + "\nkilled, since it did not end in time").strip() : shown;
+        String tail = text.substring(Math.max(0, text.length() - SHOWN_CHARACTERS));
+        return exited.code() == KILLED ? (tail + "\nkilled, since it did not end in time").strip() : tail;
     }
 }

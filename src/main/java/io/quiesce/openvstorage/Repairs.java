@@ -40,18 +40,19 @@ public final class Repairs {
      */
     public static Next next(List<Problem> problems, Map<Repair, Integer> tried) {
         List<Repair> open = problems.stream()
-                .filter(p -> !p.mayPass())
-                .flatMap(p -> p.repairs().stream())
+                .filter(problem -> !problem.mayPass())
+                .flatMap(problem -> problem.repairs().stream())
                 .distinct()
-                .filter(r -> tries(r, tried) < TRIES)
-                .filter(r -> !isShut(r, problems))
-                .filter(r -> !mustWait(r, problems))
+                .filter(repair -> tries(repair, tried) < TRIES)
+                .filter(repair -> !isGateShut(repair, problems))
+                .filter(repair -> !mustWait(repair, problems))
                 .sorted()
                 .toList();
         Optional<Layer> lowest = open.stream().map(Repair::layer).findFirst();
         List<Repair> batch = open.stream()
-                .filter(r -> lowest.equals(Optional.of(r.layer())))
-                .filter(r -> r.verb() == Verb.RESTART || !open.contains(Repair.restart(r.target(), r.service())))
+                .filter(repair -> lowest.equals(Optional.of(repair.layer())))
+                .filter(repair -> repair.verb() == Verb.RESTART
+                        || !open.contains(Repair.restart(repair.target(), repair.service())))
                 .toList();
         return new Next(batch, problems.stream().anyMatch(Problem::mayPass));
     }
@@ -59,30 +60,31 @@ public final class Repairs {
     /** A start and a restart of one service count together. */
     private static int tries(Repair repair, Map<Repair, Integer> tried) {
         return tried.entrySet().stream()
-                .filter(t -> t.getKey().target().equals(repair.target())
-                        && t.getKey().service().equals(repair.service()))
+                .filter(attempt -> attempt.getKey().target().equals(repair.target())
+                        && attempt.getKey().service().equals(repair.service()))
                 .mapToInt(Map.Entry::getValue)
                 .sum();
     }
 
     /** Whether the service's gate has a problem too. A service must never be started before its gate. */
-    private static boolean isShut(Repair repair, List<Problem> problems) {
-        return Layer.gateOf(repair.service())
-                .filter(gate -> problems.stream()
-                        .anyMatch(p -> p.where().equals(repair.target().node())
-                                && p.subject().equals(Subject.service(gate))))
-                .isPresent();
+    private static boolean isGateShut(Repair repair, List<Problem> problems) {
+        Optional<Subject> gate = Layer.gateOf(repair.service()).map(name -> Subject.service(name));
+        return gate.isPresent()
+                && problems.stream()
+                        .filter(problem ->
+                                problem.where().equals(repair.target().node()))
+                        .anyMatch(problem -> problem.subject().equals(gate.get()));
     }
 
     /** Whether a problem in a lower layer, on the same node or cluster-wide, may soon go away by itself. */
     private static boolean mustWait(Repair repair, List<Problem> problems) {
         return problems.stream()
                 .filter(Problem::mayPass)
-                .filter(p -> p.where().equals(repair.target().node())
-                        || p.where().equals(repair.target().cluster()))
-                .anyMatch(p -> p.subject()
+                .filter(problem -> problem.where().equals(repair.target().node())
+                        || problem.where().equals(repair.target().cluster()))
+                .anyMatch(problem -> problem.subject()
                         .layer()
-                        .filter(l -> l.compareTo(repair.layer()) < 0)
+                        .filter(layer -> layer.compareTo(repair.layer()) < 0)
                         .isPresent());
     }
 }

@@ -1,6 +1,6 @@
 package io.quiesce.openvstorage;
 
-import io.quiesce.command.Label;
+import io.quiesce.basics.Sha256;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * The plan of a restart. It starts the backends together, the masters one by one, RabbitMQ, the extras together, then
@@ -61,36 +60,19 @@ public record RestartPlan(
      * @param before the record of the last shutdown; if empty, roles and order come from the inventory
      */
     public static RestartPlan of(Cluster cluster, Optional<PastShutdown> before) {
-        List<String> backends = new ArrayList<>();
-        List<String> masters = new ArrayList<>();
-        List<String> extras = new ArrayList<>();
-        List<String> leftAlone = new ArrayList<>();
-        for (Node node : cluster.nodes()) {
-            Role role = role(node, before);
-            if (role.equals(OpenVStorage.BACKEND)) {
-                backends.add(node.name());
-            } else if (before.filter(record -> !record.isOfServers()
-                            && !record.roles().containsKey(node.name())
-                            && !record.stopped().contains(node.name()))
-                    .isPresent()) {
-                leftAlone.add(node.name());
-            } else if (role.equals(OpenVStorage.MASTER)) {
-                masters.add(node.name());
-            } else {
-                extras.add(node.name());
-            }
-        }
-        List<String> stopped = before.map(PastShutdown::stopped).orElse(List.of());
-        masters.sort(Comparator.comparing(
-                (String node) -> stopped.contains(node) ? stopped.size() - stopped.indexOf(node) : 0));
+        List<String> leftAlone = cluster.nodes().stream()
+                .filter(node -> isLeftAlone(node, before))
+                .map(Node::name)
+                .toList();
         Set<String> known = new TreeSet<>(before.map(PastShutdown::known).orElse(List.of()));
         leftAlone.forEach(node -> known.addAll(Problem.keysOfMissing(node)));
+        List<String> stopped = before.map(PastShutdown::stopped).orElse(List.of());
         return new RestartPlan(
                 cluster.name(),
                 before.map(PastShutdown::run).orElse(""),
-                backends,
-                masters,
-                extras,
+                nodesToStart(cluster, OpenVStorage.BACKEND, before),
+                lastStoppedFirst(nodesToStart(cluster, OpenVStorage.MASTER, before), stopped),
+                nodesToStart(cluster, OpenVStorage.EXTRA, before),
                 leftAlone,
                 before.map(PastShutdown::machines).orElse(List.of()).stream()
                         .filter(machine -> cluster.node(machine.node()).isPresent())
@@ -98,16 +80,35 @@ public record RestartPlan(
                 List.copyOf(known));
     }
 
+    private static List<String> nodesToStart(Cluster cluster, Role role, Optional<PastShutdown> before) {
+        return cluster.nodes().stream()
+                .filter(node -> role(node, before).equals(role) && !isLeftAlone(node, before))
+                .map(Node::name)
+                .toList();
+    }
+
+    private static boolean isLeftAlone(Node node, Optional<PastShutdown> before) {
+        return before.isPresent()
+                && before.get().foundDown(node.name())
+                && !role(node, before).equals(OpenVStorage.BACKEND);
+    }
+
+    private static List<String> lastStoppedFirst(List<String> masters, List<String> stopped) {
+        return masters.stream()
+                .sorted(Comparator.comparingInt(
+                        node -> stopped.contains(node) ? stopped.size() - stopped.indexOf(node) : 0))
+                .toList();
+    }
+
     /** Returns the role that the node reported before the shutdown, or else its role in the inventory. */
     private static Role role(Node node, Optional<PastShutdown> before) {
-        Optional<Role> recorded = before.map(record -> record.roles().get(node.name()))
-                .flatMap(word -> OpenVStorage.STACK.roles().stream()
-                        .filter(role -> role.word().equals(word))
-                        .findFirst());
-        return recorded.orElseGet(() -> Stream.of(OpenVStorage.MASTER, OpenVStorage.EXTRA, OpenVStorage.BACKEND)
-                .filter(node.roles()::contains)
-                .findFirst()
-                .orElse(OpenVStorage.EXTRA));
+        List<Role> roles = OpenVStorage.STACK.roles();
+        for (Role role : roles) {
+            if (before.isPresent() && role.word().equals(before.get().roles().get(node.name()))) {
+                return role;
+            }
+        }
+        return roles.stream().filter(node.roles()::contains).findFirst().orElse(OpenVStorage.EXTRA);
     }
 
     /** Returns the plan as rows, one for each node and each virtual machine. */
@@ -137,6 +138,6 @@ public record RestartPlan(
                 .add("machines")
                 .add(String.valueOf(machines.size()));
         machines.forEach(machine -> text.add(machine.node()).add(machine.name()));
-        return Label.sha256(text.toString());
+        return Sha256.of(text.toString());
     }
 }

@@ -6,6 +6,7 @@ import static io.quiesce.openvstorage.Problem.unknown;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
+import io.quiesce.command.Reading.Read;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.HealthLook.Quick;
 import io.quiesce.openvstorage.NodeFacts.Service;
@@ -29,13 +30,11 @@ final class ServiceHealth {
 
     private final Checkup checkup;
     private final Target target;
-    private final NodeCheck check;
     private final Quick quick;
 
-    private ServiceHealth(Checkup checkup, Target target, NodeCheck check, Quick quick) {
+    private ServiceHealth(Checkup checkup, Target target, Quick quick) {
         this.checkup = checkup;
         this.target = target;
-        this.check = check;
         this.quick = quick;
     }
 
@@ -45,11 +44,8 @@ final class ServiceHealth {
         List<Problem> problems = new ArrayList<>();
         for (Target target : checkup.targets()) {
             NodeCheck check = checkup.nodes().get(target);
-            if (check != null) {
-                check.quick()
-                        .asOptional()
-                        .ifPresent(quick -> problems.addAll(
-                                new ServiceHealth(checkup, target, check, quick).problems(backends, framework)));
+            if (check != null && check.quick() instanceof Read<Quick> quick) {
+                problems.addAll(new ServiceHealth(checkup, target, quick.value()).problems(backends, framework));
             }
         }
         return problems;
@@ -59,7 +55,7 @@ final class ServiceHealth {
         List<String> expected = ExpectedServices.of(quick.facts(), checkup.vpools(), backends, framework);
         List<Problem> problems = new ArrayList<>();
         for (String name : expected) {
-            (Daemons.NAMES.contains(name) ? daemon(name) : unit(name)).ifPresent(problems::add);
+            (Daemons.NAMES.contains(name) ? problemOfDaemon(name) : problemOfUnit(name)).ifPresent(problems::add);
         }
         for (Service service : quick.facts().services()) {
             if (!service.running() && !expected.contains(service.name())) {
@@ -74,13 +70,13 @@ final class ServiceHealth {
      * A service behind a watcher also gets a repair, which runs once the watcher is up. A restarted watcher leaves the
      * service down and never starts it again (issue 1709 of openvstorage/framework).
      */
-    private Optional<Problem> unit(String name) {
+    private Optional<Problem> problemOfUnit(String name) {
         Subject subject = Subject.service(name);
-        Optional<Service> found = quick.facts().service(name);
-        if (found.isEmpty()) {
+        Optional<Service> installed = quick.facts().service(name);
+        if (installed.isEmpty()) {
             return Optional.of(fault(target.node(), subject, "not installed", "running"));
         }
-        Service service = found.get();
+        Service service = installed.get();
         if (service.running()) {
             return Optional.empty();
         }
@@ -97,9 +93,8 @@ final class ServiceHealth {
         return Optional.of(problem.with(List.of(Repair.start(target, name))).passing(gateWaits || boots));
     }
 
-    private Optional<Problem> daemon(String name) {
-        boolean rabbitSpeaks = check.rabbit().flatMap(Reading::asOptional).isPresent();
-        if (name.equals("rabbitmq-server") && rabbitSpeaks) {
+    private Optional<Problem> problemOfDaemon(String name) {
+        if (name.equals(RabbitHealth.SERVICE) && checkup.rabbitState(target).isPresent()) {
             return Optional.empty();
         }
         Subject subject = Subject.service(name);
@@ -110,15 +105,19 @@ final class ServiceHealth {
         if (reading instanceof NotRead<ServiceStatus> failed) {
             return Optional.of(unknown(target.node(), subject, "not known: " + failed.why(), "running"));
         }
-        return reading.asOptional()
-                .filter(s -> !s.running())
-                .map(s -> s.state() == State.NOT_INSTALLED
-                        ? fault(target.node(), subject, "not installed: " + s.said(), "running")
-                        : fault(target.node(), subject, down(s), "running", Repair.start(target, name))
-                                .passing(s.state() == State.STARTING || s.state() == State.RESTARTS_LATER));
+        return reading.asOptional().filter(status -> !status.running()).map(status -> stoppedDaemon(name, status));
     }
 
-    private static String down(ServiceStatus status) {
+    private Problem stoppedDaemon(String name, ServiceStatus status) {
+        Subject subject = Subject.service(name);
+        if (status.state() == State.NOT_INSTALLED) {
+            return fault(target.node(), subject, "not installed: " + status.said(), "running");
+        }
+        return fault(target.node(), subject, description(status), "running", Repair.start(target, name))
+                .passing(status.state() == State.STARTING || status.state() == State.RESTARTS_LATER);
+    }
+
+    private static String description(ServiceStatus status) {
         String word =
                 switch (status.state()) {
                     case STARTING -> "starting";

@@ -34,7 +34,7 @@ public record ServiceStatus(String service, State state, String said) {
 
     private static final Pattern ANSI = Pattern.compile("\u001B\\[[0-9;]*[A-Za-z]");
     private static final Pattern ACTIVE = Pattern.compile("Active: ([a-z]+)(?: \\((.*?)\\))?.*");
-    private static final Pattern SHOWN = Pattern.compile("ActiveState=([a-z]+)");
+    private static final Pattern PROPERTY = Pattern.compile("ActiveState=([a-z]+)");
     private static final Pattern JOB =
             Pattern.compile("\\S+(?: \\([^)]*\\))? (start|stop)/([a-z-]+)(?:, process \\d+)?");
     /** The upstart states in which a job's process exists, even if the start has not finished. */
@@ -67,52 +67,53 @@ public record ServiceStatus(String service, State state, String said) {
                 .replaceAll("")
                 .lines()
                 .map(String::strip)
-                .filter(l -> !l.isEmpty())
+                .filter(line -> !line.isEmpty())
                 .toList();
-        return unknown(service, lines)
-                .or(() -> systemd(service, lines))
-                .or(() -> upstart(service, lines))
-                .or(() -> rabbit(service, lines))
-                .or(() -> script(service, code, lines))
+        return notInstalled(service, lines)
+                .or(() -> ofSystemd(service, lines))
+                .or(() -> ofUpstart(service, lines))
+                .or(() -> ofRabbitMq(service, lines))
+                .or(() -> ofInitScript(service, code, lines))
                 .orElseThrow(() -> new Unreadable(
                         "service " + service + " status",
                         lines.isEmpty() ? "exit code " + code : lines.get(0),
                         "the status of a service in a known form"));
     }
 
-    private static Optional<ServiceStatus> unknown(String service, List<String> lines) {
-        return first(lines, l -> NO_SUCH_SERVICE.matcher(l).matches())
-                .map(l -> new ServiceStatus(service, State.NOT_INSTALLED, l));
+    private static Optional<ServiceStatus> notInstalled(String service, List<String> lines) {
+        return firstLine(lines, line -> NO_SUCH_SERVICE.matcher(line).matches())
+                .map(line -> new ServiceStatus(service, State.NOT_INSTALLED, line));
     }
 
-    private static Optional<ServiceStatus> systemd(String service, List<String> lines) {
+    private static Optional<ServiceStatus> ofSystemd(String service, List<String> lines) {
         for (String line : lines) {
             Matcher active = ACTIVE.matcher(line);
-            Matcher shown = SHOWN.matcher(line);
+            Matcher property = PROPERTY.matcher(line);
             if (active.matches() && "auto-restart".equals(active.group(2))) {
                 return Optional.of(new ServiceStatus(service, State.RESTARTS_LATER, line));
             }
             if (active.matches()) {
-                return word(active.group(1)).map(s -> new ServiceStatus(service, s, said(lines, line)));
+                return systemdState(active.group(1))
+                        .map(state -> new ServiceStatus(service, state, withMaskedLine(lines, line)));
             }
-            if (shown.matches()) {
-                return word(shown.group(1)).map(s -> new ServiceStatus(service, s, line));
+            if (property.matches()) {
+                return systemdState(property.group(1)).map(state -> new ServiceStatus(service, state, line));
             }
         }
         return lines.size() == 1
-                ? word(lines.get(0)).map(s -> new ServiceStatus(service, s, lines.get(0)))
+                ? systemdState(lines.get(0)).map(state -> new ServiceStatus(service, state, lines.get(0)))
                 : Optional.empty();
     }
 
     /** Appends the "Loaded: masked" line if there is one. Only that line shows that the unit cannot be started. */
-    private static String said(List<String> lines, String active) {
-        return first(lines, l -> l.startsWith("Loaded: masked"))
-                .map(l -> active + "; " + l)
+    private static String withMaskedLine(List<String> lines, String active) {
+        return firstLine(lines, line -> line.startsWith("Loaded: masked"))
+                .map(line -> active + "; " + line)
                 .orElse(active);
     }
 
     /** Maps a state of {@code is-active}. Old systemd releases print {@code unknown} for a missing unit. */
-    private static Optional<State> word(String word) {
+    private static Optional<State> systemdState(String word) {
         return switch (word) {
             case "active", "reloading" -> Optional.of(State.RUNNING);
             case "activating" -> Optional.of(State.STARTING);
@@ -124,7 +125,7 @@ public record ServiceStatus(String service, State state, String said) {
     }
 
     /** {@code goal/state}: a job whose goal is start runs only in some states. */
-    private static Optional<ServiceStatus> upstart(String service, List<String> lines) {
+    private static Optional<ServiceStatus> ofUpstart(String service, List<String> lines) {
         for (String line : lines) {
             Matcher job = JOB.matcher(line);
             if (job.matches()) {
@@ -136,9 +137,9 @@ public record ServiceStatus(String service, State state, String said) {
     }
 
     /** The init script of rabbitmq-server passes on rabbitmqctl's output: an Erlang term until 3.7, then text. */
-    private static Optional<ServiceStatus> rabbit(String service, List<String> lines) {
+    private static Optional<ServiceStatus> ofRabbitMq(String service, List<String> lines) {
         String term = String.join("", lines).replaceAll("\\s", "");
-        Optional<String> down = first(lines, l -> BROKER_DOWN.stream().anyMatch(l::contains));
+        Optional<String> down = firstLine(lines, line -> BROKER_DOWN.stream().anyMatch(line::contains));
         if (down.isPresent()) {
             return Optional.of(new ServiceStatus(service, State.STOPPED, down.get()));
         }
@@ -149,22 +150,24 @@ public record ServiceStatus(String service, State state, String said) {
                     broker ? State.RUNNING : State.STOPPED,
                     broker ? "the broker runs" : "the Erlang node runs without the broker"));
         }
-        return first(lines, l -> l.startsWith("RabbitMQ version:") || l.endsWith(" is fully booted and running"))
-                .map(l -> new ServiceStatus(service, State.RUNNING, l));
+        return firstLine(
+                        lines,
+                        line -> line.startsWith("RabbitMQ version:") || line.endsWith(" is fully booted and running"))
+                .map(line -> new ServiceStatus(service, State.RUNNING, line));
     }
 
     /** Scripts of System V and their {@code status_of_proc}. */
-    private static Optional<ServiceStatus> script(String service, int code, List<String> lines) {
-        Optional<String> not = first(lines, l -> l.contains(" is not running"));
-        if (not.isPresent()) {
-            boolean dead = code == 1 || code == 2 || not.get().contains("pid file exists");
-            return Optional.of(new ServiceStatus(service, dead ? State.FAILED : State.STOPPED, not.get()));
+    private static Optional<ServiceStatus> ofInitScript(String service, int code, List<String> lines) {
+        Optional<String> notRunning = firstLine(lines, line -> line.contains(" is not running"));
+        if (notRunning.isPresent()) {
+            boolean dead = code == 1 || code == 2 || notRunning.get().contains("pid file exists");
+            return Optional.of(new ServiceStatus(service, dead ? State.FAILED : State.STOPPED, notRunning.get()));
         }
-        return first(lines, l -> l.endsWith(" is running") || l.endsWith(" is running."))
-                .map(l -> new ServiceStatus(service, State.RUNNING, l));
+        return firstLine(lines, line -> line.endsWith(" is running") || line.endsWith(" is running."))
+                .map(line -> new ServiceStatus(service, State.RUNNING, line));
     }
 
-    private static Optional<String> first(List<String> lines, Predicate<String> which) {
+    private static Optional<String> firstLine(List<String> lines, Predicate<String> which) {
         return lines.stream().filter(which).findFirst();
     }
 }

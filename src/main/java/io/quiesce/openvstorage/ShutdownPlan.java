@@ -1,11 +1,7 @@
 package io.quiesce.openvstorage;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.command.Label;
-import io.quiesce.command.Reading;
+import io.quiesce.basics.Sha256;
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.VirtualMachines.Listed;
 import io.quiesce.openvstorage.Volumes.Access;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.PlannedAct;
@@ -16,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The plan of a shutdown, node by node. It stops the machines and flushes the pools. Then it powers off the extras
@@ -46,8 +43,6 @@ public record ShutdownPlan(
         List<String> unknown,
         Map<String, String> disks,
         List<String> leftOut) {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     public ShutdownPlan {
         machines = List.copyOf(machines);
@@ -119,7 +114,7 @@ public record ShutdownPlan(
                 entries(survey, survey.withRole(OpenVStorage.EXTRA)),
                 entries(survey, masters(survey)),
                 powerOffBackend ? entries(survey, survey.withRole(OpenVStorage.BACKEND)) : List.of(),
-                unknown(survey),
+                unidentifiedNodes(survey),
                 survey.diskNames());
     }
 
@@ -134,8 +129,8 @@ public record ShutdownPlan(
         return new ShutdownPlan(
                 whole.cluster(),
                 node,
-                whole.machines().stream().filter(m -> m.node().equals(node)).toList(),
-                whole.pools().stream().filter(p -> p.node().equals(node)).toList(),
+                whole.machines().stream().filter(vm -> vm.node().equals(node)).toList(),
+                whole.pools().stream().filter(pool -> pool.node().equals(node)).toList(),
                 unflushed(own),
                 only(whole.extras(), node),
                 only(whole.masters(), node),
@@ -154,32 +149,28 @@ public record ShutdownPlan(
         if (names.isEmpty()) {
             return this;
         }
-        List<Pool> flushed = new ArrayList<>();
-        Set<String> all = new TreeSet<>(names);
-        for (Pool pool : pools) {
-            if (names.contains(pool.node()) || names.contains(pool.vpool())) {
-                pool.volumes().forEach(volume -> all.add(pool.vpool() + "/" + volume));
-            } else {
-                flushed.add(pool);
-            }
+        Predicate<Pool> isExcluded = pool -> names.contains(pool.node()) || names.contains(pool.vpool());
+        Set<String> excluded = new TreeSet<>(names);
+        for (Pool pool : pools.stream().filter(isExcluded).toList()) {
+            pool.volumes().forEach(volume -> excluded.add(pool.vpool() + "/" + volume));
         }
         return new ShutdownPlan(
                 cluster,
                 server,
                 machines.stream().filter(one -> !names.contains(one.node())).toList(),
-                flushed,
+                pools.stream().filter(isExcluded.negate()).toList(),
                 notFlushed.stream()
-                        .filter(one -> !all.contains(one.volume()) && !names.contains(one.vpool()))
+                        .filter(one -> !excluded.contains(one.volume()) && !names.contains(one.vpool()))
                         .toList(),
-                left(extras, names),
-                left(masters, names),
-                left(backends, names),
+                except(extras, names),
+                except(masters, names),
+                except(backends, names),
                 unknown.stream().filter(node -> !names.contains(node)).toList(),
                 disks,
-                List.copyOf(all));
+                List.copyOf(excluded));
     }
 
-    private static List<NodeEntry> left(List<NodeEntry> entries, Set<String> names) {
+    private static List<NodeEntry> except(List<NodeEntry> entries, Set<String> names) {
         return entries.stream().filter(entry -> !names.contains(entry.node())).toList();
     }
 
@@ -197,38 +188,35 @@ public record ShutdownPlan(
     }
 
     private static List<NodeEntry> only(List<NodeEntry> entries, String node) {
-        return entries.stream().filter(e -> e.node().equals(node)).toList();
+        return entries.stream().filter(entry -> entry.node().equals(node)).toList();
     }
 
     private static List<Unflushed> unflushed(Flush.Sample sample) {
         return sample.stuck(Set.of()).stream()
-                .map(v -> new Unflushed(v.key(), v.state().word()))
+                .map(volume -> new Unflushed(volume.key(), volume.state().word()))
                 .toList();
     }
 
     private static List<Machine> machines(Survey survey) {
         List<Machine> machines = new ArrayList<>();
         for (Target target : survey.targets()) {
-            Reading<Listed> reading = survey.machines().get(target);
-            if (reading != null) {
-                reading.asOptional().ifPresent(listed -> VirtualMachines.notStopped(listed.machines()).stream()
-                        .sorted(Comparator.comparing(VirtualMachine::name))
-                        .forEach(m -> machines.add(
-                                new Machine(target.node(), m.name(), m.state().word(), m.autostart()))));
-            }
+            survey.machinesToStop(target).stream()
+                    .sorted(Comparator.comparing(VirtualMachine::name))
+                    .map(vm -> new Machine(target.node(), vm.name(), vm.state().word(), vm.autostart()))
+                    .forEach(machines::add);
         }
         return machines;
     }
 
     private static List<Pool> pools(Survey survey, Flush.Sample sample) {
-        Map<Target, List<Volume>> owned = Flush.assign(sample).byNode();
+        Map<Target, List<Volume>> owned = Flush.flushableByOwner(sample);
         List<Pool> pools = new ArrayList<>();
-        Map<Target, List<Access>> asks =
+        Map<Target, List<Access>> accesses =
                 Flush.asks(survey.facts(), survey.cluster().vpools());
         for (Target target : survey.targets()) {
-            for (Access access : asks.getOrDefault(target, List.of())) {
+            for (Access access : accesses.getOrDefault(target, List.of())) {
                 List<String> ids = owned.getOrDefault(target, List.of()).stream()
-                        .filter(v -> v.vpool().equals(access.vpool()))
+                        .filter(volume -> volume.vpool().equals(access.vpool()))
                         .map(Volume::id)
                         .sorted()
                         .toList();
@@ -240,7 +228,7 @@ public record ShutdownPlan(
 
     private static List<Target> masters(Survey survey) {
         return survey.withRole(OpenVStorage.MASTER).stream()
-                .sorted(Comparator.comparing((Target target) -> survey.leads(target)))
+                .sorted(Comparator.comparing(survey::ledClusters))
                 .toList();
     }
 
@@ -252,11 +240,11 @@ public record ShutdownPlan(
         return entries;
     }
 
-    private static List<String> unknown(Survey survey) {
+    private static List<String> unidentifiedNodes(Survey survey) {
         return survey.targets().stream()
-                .filter(t -> !survey.off().contains(t))
-                .filter(t -> survey.fact(t).flatMap(NodeFacts::role).isEmpty()
-                        || survey.machineId(t).isEmpty())
+                .filter(target -> !survey.off().contains(target))
+                .filter(target -> survey.fact(target).flatMap(NodeFacts::role).isEmpty()
+                        || survey.machineId(target).isEmpty())
                 .map(Target::node)
                 .toList();
     }
@@ -279,31 +267,9 @@ public record ShutdownPlan(
         return acts;
     }
 
-    /** The plan as JSON, for the plan's row and for forms. */
-    public String json() {
-        try {
-            return JSON.writeValueAsString(this);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a plan is made of texts and can be written", e);
-        }
-    }
-
-    /**
-     * Reads what {@link #json()} wrote.
-     *
-     * @throws IllegalArgumentException if the text is no plan
-     */
-    public static ShutdownPlan fromJson(String json) {
-        try {
-            return JSON.readValue(json, ShutdownPlan.class);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("this is no plan: " + json, e);
-        }
-    }
-
     /** SHA-256 over the plan except {@code disks}, in lower-case hexadecimal. Plans with equal hashes do the same. */
     public String hash() {
-        return Label.sha256(canonical());
+        return Sha256.of(canonical());
     }
 
     private String canonical() {
@@ -312,22 +278,23 @@ public record ShutdownPlan(
                 .add(server)
                 .add("machines")
                 .add(String.valueOf(machines.size()));
-        machines.forEach(m -> text.add(m.node()).add(m.name()).add(m.state()).add(String.valueOf(m.autostart())));
+        machines.forEach(
+                vm -> text.add(vm.node()).add(vm.name()).add(vm.state()).add(String.valueOf(vm.autostart())));
         text.add("pools").add(String.valueOf(pools.size()));
         pools.forEach(pool ->
                 text.add(pool.node()).add(pool.vpool()).add(pool.config()).list(pool.storagedriver(), pool.volumes()));
         text.add("not flushed").add(String.valueOf(notFlushed.size()));
-        notFlushed.forEach(u -> text.add(u.volume()).add(u.state()));
-        nodes(text, "extras", extras);
-        nodes(text, "masters", masters);
-        nodes(text, "backends", backends);
+        notFlushed.forEach(volume -> text.add(volume.volume()).add(volume.state()));
+        addNodes(text, "extras", extras);
+        addNodes(text, "masters", masters);
+        addNodes(text, "backends", backends);
         text.list("unknown", unknown);
         // an empty list is omitted, so that plans stored by an earlier release keep their hash
         return (leftOut.isEmpty() ? text : text.list("left out", leftOut)).toString();
     }
 
-    private static void nodes(Canonical text, String kind, List<NodeEntry> nodes) {
+    private static void addNodes(Canonical text, String kind, List<NodeEntry> nodes) {
         text.add(kind).add(String.valueOf(nodes.size()));
-        nodes.forEach(n -> text.add(n.node()).add(n.machineId()));
+        nodes.forEach(entry -> text.add(entry.node()).add(entry.machineId()));
     }
 }

@@ -40,14 +40,12 @@ final class Starting {
     private Starting() {}
 
     static Reading<MachineStart> read(Exited exited) {
-        String said = exited.out().text().strip();
-        int blank = said.indexOf(' ');
-        String word = blank < 0 ? said : said.substring(0, blank);
-        String rest = blank < 0 ? "" : said.substring(blank + 1).strip();
-        return switch (word) {
-            case "is" -> new Read<>(asItWas(State.of(rest)));
-            case "tried" -> tried(exited, rest.lines().toList());
-            case "other" -> new Read<>(new MachineStart.Refused(VirtualMachines.mistaken(rest)));
+        KeywordReply reply = KeywordReply.of(exited);
+        String rest = reply.details();
+        return switch (reply.keyword()) {
+            case "is" -> new Read<>(withoutStart(State.of(rest)));
+            case "tried" -> afterStart(exited, rest.lines().toList());
+            case "other" -> new Read<>(new MachineStart.Refused(VirtualMachines.nameClash(rest)));
             case "unknown" ->
                 VirtualMachines.isGone(rest)
                         ? new Read<>(new MachineStart.Gone())
@@ -57,21 +55,21 @@ final class Starting {
         };
     }
 
-    private static MachineStart asItWas(State state) {
+    private static MachineStart withoutStart(State state) {
         return state.runs() ? new MachineStart.AlreadyRunning() : new MachineStart.NotOff(state);
     }
 
     /** Parses the exit code of the start, the machine's new state and the output of virsh, in this order. */
-    private static Reading<MachineStart> tried(Exited exited, List<String> lines) {
+    private static Reading<MachineStart> afterStart(Exited exited, List<String> lines) {
         if (lines.size() < 2 || !lines.get(0).matches("\\d{1,3}")) {
             throw new Unreadable("the start of a virtual machine", Reading.why(exited), "an exit code and a state");
         }
         int code = Integer.parseInt(lines.get(0));
         State state = State.of(lines.get(1));
-        String said = onOneLine(lines.stream().skip(2));
+        String message = onOneLine(lines.stream().skip(2));
         if (state.runs()) {
-            boolean ours = code == 0 || code == KILLED;
-            return new Read<>(ours ? new MachineStart.Started() : new MachineStart.AlreadyRunning());
+            boolean startedByUs = code == 0 || code == KILLED;
+            return new Read<>(startedByUs ? new MachineStart.Started() : new MachineStart.AlreadyRunning());
         }
         if (code == KILLED) {
             return new NotRead<>(
@@ -82,8 +80,8 @@ final class Starting {
         if (code == 0) {
             return new Read<>(new MachineStart.Fell(state));
         }
-        boolean active = said.contains("is already active") && state != State.SHUT_OFF;
-        return new Read<>(active ? new MachineStart.NotOff(state) : new MachineStart.Refused(said));
+        boolean active = message.contains("is already active") && state != State.SHUT_OFF;
+        return new Read<>(active ? new MachineStart.NotOff(state) : new MachineStart.Refused(message));
     }
 
     private static String onOneLine(Stream<String> lines) {

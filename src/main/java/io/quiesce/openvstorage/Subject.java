@@ -12,13 +12,13 @@ import java.util.Optional;
  */
 public record Subject(Kind kind, String name) {
 
-    static final Subject NODE = new Subject(Kind.NODE, "");
-    static final Subject CLOCK = new Subject(Kind.CLOCK, "");
-    static final Subject ROOT_DISK = new Subject(Kind.ROOT_DISK, "");
-    static final Subject RABBITMQ = new Subject(Kind.RABBITMQ, "");
-    static final Subject QUEUES = new Subject(Kind.QUEUES, "");
-    static final Subject WORKER = new Subject(Kind.WORKER, "");
-    static final Subject VOLUMES = new Subject(Kind.VOLUMES, "");
+    static final Subject NODE = unnamed(Kind.NODE);
+    static final Subject CLOCK = unnamed(Kind.CLOCK);
+    static final Subject ROOT_DISK = unnamed(Kind.ROOT_DISK);
+    static final Subject RABBITMQ = unnamed(Kind.RABBITMQ);
+    static final Subject QUEUES = unnamed(Kind.QUEUES);
+    static final Subject WORKER = unnamed(Kind.WORKER);
+    static final Subject VOLUMES = unnamed(Kind.VOLUMES);
 
     /** A subject's text is its kind's text, followed by its name if it has one. */
     public enum Kind {
@@ -39,28 +39,30 @@ public record Subject(Kind kind, String name) {
         BEHIND("services behind "),
         SERVICE("");
 
-        private final String text;
+        final String text;
 
         Kind(String text) {
             this.text = text;
         }
 
-        private boolean isOneOfSeveral() {
+        boolean needsName() {
             return text.isEmpty() || text.endsWith(" ");
         }
 
-        private boolean isOf(String subject) {
-            return isOneOfSeveral()
-                    ? subject.startsWith(text) && subject.length() > text.length()
-                    : subject.equals(text);
+        boolean isOf(String subject) {
+            return needsName() ? subject.startsWith(text) && subject.length() > text.length() : subject.equals(text);
         }
     }
 
     public Subject {
-        if (name.isBlank() == kind.isOneOfSeveral()) {
+        if (name.isBlank() == kind.needsName()) {
             throw new IllegalArgumentException("the subject '%s' is called '%s', expected %s"
-                    .formatted(kind.text, name, kind.isOneOfSeveral() ? "a name" : "none"));
+                    .formatted(kind.text, name, kind.needsName() ? "a name" : "none"));
         }
+    }
+
+    private static Subject unnamed(Kind kind) {
+        return new Subject(kind, "");
     }
 
     static Subject service(String name) {
@@ -74,12 +76,7 @@ public record Subject(Kind kind, String name) {
                 .filter(each -> each.isOf(text))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("a subject is empty, expected a text"));
-        return new Subject(kind, text.substring(kind.isOneOfSeveral() ? kind.text.length() : text.length()));
-    }
-
-    /** Returns a subject of the same kind with another name. */
-    Subject called(String other) {
-        return new Subject(kind, other);
+        return new Subject(kind, text.substring(kind.text.length()));
     }
 
     /** Returns the service whose log may explain a problem; empty if the subject belongs to no service. */

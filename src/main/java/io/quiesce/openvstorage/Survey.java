@@ -1,11 +1,14 @@
 package io.quiesce.openvstorage;
 
 import io.quiesce.command.Reading;
+import io.quiesce.command.Reading.Read;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Role;
+import io.quiesce.openvstorage.HealthLook.Quick;
 import io.quiesce.openvstorage.NodeFacts.Mount;
 import io.quiesce.openvstorage.VirtualMachines.Listed;
+import io.quiesce.openvstorage.Volumes.Client;
 import io.quiesce.openvstorage.Volumes.Seen;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +56,7 @@ public record Survey(
     /** Returns one target for each node, in the order of the inventory. */
     public List<Target> targets() {
         return cluster.nodes().stream()
-                .map(n -> new Target(cluster.name(), n.name()))
+                .map(node -> new Target(cluster.name(), node.name()))
                 .toList();
     }
 
@@ -61,14 +64,14 @@ public record Survey(
     public Map<Target, NodeFacts> facts() {
         Map<Target, NodeFacts> facts = new LinkedHashMap<>();
         for (Target target : targets()) {
-            fact(target).ifPresent(f -> facts.put(target, f));
+            fact(target).ifPresent(answer -> facts.put(target, answer));
         }
         return facts;
     }
 
     /** Returns the node's facts; empty if the node did not answer. */
     public Optional<NodeFacts> fact(Target target) {
-        return Optional.ofNullable(nodes.get(target)).flatMap(Reading::asOptional);
+        return NodeReadings.answerOf(target, nodes);
     }
 
     /** Returns the node's machine id; empty if the node reported none. */
@@ -77,17 +80,33 @@ public record Survey(
     }
 
     /** How many Arakoon clusters are led from this node. */
-    long leads(Target target) {
-        return Optional.ofNullable(arakoon.get(target)).flatMap(Reading::asOptional).stream()
-                .flatMap(members -> members.values().stream())
-                .filter(MemberState::leads)
-                .count();
+    long ledClusters(Target target) {
+        Map<String, MemberState> members =
+                NodeReadings.answerOf(target, arakoon).orElse(Map.of());
+        return members.values().stream().filter(MemberState::leads).count();
+    }
+
+    Optional<Listed> machinesOn(Target target) {
+        return NodeReadings.answerOf(target, machines);
+    }
+
+    List<VirtualMachine> machinesToStop(Target target) {
+        return VirtualMachines.notStopped(
+                machinesOn(target).map(Listed::machines).orElse(List.of()));
+    }
+
+    Optional<Seen> volumesOn(Target target) {
+        return NodeReadings.answerOf(target, volumes);
+    }
+
+    List<Client> edgeClients(Target target) {
+        return volumesOn(target).map(Seen::clients).orElse(List.of());
     }
 
     /** Returns the nodes that report this role themselves, in the order of the inventory. */
     public List<Target> withRole(Role role) {
         return facts().entrySet().stream()
-                .filter(e -> e.getValue().role().filter(role::equals).isPresent())
+                .filter(node -> node.getValue().hasRole(role))
                 .map(Map.Entry::getKey)
                 .toList();
     }
@@ -116,25 +135,22 @@ public record Survey(
      */
     public Set<String> known() {
         Map<Target, NodeCheck> checks = new LinkedHashMap<>();
-        facts().forEach((target, facts) -> checks.put(
-                target,
-                new NodeCheck(
-                        new Reading.Read<>(new HealthLook.Quick(
-                                facts, daemons.getOrDefault(target, Map.of()), disks.getOrDefault(target, Map.of()))),
-                        Optional.empty(),
-                        Optional.ofNullable(rabbit.get(target)),
-                        Optional.empty(),
-                        Optional.empty())));
-        Set<String> known = new TreeSet<>();
+        facts().forEach((target, facts) -> checks.put(target, asHealthAnswers(target, facts)));
+        Set<String> keys = new TreeSet<>();
         Checkup checkup = new Checkup(cluster, checks);
-        Stream.concat(
-                        ServiceHealth.of(checkup).stream(),
-                        NodeHealth.of(checkup).stream()
-                                .filter(problem -> problem.subject().kind() == Subject.Kind.DISK))
+        Stream<Problem> ofDisks = NodeHealth.of(checkup).stream()
+                .filter(problem -> problem.subject().kind() == Subject.Kind.DISK);
+        Stream.concat(ServiceHealth.of(checkup).stream(), ofDisks)
                 .filter(problem -> problem.severity() == Problem.Severity.FAULT)
-                .forEach(problem -> known.addAll(problem.keys()));
-        volumeSample().stuck(Set.of()).forEach(volume -> known.add(volume.key()));
-        off.forEach(target -> known.addAll(Problem.keysOfMissing(target.node())));
-        return known;
+                .forEach(problem -> keys.addAll(problem.keys()));
+        volumeSample().stuck(Set.of()).forEach(volume -> keys.add(volume.key()));
+        off.forEach(target -> keys.addAll(Problem.keysOfMissing(target.node())));
+        return keys;
+    }
+
+    private NodeCheck asHealthAnswers(Target target, NodeFacts facts) {
+        Quick quick = new Quick(facts, daemons.getOrDefault(target, Map.of()), disks.getOrDefault(target, Map.of()));
+        Optional<Reading<RabbitState>> broker = Optional.ofNullable(rabbit.get(target));
+        return new NodeCheck(new Read<>(quick), Optional.empty(), broker, Optional.empty(), Optional.empty());
     }
 }

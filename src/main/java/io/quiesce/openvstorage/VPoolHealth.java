@@ -8,7 +8,6 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.NodeFacts.Mount;
-import io.quiesce.openvstorage.NodeFacts.Service;
 import io.quiesce.openvstorage.Subject.Kind;
 import io.quiesce.openvstorage.VPoolProbe.Outcome;
 import io.quiesce.openvstorage.Volumes.PoolFault;
@@ -17,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Judges the vPools by their mounts, the outcomes of their probes and the states of their volumes. */
 final class VPoolHealth {
@@ -25,29 +24,36 @@ final class VPoolHealth {
     private static final int NAMED = 5;
 
     private final Checkup checkup;
+    private final String cluster;
     private final List<Problem> problems = new ArrayList<>();
 
     private VPoolHealth(Checkup checkup) {
         this.checkup = checkup;
+        this.cluster = checkup.cluster().name();
     }
 
     /** @param known the keys of volumes that did not work before either, see {@link Survey#known} */
     static List<Problem> of(Checkup checkup, Set<String> known) {
-        VPoolHealth health = new VPoolHealth(checkup);
+        VPoolHealth rules = new VPoolHealth(checkup);
         checkup.facts().forEach((target, facts) -> ExpectedServices.served(facts, checkup.vpools())
-                .forEach(vpool -> health.vpool(target, facts, vpool)));
-        health.volumes(known);
-        return health.problems;
+                .forEach(vpool -> rules.checkVPool(target, facts, vpool)));
+        Flush.Sample sample = Flush.sample(checkup.every(NodeCheck::volumes));
+        rules.checkListings(sample);
+        sample.volumesByVPool().forEach((vpool, volumes) -> {
+            rules.checkStuckVolumes(sample, vpool, volumes, known);
+            rules.checkTransactionLogs(vpool, volumes);
+        });
+        return rules.problems;
     }
 
-    private void vpool(Target target, NodeFacts facts, String vpool) {
+    private void checkVPool(Target target, NodeFacts facts, String vpool) {
         Reading<Outcome> probe = checkup.probes().getOrDefault(target, Map.of()).get(vpool);
         if (probe instanceof NotRead<Outcome> failed) {
             problems.add(unknown(target.node(), subject(vpool), "not tried: " + failed.why(), "working"));
         } else if (probe != null) {
-            probe.asOptional().ifPresent(outcome -> probed(target.node(), vpool, outcome));
+            probe.asOptional().ifPresent(outcome -> checkProbe(target.node(), vpool, outcome));
         } else {
-            mounted(target.node(), facts, vpool);
+            checkMount(target.node(), facts, vpool);
         }
     }
 
@@ -60,14 +66,11 @@ final class VPoolHealth {
     }
 
     /** Reports a missing mount only if the volumedriver runs. {@link ServiceHealth} reports a stopped volumedriver. */
-    private void mounted(String node, NodeFacts facts, String vpool) {
-        boolean driver = facts.service("ovs-volumedriver_" + vpool)
-                .filter(Service::running)
-                .isPresent();
+    private void checkMount(String node, NodeFacts facts, String vpool) {
         Mount mount = facts.vpools().getOrDefault(vpool, Mount.NOT_MOUNTED);
         if (mount == Mount.STALE) {
             problems.add(stale(node, vpool, "its FUSE process is gone or hangs"));
-        } else if (mount == Mount.NOT_MOUNTED && driver) {
+        } else if (mount == Mount.NOT_MOUNTED && facts.runs("ovs-volumedriver_" + vpool)) {
             problems.add(fault(node, subject(vpool), "not mounted although its volumedriver runs", "mounted")
                     .passing(true));
         }
@@ -78,7 +81,7 @@ final class VPoolHealth {
         return fault(node, subject(vpool), "stale: " + why, "mounted and answering");
     }
 
-    private void probed(String node, String vpool, Outcome outcome) {
+    private void checkProbe(String node, String vpool, Outcome outcome) {
         if (outcome instanceof Outcome.NotMounted) {
             problems.add(fault(node, subject(vpool), "not mounted", "mounted").passing(true));
         } else if (outcome instanceof Outcome.Stale stale) {
@@ -86,78 +89,65 @@ final class VPoolHealth {
         } else if (outcome instanceof Outcome.Hung hung) {
             problems.add(fault(node, subject(vpool), "hanging: " + hung.during(), "answering"));
         } else if (outcome instanceof Outcome.Failed failed) {
-            problems.add(fault(
-                    node,
-                    subject(vpool),
-                    "failing to " + failed.what() + ": " + failed.text(),
-                    "made, written, removed"));
+            String state = "failing to " + failed.what() + ": " + failed.text();
+            problems.add(fault(node, subject(vpool), state, "made, written, removed"));
         }
         if (!outcome.left().isEmpty()) {
-            problems.add(fault(
-                    node,
-                    new Subject(Kind.PROBE_FILES, vpool),
-                    "there, or may be: " + String.join(", ", outcome.left()),
-                    "removed"));
+            String state = "there, or may be: " + String.join(", ", outcome.left());
+            problems.add(fault(node, new Subject(Kind.PROBE_FILES, vpool), state, "removed"));
         }
     }
 
-    private void volumes(Set<String> known) {
-        Flush.Sample sample = Flush.sample(checkup.every(NodeCheck::volumes));
-        new TreeMap<>(sample.notRead())
+    private void checkListings(Flush.Sample sample) {
+        sample.notRead()
                 .forEach((target, why) ->
                         problems.add(unknown(target.node(), Subject.VOLUMES, "not listed: " + why, "a list")));
-        new TreeSet<>(sample.silentPools())
-                .forEach(vpool -> problems.add(
-                        unknown(checkup.cluster().name(), volumesOf(vpool), "not listed by any node", "a list")));
-        new TreeMap<>(sample.faults()).forEach((target, faults) -> faults.forEach(f -> listing(target, f)));
-        Map<String, Map<String, List<String>>> stuck = new TreeMap<>();
-        Map<String, Map<String, List<String>>> asBefore = new TreeMap<>();
-        Map<String, Map<String, List<String>>> behind = new TreeMap<>();
-        for (Volume volume : sample.volumes()) {
-            String vpool = volume.vpool();
-            String state = sample.isStopped(volume) ? "stopped" : volume.state().word();
-            if (volume.state().stuck() && known.contains(volume.key())) {
-                group(asBefore, vpool, state).add(volume.id());
-            } else if (volume.state().stuck()) {
-                group(stuck, vpool, state).add(volume.id());
-            } else if (Set.of("CATCHUP", "DEGRADED").contains(volume.dtl())) {
-                group(behind, vpool, volume.dtl()).add(volume.id());
-            }
+        for (String vpool : sample.silentPools()) {
+            problems.add(unknown(cluster, volumesOf(vpool), "not listed by any node", "a list"));
         }
-        String cluster = checkup.cluster().name();
-        stuck.forEach((vpool, byState) -> byState.forEach((state, ids) ->
-                problems.add(fault(cluster, volumesOf(vpool), some(ids) + " " + state, "present on their owner"))));
-        asBefore.forEach((vpool, byState) -> byState.forEach((state, ids) -> problems.add(
-                notice(cluster, volumesOf(vpool), some(ids) + " " + state + " as before", "present on their owner"))));
-        behind.forEach((vpool, byState) -> byState.forEach((state, ids) -> problems.add(notice(
-                cluster,
-                volumesOf(vpool),
-                some(ids) + " with a transaction log in " + state,
-                "OK_SYNC or OK_STANDALONE"))));
+        sample.faults().forEach((target, faults) -> faults.forEach(failure -> checkListing(target, failure)));
     }
 
     /** Reports a failed listing only if the volumedriver runs. {@link ServiceHealth} reports a stopped one. */
-    private void listing(Target target, PoolFault found) {
-        boolean driver = checkup.facts(target)
-                .flatMap(f -> f.service("ovs-volumedriver_" + found.vpool()))
-                .filter(Service::running)
-                .isPresent();
-        if (driver) {
-            problems.add(fault(
-                            target.node(),
-                            volumesOf(found.vpool()),
-                            "not listed although the volumedriver runs: " + found.why(),
-                            "a list")
-                    .passing(found.state() == VolumeState.VOLUMEDRIVER_DOWN));
+    private void checkListing(Target target, PoolFault failure) {
+        String driver = "ovs-volumedriver_" + failure.vpool();
+        if (checkup.facts(target).filter(facts -> facts.runs(driver)).isPresent()) {
+            String state = "not listed although the volumedriver runs: " + failure.why();
+            problems.add(fault(target.node(), volumesOf(failure.vpool()), state, "a list")
+                    .passing(failure.state() == VolumeState.VOLUMEDRIVER_DOWN));
         }
     }
 
-    private static List<String> group(Map<String, Map<String, List<String>>> all, String vpool, String state) {
-        return all.computeIfAbsent(vpool, k -> new TreeMap<>()).computeIfAbsent(state, k -> new ArrayList<>());
+    private void checkStuckVolumes(Flush.Sample sample, String vpool, List<Volume> volumes, Set<String> known) {
+        Map<String, List<Volume>> newlyStuck = new TreeMap<>();
+        Map<String, List<Volume>> asBefore = new TreeMap<>();
+        for (Volume volume : volumes) {
+            if (volume.state().stuck()) {
+                String state =
+                        sample.isStopped(volume) ? "stopped" : volume.state().word();
+                Map<String, List<Volume>> byState = known.contains(volume.key()) ? asBefore : newlyStuck;
+                byState.computeIfAbsent(state, any -> new ArrayList<>()).add(volume);
+            }
+        }
+        String expected = "present on their owner";
+        newlyStuck.forEach((state, stuck) ->
+                problems.add(fault(cluster, volumesOf(vpool), firstIds(stuck) + " " + state, expected)));
+        asBefore.forEach((state, stuck) -> problems.add(
+                notice(cluster, volumesOf(vpool), firstIds(stuck) + " " + state + " as before", expected)));
     }
 
-    private static String some(List<String> ids) {
-        String named = String.join(", ", ids.subList(0, Math.min(NAMED, ids.size())));
-        return ids.size() <= NAMED ? named : ids.size() + " (" + named + " and more)";
+    private void checkTransactionLogs(String vpool, List<Volume> volumes) {
+        Map<String, List<Volume>> byDtl = volumes.stream()
+                .filter(volume -> !volume.state().stuck() && volume.hasLaggingDtl())
+                .collect(Collectors.groupingBy(Volume::dtl));
+        byDtl.forEach((dtl, lagging) -> {
+            String state = firstIds(lagging) + " with a transaction log in " + dtl;
+            problems.add(notice(cluster, volumesOf(vpool), state, "OK_SYNC or OK_STANDALONE"));
+        });
+    }
+
+    private static String firstIds(List<Volume> volumes) {
+        String ids = volumes.stream().limit(NAMED).map(Volume::id).collect(Collectors.joining(", "));
+        return volumes.size() <= NAMED ? ids : volumes.size() + " (" + ids + " and more)";
     }
 }

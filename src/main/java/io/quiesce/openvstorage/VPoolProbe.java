@@ -192,44 +192,50 @@ public final class VPoolProbe {
         Section mount = sections.get(WHAT, "mount");
         Mount state = NodeLook.mount(mount);
         if (state != Mount.MOUNTED) {
-            return state == Mount.NOT_MOUNTED ? new Outcome.NotMounted() : new Outcome.Stale(said(mount));
+            return state == Mount.NOT_MOUNTED ? new Outcome.NotMounted() : new Outcome.Stale(message(mount));
         }
         Optional<Section> failed = STEPS.stream()
-                .flatMap(s -> sections.find(s).stream())
-                .filter(s -> !s.ok())
+                .flatMap(name -> sections.find(name).stream())
+                .filter(section -> !section.ok())
                 .findFirst();
-        List<String> left = left(sections, files);
+        List<String> left = remainingFiles(sections, files);
         if (failed.isPresent()) {
             Section step = failed.get();
             return step.killed()
                     ? new Outcome.Hung(step.name(), left)
-                    : new Outcome.Failed(step.name(), said(step), left);
+                    : new Outcome.Failed(step.name(), message(step), left);
         }
         if (NodeLook.mount(sections.get(WHAT, "still")) != Mount.MOUNTED) {
             return new Outcome.Failed("mountpoint", "it was unmounted during the probe", left);
         }
-        return left.isEmpty() ? new Outcome.Works() : new Outcome.LeftBehind(left, said(sections.get(WHAT, "remove")));
+        return left.isEmpty()
+                ? new Outcome.Works()
+                : new Outcome.LeftBehind(left, message(sections.get(WHAT, "remove")));
     }
 
     /** Returns the files found after the removal. If {@code find} failed, both may still exist. */
-    private static List<String> left(Sections sections, Files files) {
-        Section found = sections.get(WHAT, "left");
-        return found.ok() ? found.lines().stream().filter(l -> !l.isBlank()).toList() : files.both();
+    private static List<String> remainingFiles(Sections sections, Files files) {
+        Section listing = sections.get(WHAT, "left");
+        return listing.ok()
+                ? listing.lines().stream().filter(line -> !line.isBlank()).toList()
+                : files.both();
     }
 
     private static Reading<List<String>> removed(Exited exited) {
         Sections sections = Sections.read(WHAT, exited);
         Section mount = sections.get(WHAT, "mount");
-        Section found = sections.get(WHAT, "left");
+        Section listing = sections.get(WHAT, "left");
         if (NodeLook.mount(mount) != Mount.MOUNTED) {
-            return new NotRead<>("the vPool is not mounted, so what lies on it cannot be seen: " + said(mount), exited);
+            return new NotRead<>(
+                    "the vPool is not mounted, so what lies on it cannot be seen: " + message(mount), exited);
         }
-        return found.ok()
-                ? new Read<>(found.lines().stream().filter(l -> !l.isBlank()).toList())
-                : new NotRead<>("whether the files are gone could not be seen: " + said(found), exited);
+        return listing.ok()
+                ? new Read<>(
+                        listing.lines().stream().filter(line -> !line.isBlank()).toList())
+                : new NotRead<>("whether the files are gone could not be seen: " + message(listing), exited);
     }
 
-    private static String said(Section section) {
+    private static String message(Section section) {
         if (section.killed()) {
             return "no answer in time";
         }

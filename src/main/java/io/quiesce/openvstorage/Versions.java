@@ -69,6 +69,10 @@ public final class Versions {
         public Installed {
             packages = Map.copyOf(packages);
         }
+
+        Installed masked(Mask mask) {
+            return new Installed(system, kernel, packages, fault.map(mask::apply));
+        }
     }
 
     /** Reads the versions. A value that the node cannot provide stays empty. */
@@ -87,34 +91,27 @@ public final class Versions {
         Sections sections = Sections.read(WHAT, exited);
         Section kernel = sections.get(WHAT, "kernel");
         Section packages = sections.get(WHAT, "packages");
-        Map<String, String> found = new TreeMap<>();
-        for (String line : packages.lines()) {
-            Matcher matcher = PACKAGE.matcher(line);
-            if (matcher.matches()) {
-                found.put(matcher.group(1), matcher.group(2));
-            }
-        }
-        return new Installed(
-                system(sections.get(WHAT, "system")),
-                kernel.ok() && !kernel.firstLine().isEmpty() ? Optional.of(kernel.firstLine()) : Optional.empty(),
-                found,
-                found.isEmpty()
-                        ? Optional.of("exit code %d: %s"
-                                .formatted(packages.code(), packages.text())
-                                .strip())
-                        : Optional.empty());
+        Map<String, String> versions = pairs(packages, PACKAGE);
+        String ending = "exit code %d: %s".formatted(packages.code(), packages.text());
+        Optional<String> fault = versions.isEmpty() ? Optional.of(ending.strip()) : Optional.empty();
+        return new Installed(system(sections.get(WHAT, "system")), NodeLook.firstLine(kernel), versions, fault);
     }
 
     /** Falls back to NAME and VERSION, because older releases have no PRETTY_NAME. */
     private static Optional<String> system(Section release) {
-        Map<String, String> names = new TreeMap<>();
-        for (String line : release.lines()) {
-            Matcher matcher = NAMES.matcher(line);
+        Map<String, String> names = pairs(release, NAMES);
+        String both = (names.getOrDefault("NAME", "") + " " + names.getOrDefault("VERSION", "")).strip();
+        return Optional.of(names.getOrDefault("PRETTY_NAME", both)).filter(name -> !name.isEmpty());
+    }
+
+    private static Map<String, String> pairs(Section section, Pattern keyAndValue) {
+        Map<String, String> pairs = new TreeMap<>();
+        for (String line : section.lines()) {
+            Matcher matcher = keyAndValue.matcher(line);
             if (matcher.matches()) {
-                names.put(matcher.group(1), matcher.group(2));
+                pairs.put(matcher.group(1), matcher.group(2));
             }
         }
-        String both = (names.getOrDefault("NAME", "") + " " + names.getOrDefault("VERSION", "")).strip();
-        return Optional.of(names.getOrDefault("PRETTY_NAME", both)).filter(n -> !n.isEmpty());
+        return pairs;
     }
 }

@@ -42,7 +42,7 @@ public record VirtualMachine(String name, String uuid, State state, boolean auto
 
         static State of(String word) {
             return Arrays.stream(values())
-                    .filter(s -> s.word.equals(word))
+                    .filter(state -> state.word.equals(word))
                     .findFirst()
                     .orElseThrow(() -> new Unreadable("the state of a domain", word, "a state of libvirt"));
         }

@@ -187,17 +187,15 @@ public final class VirtualMachines {
     }
 
     static Reading<Answer> answer(Exited exited) {
-        String said = exited.out().text().strip();
-        int blank = said.indexOf(' ');
-        String word = blank < 0 ? said : said.substring(0, blank);
-        String rest = blank < 0 ? "" : said.substring(blank + 1).strip();
-        return switch (word) {
+        KeywordReply reply = KeywordReply.of(exited);
+        String rest = reply.details();
+        return switch (reply.keyword()) {
             case "asked" -> new Read<>(new Answer(Outcome.ASKED, rest));
             case "off" -> new Read<>(new Answer(Outcome.ALREADY_OFF, rest));
             case "asleep" -> new Read<>(new Answer(Outcome.ASLEEP, rest));
             case "destroyed" -> new Read<>(new Answer(Outcome.DESTROYED, rest));
             case "refused" -> new Read<>(new Answer(Outcome.REFUSED, rest));
-            case "other" -> new Read<>(new Answer(Outcome.REFUSED, mistaken(rest)));
+            case "other" -> new Read<>(new Answer(Outcome.REFUSED, nameClash(rest)));
             case "unknown" ->
                 isGone(rest)
                         ? new Read<>(new Answer(Outcome.GONE, rest))
@@ -210,7 +208,7 @@ public final class VirtualMachines {
         return said.contains("failed to get domain");
     }
 
-    static String mistaken(String other) {
+    static String nameClash(String other) {
         return "libvirt takes this name for the domain '" + other + "'";
     }
 
@@ -228,7 +226,7 @@ public final class VirtualMachines {
         List<VirtualMachine> machines = new ArrayList<>();
         for (Section domain : sections.every("domain")) {
             if (domain.ok()) {
-                machines.add(machine(domain));
+                machines.add(parseMachine(domain));
             } else if (!isGone(domain.text())) {
                 throw new Unreadable("virsh dominfo", domain.text(), "the facts of a domain");
             }
@@ -242,7 +240,7 @@ public final class VirtualMachines {
                 : new NotRead<>(nfs.text(), exited);
     }
 
-    private static VirtualMachine machine(Section domain) {
+    private static VirtualMachine parseMachine(Section domain) {
         String name = domain.lines().get(0);
         Map<String, String> facts = new HashMap<>();
         for (String line : domain.lines().subList(1, domain.lines().size())) {

@@ -40,4 +40,17 @@ public record Volume(
     Volume with(VolumeState other) {
         return new Volume(vpool, id, owner, other, dtl, sizeBytes, waitingBytes, snapshots, why);
     }
+
+    /** Templates and deleted volumes have no writes that could be lost. */
+    boolean takesWrites() {
+        return state != VolumeState.TEMPLATE && state != VolumeState.GONE;
+    }
+
+    boolean hasLaggingDtl() {
+        return dtl.equals("DEGRADED") || dtl.equals("CATCHUP");
+    }
+
+    boolean reportedByOwner() {
+        return owner.isPresent() && state.local();
+    }
 }

@@ -66,7 +66,7 @@ public enum VolumeState {
 
     static VolumeState of(String word) {
         return Arrays.stream(values())
-                .filter(s -> s.word().equals(word))
+                .filter(state -> state.word().equals(word))
                 .findFirst()
                 .orElseThrow(() -> new Unreadable("the state of a volume", word, "a state that the probe can print"));
     }

@@ -1,8 +1,5 @@
 package io.quiesce.openvstorage;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandLine;
 import io.quiesce.command.CommandResult;
@@ -13,16 +10,17 @@ import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Reading.Read;
 import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
-import io.quiesce.command.Unreadable;
 import io.quiesce.inventory.VPool;
+import io.quiesce.json.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -44,7 +42,7 @@ public final class Volumes {
     public static final String PREFIX = "quiesce-";
 
     /** The script's time limit on a node with few volumes. The script extends it for each volume that it queries. */
-    private static final Duration FEW = Duration.ofMinutes(5);
+    private static final Duration SHORTEST = Duration.ofMinutes(5);
 
     /** The hard limit for any number of volumes. The script itself never hangs, so it normally ends much earlier. */
     private static final Duration LONGEST = Duration.ofMinutes(30);
@@ -55,8 +53,9 @@ public final class Volumes {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final Pattern NAME = Pattern.compile("quiesce-[A-Za-z0-9._-]{1,100}");
-    private static final ObjectMapper JSON = new ObjectMapper();
-    static final String SCRIPT = ScriptFile.text("volumes.py");
+
+    private static final Pattern BEGINNING_OF_NAME = Pattern.compile("quiesce-[A-Za-z0-9._-]{0,99}");
+    static final String SCRIPT = resource("volumes.py");
 
     /** Where libvirt keeps the definitions of virtual machines. */
     private static final String DOMAINS = "/etc/libvirt/qemu";
@@ -94,11 +93,8 @@ public final class Volumes {
          */
         public static Access of(VPool vpool, String machineId) {
             String storagedriver = vpool.name() + machineId;
-            return new Access(
-                    vpool.name(),
-                    vpool.config().replace("{storagedriver}", storagedriver),
-                    storagedriver,
-                    vpool.mount());
+            String config = vpool.config().replace("{storagedriver}", storagedriver);
+            return new Access(vpool.name(), config, storagedriver, vpool.mount());
         }
     }
 
@@ -129,12 +125,8 @@ public final class Volumes {
             disks = Map.copyOf(disks);
         }
 
-        public Seen(Set<String> listed, List<Volume> volumes, List<PoolFault> faults, List<Client> clients) {
-            this(listed, volumes, faults, clients, Set.of(), Map.of());
-        }
-
         public Seen(Set<String> listed, List<Volume> volumes, List<PoolFault> faults) {
-            this(listed, volumes, faults, List.of());
+            this(listed, volumes, faults, List.of(), Set.of(), Map.of());
         }
     }
 
@@ -156,31 +148,28 @@ public final class Volumes {
      * @param except ids of volumes to skip because their owner is off; an old client would wait for each of them
      */
     public Reading<Seen> leftovers(Target target, List<Access> pools, String prefix, Set<String> except) {
-        return look(
-                target,
-                "leftovers",
-                pools,
-                Map.of("prefix", checked(prefix + "x", prefix), "except", new TreeSet<>(except)));
+        String ours = checked(prefix, BEGINNING_OF_NAME);
+        return look(target, "leftovers", pools, Map.of("prefix", ours, "except", new TreeSet<>(except)));
     }
 
     /** Makes the snapshot on each volume that the node owns, unless it is there; an act that may be repeated. */
     public Reading<Seen> begin(Target target, List<Access> pools, String snapshot) {
-        return act(target, "begin", pools, Map.of("snapshot", checked(snapshot, snapshot)));
+        return act(target, "begin", pools, Map.of("snapshot", checked(snapshot, NAME)));
     }
 
     /** Checks whether the snapshots have reached the backend. */
     public Reading<Seen> poll(Target target, List<Access> pools, String snapshot) {
-        return look(target, "poll", pools, Map.of("snapshot", checked(snapshot, snapshot)));
+        return look(target, "poll", pools, Map.of("snapshot", checked(snapshot, NAME)));
     }
 
     /** As {@link #poll}, and makes those snapshots that could not be made before; an act that may be repeated. */
     public Reading<Seen> pollAndBegin(Target target, List<Access> pools, String snapshot) {
-        return act(target, "poll", pools, Map.of("snapshot", checked(snapshot, snapshot), "begin", true));
+        return act(target, "poll", pools, Map.of("snapshot", checked(snapshot, NAME), "begin", true));
     }
 
     /** Removes the snapshot from each volume that the node owns and looks whether it is gone; may be repeated. */
     public Reading<Seen> end(Target target, List<Access> pools, String snapshot) {
-        return act(target, "end", pools, Map.of("snapshot", checked(snapshot, snapshot)));
+        return act(target, "end", pools, Map.of("snapshot", checked(snapshot, NAME)));
     }
 
     /**
@@ -193,8 +182,8 @@ public final class Volumes {
         return act(target, "restart", pools, Map.of("except", new TreeSet<>(except)));
     }
 
-    private static String checked(String name, String value) {
-        if (!NAME.matcher(name).matches()) {
+    private static String checked(String value, Pattern form) {
+        if (!form.matcher(value).matches()) {
             throw new IllegalArgumentException("'%s' is no snapshot of ours, expected %s".formatted(value, NAME));
         }
         return value;
@@ -221,20 +210,15 @@ public final class Volumes {
         if (pools.isEmpty()) {
             throw new IllegalArgumentException("no vPool was selected; an empty selection is never 'all'");
         }
-        Map<String, Object> whole = new LinkedHashMap<>(request);
-        whole.put("pools", pools);
-        whole.put("domains", domains);
+        Map<String, Object> arguments = new LinkedHashMap<>(request);
+        arguments.put("pools", pools);
+        arguments.put("domains", domains);
         // the margin lets the script print its partial results before the timeout kills it
-        whole.put("seconds", FEW.minus(MARGIN).toSeconds());
-        whole.put("longest", LONGEST.minus(MARGIN).toSeconds());
-        whole.put("patience", patience.toSeconds());
-        try {
-            String seconds = Long.toString(LONGEST.toSeconds());
-            return CommandLine.of(
-                    "timeout", "-s", "KILL", seconds, "python2.7", "-", phase, JSON.writeValueAsString(whole));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("names and paths can be written as JSON", e);
-        }
+        arguments.put("seconds", SHORTEST.minus(MARGIN).toSeconds());
+        arguments.put("longest", LONGEST.minus(MARGIN).toSeconds());
+        arguments.put("patience", patience.toSeconds());
+        String seconds = Long.toString(LONGEST.toSeconds());
+        return CommandLine.of("timeout", "-s", "KILL", seconds, "python2.7", "-", phase, Json.write(arguments));
     }
 
     static Reading<Seen> seen(Exited exited) {
@@ -247,108 +231,14 @@ public final class Volumes {
         if (!exited.ok()) {
             return new NotRead<>("the volumedriver's client failed: " + Reading.why(exited), exited);
         }
-        return new Read<>(parsed(exited.out().lines()));
+        return new Read<>(VolumeReportParser.parse(exited.out().lines()));
     }
 
-    private static Seen parsed(List<String> lines) {
-        List<Volume> volumes = new ArrayList<>();
-        List<PoolFault> faults = new ArrayList<>();
-        Set<String> listed = new TreeSet<>();
-        List<Client> clients = new ArrayList<>();
-        Set<String> tooOld = new TreeSet<>();
-        Map<String, String> disks = new HashMap<>();
-        int read = 0;
-        boolean ended = false;
-        for (String line : lines) {
-            JsonNode node = json(line);
-            if (ended) {
-                throw unknown(line);
-            } else if (node.has("end")) {
-                ended = node.path("end").asInt(-1) == read;
-            } else if (node.hasNonNull("disk")) {
-                disks.put(
-                        node.path("vpool").asText() + "/" + node.path("id").asText(),
-                        "%s of %s"
-                                .formatted(
-                                        node.path("disk").asText(),
-                                        node.path("machine").asText()));
-            } else if (node.hasNonNull("volume")) {
-                volumes.add(volume(node, line));
-            } else if (node.hasNonNull("pool")) {
-                String vpool = node.path("vpool").asText();
-                fault(node).ifPresentOrElse(faults::add, () -> listed.add(vpool));
-                if (node.path("clients").isNull()) {
-                    tooOld.add(vpool);
-                }
-                node.path("clients")
-                        .forEach(client -> clients.add(new Client(
-                                vpool, client.path(0).asText(), client.path(1).asText())));
-            } else {
-                throw unknown(line);
-            }
-            read++;
+    private static String resource(String name) {
+        try (InputStream in = Objects.requireNonNull(Volumes.class.getResourceAsStream(name), name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        if (!ended) {
-            throw new Unreadable(
-                    "the volume probe",
-                    lines.isEmpty() ? "" : lines.get(lines.size() - 1),
-                    "'end' with the line count");
-        }
-        return new Seen(listed, volumes, faults, clients, tooOld, disks);
-    }
-
-    private static JsonNode json(String line) {
-        try {
-            JsonNode node = JSON.readTree(line);
-            if (node.isObject()) {
-                return node;
-            }
-        } catch (JsonProcessingException e) {
-            throw unknown(line);
-        }
-        throw unknown(line);
-    }
-
-    private static Unreadable unknown(String line) {
-        return new Unreadable("the volume probe", line, "a JSON object about a vPool or a volume");
-    }
-
-    private static Optional<PoolFault> fault(JsonNode node) {
-        String word = node.path("pool").asText();
-        return word.equals("read")
-                ? Optional.empty()
-                : Optional.of(new PoolFault(
-                        node.path("vpool").asText(),
-                        VolumeState.of(word),
-                        why(node).orElse("")));
-    }
-
-    private static Volume volume(JsonNode node, String line) {
-        if (!node.hasNonNull("vpool") || !node.hasNonNull("state")) {
-            throw unknown(line);
-        }
-        List<String> snapshots = new ArrayList<>();
-        node.path("snapshots").forEach(s -> snapshots.add(s.asText()));
-        return new Volume(
-                node.path("vpool").asText(),
-                node.path("volume").asText(),
-                node.hasNonNull("owner") ? Optional.of(node.path("owner").asText()) : Optional.empty(),
-                VolumeState.of(node.path("state").asText()),
-                node.path("dtl").asText(""),
-                number(node.path("size")),
-                number(node.path("bytes")),
-                snapshots,
-                why(node));
-    }
-
-    private static OptionalLong number(JsonNode node) {
-        return node.isIntegralNumber() ? OptionalLong.of(node.asLong()) : OptionalLong.empty();
-    }
-
-    private static Optional<String> why(JsonNode node) {
-        return node.hasNonNull("exc")
-                ? Optional.of(
-                        (node.path("exc").asText() + ": " + node.path("msg").asText()).strip())
-                : Optional.empty();
     }
 }

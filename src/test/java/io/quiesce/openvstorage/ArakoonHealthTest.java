@@ -71,6 +71,10 @@ class ArakoonHealthTest {
         assertThat(cluster("ovsdb").master()).contains("m1");
         assertThat(cluster("voldrv").master()).contains("m2");
         assertThat(cluster("ovsdb").quorum()).isEqualTo(new Quorum(3, 3));
+    }
+
+    @Test
+    void onlyAMemberThatLeavesLowersTheCount() {
         assertThat(cluster("ovsdb").without("m2")).isEqualTo(new Quorum(3, 2));
         assertThat(cluster("ovsdb").without("e1")).isEqualTo(new Quorum(3, 3));
     }
@@ -101,7 +105,7 @@ class ArakoonHealthTest {
     }
 
     @Test
-    void aMasterWithoutTheUnitIsAMemberOfTheFrameworksClustersAllTheSame() {
+    void aMasterWithoutTheUnitStillBelongsToFrameworkClusters() {
         nodes.get("m2").services.removeIf(s -> s.name().equals("ovs-arakoon-ovsdb"));
 
         assertThat(cluster("ovsdb").members()).hasSize(3);

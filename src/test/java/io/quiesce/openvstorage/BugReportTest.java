@@ -245,7 +245,7 @@ class BugReportTest {
 
     @Test
     void masksTextsLogsAndTheNamesOfLogs() {
-        Mask mask = new Mask(Fixtures.cluster(), Map.of());
+        Mask mask = new Mask(Fixtures.cluster(), Map.of(), new KnownNames(Map.of(), Set.of(), List.of()));
         BugReport masked = report("no route from m1 to 10.0.0.2", "m2 10.0.0.1").masked(mask);
 
         assertThat(masked.logs()).isEqualTo(Map.of("logs/node-1/nginx/error.log", "2026 [emerg] node-1 192.0.2.3\n"));

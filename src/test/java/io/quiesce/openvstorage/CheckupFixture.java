@@ -118,14 +118,7 @@ final class CheckupFixture {
 
     /** A node that does not answer at all. */
     CheckupFixture silent(String node) {
-        silent.put(
-                node,
-                new NodeCheck(
-                        Fixtures.unreachable(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty()));
+        silent.put(node, Fixtures.basicsOnly(Fixtures.unreachable()));
         return this;
     }
 

@@ -148,7 +148,7 @@ class ComparisonTest {
     // ---- nodes
 
     @Test
-    void aNodeThatWasUpAndDoesNotAnswerDiffersOnceAndNothingOnItIsCalledTheSame() {
+    void aNodeThatNoLongerAnswersIsOneDifference() {
         readings.put(at("e1"), unreachable());
 
         differs("e1", "node", "up", "not answering: nothing was sent: no route");

@@ -13,8 +13,6 @@ import io.quiesce.openvstorage.Volumes.Seen;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,16 +22,7 @@ class DtlTest {
     private final Map<Target, Reading<Seen>> readings = new HashMap<>();
 
     private static Volume volume(String id, String owner, VolumeState state, String dtl) {
-        return new Volume(
-                "vp1",
-                id,
-                Optional.of(owner),
-                state,
-                dtl,
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                List.of(),
-                Optional.empty());
+        return Fixtures.volume("vp1", id, owner, state, dtl);
     }
 
     private Dtl dtl() {

@@ -28,7 +28,7 @@ class ExpectedServicesTest {
     }
 
     @Test
-    void aMasterOfTheOldEraNeedsAllOfTheFrameworkEvenIfNothingIsInstalled() {
+    void anOldMasterNeedsTheWholeFrameworkInstalledOrNot() {
         assertThat(expected())
                 .containsExactly(
                         "memcached",

@@ -22,7 +22,7 @@ class FirstStageTest {
     }
 
     @Test
-    void aBackendNodeWithAllItsDisksMountedIsReadyAlthoughItsServicesWaitForTheMasters() {
+    void aBackendNodeIsReadyOnceItsDisksAreMounted() {
         node.role(OpenVStorage.BACKEND);
         unit("asd-watcher", "activating");
         unit("alba-asd-1", "inactive");
@@ -45,7 +45,7 @@ class FirstStageTest {
     }
 
     @Test
-    void aMasterIsReadyWithOneArakoonProcessAlthoughTheOthersWaitForAMajority() {
+    void aMasterIsReadyWithOneArakoonProcess() {
         unit("ovs-arakoon-config", "active");
         unit("ovs-arakoon-ovsdb", "activating");
         unit("ovs-watcher-framework", "activating");

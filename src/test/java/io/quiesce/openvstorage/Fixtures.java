@@ -1,7 +1,10 @@
 package io.quiesce.openvstorage;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
+import io.quiesce.command.PretendedHost;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
@@ -9,6 +12,7 @@ import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.inventory.VPool;
+import io.quiesce.openvstorage.HealthLook.Quick;
 import io.quiesce.openvstorage.MemberState.Standing;
 import io.quiesce.openvstorage.NodeFacts.Era;
 import io.quiesce.openvstorage.NodeFacts.Init;
@@ -46,17 +50,23 @@ final class Fixtures {
         return new Reading.NotRead<>("nothing was sent: no route", new NotStarted(Reason.UNREACHABLE, "no route"));
     }
 
+    static <T> T answerOf(Reading<T> reading) {
+        return reading.asOptional().orElseThrow(() -> new AssertionError(reading));
+    }
+
+    static String whyNotRead(Reading<?> reading) {
+        assertThat(reading).isInstanceOf(Reading.NotRead.class);
+        return ((Reading.NotRead<?>) reading).why();
+    }
+
     static Volume volume(String vpool, String id, String owner, VolumeState state) {
-        return new Volume(
-                vpool,
-                id,
-                owner.isEmpty() ? Optional.empty() : Optional.of(owner),
-                state,
-                "",
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                List.of(),
-                Optional.empty());
+        return volume(vpool, id, owner, state, "");
+    }
+
+    static Volume volume(String vpool, String id, String owner, VolumeState state, String dtl, String... snapshots) {
+        Optional<String> ownerId = owner.isEmpty() ? Optional.empty() : Optional.of(owner);
+        OptionalLong noSize = OptionalLong.empty();
+        return new Volume(vpool, id, ownerId, state, dtl, noSize, noSize, List.of(snapshots), Optional.empty());
     }
 
     static Seen seen(Volume... volumes) {
@@ -69,6 +79,23 @@ final class Fixtures {
 
     static VirtualMachine machine(String name, State state) {
         return new VirtualMachine(name, "", state, true, false);
+    }
+
+    /** The host m1, a master of release 2.6 under upstart. The test adds its units. */
+    static PretendedHost oldMaster(Path directory, String machineId) {
+        return new PretendedHost(directory)
+                .file("/etc/openvstorage_id", machineId + "\n")
+                .file("/proc/1/comm", "init\n")
+                .file("/proc/uptime", "3600.51 7000.00\n")
+                .file("/opt/OpenvStorage/config/ovs.json", "{\"core\": {\"nodetype\": \"MASTER\"}}\n")
+                .program("hostname", "echo m1")
+                .program(
+                        "df",
+                        "echo 'Filesystem 1024-blocks Used Available Capacity Mounted on'; echo '/dev/sda1 100 83 12 88% /'");
+    }
+
+    static NodeCheck basicsOnly(Reading<Quick> basics) {
+        return new NodeCheck(basics, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     static NodeBuilder node(String machineId) {
@@ -181,11 +208,11 @@ final class Fixtures {
     }
 
     static Cluster cluster() {
+        Map<Character, Role> roleByInitial =
+                Map.of('m', OpenVStorage.MASTER, 'e', OpenVStorage.EXTRA, 'b', OpenVStorage.BACKEND);
         List<Node> nodes = new ArrayList<>();
         for (String name : List.of("m1", "m2", "m3", "e1", "e2", "b1", "b2")) {
-            Role role = name.startsWith("m")
-                    ? OpenVStorage.MASTER
-                    : name.startsWith("e") ? OpenVStorage.EXTRA : OpenVStorage.BACKEND;
+            Role role = roleByInitial.get(name.charAt(0));
             nodes.add(new Node(name, "127.0.0.1", 2200 + nodes.size(), Set.of(role), ssh()));
         }
         return new Cluster(

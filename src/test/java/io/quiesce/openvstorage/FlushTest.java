@@ -7,15 +7,13 @@ import static io.quiesce.openvstorage.Fixtures.read;
 import static io.quiesce.openvstorage.Fixtures.seen;
 import static io.quiesce.openvstorage.Fixtures.unreachable;
 import static io.quiesce.openvstorage.Fixtures.volume;
+import static io.quiesce.openvstorage.Flush.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.VPool;
-import io.quiesce.openvstorage.Flush.Assignment;
 import io.quiesce.openvstorage.Flush.Sample;
 import io.quiesce.openvstorage.Volumes.Access;
-import io.quiesce.openvstorage.Volumes.Seen;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,8 +23,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class FlushTest {
 
-    private static Sample sample(Map<Target, Reading<Seen>> readings) {
-        return Flush.sample(readings);
+    private static boolean isAtRest(Sample sample, String... excused) {
+        return sample.notRead().isEmpty()
+                && sample.silentPools().isEmpty()
+                && sample.left(Set.of(excused)).isEmpty();
     }
 
     private static Sample twoNodes(Volume byOne, Volume byTwo) {
@@ -62,24 +62,25 @@ class FlushTest {
 
         assertThat(sample.volumes()).extracting(Volume::state).containsExactly(VolumeState.FLUSHED);
         assertThat(sample.holders()).containsEntry("vp1/a", at("n1"));
-        assertThat(sample.drained(Set.of())).isTrue();
+        assertThat(isAtRest(sample)).isTrue();
     }
 
     @Test
     void theOwnersWordCountsEvenIfAnotherNodeCannotReachIt() {
         for (VolumeState other : List.of(VolumeState.OWNER_DOWN, VolumeState.ERROR, VolumeState.UNREACHABLE)) {
-            assertThat(twoNodes(volume("vp1", "a", "vp1M1", VolumeState.FLUSHED), volume("vp1", "a", "", other))
-                            .drained(Set.of()))
+            assertThat(isAtRest(
+                            twoNodes(volume("vp1", "a", "vp1M1", VolumeState.FLUSHED), volume("vp1", "a", "", other))))
                     .isTrue();
         }
     }
 
+    /** Happens when the volume moves to the other node between the two answers. */
     @Test
     void whereTwoClaimToOwnItTheOneWithMoreLeftToDoCounts() {
         Sample sample = twoNodes(
                 volume("vp1", "a", "vp1M1", VolumeState.FLUSHED), volume("vp1", "a", "vp1M2", VolumeState.PENDING));
 
-        assertThat(sample.drained(Set.of())).isFalse();
+        assertThat(isAtRest(sample)).isFalse();
         assertThat(sample.holders()).containsEntry("vp1/a", at("n2"));
     }
 
@@ -89,7 +90,7 @@ class FlushTest {
                 volume("vp1", "a", "vp1M3", VolumeState.NOT_LOCAL), volume("vp1", "a", "vp1M3", VolumeState.NOT_LOCAL));
 
         assertThat(sample.volumes()).extracting(Volume::state).containsExactly(VolumeState.UNOWNED);
-        assertThat(sample.drained(Set.of())).isFalse();
+        assertThat(isAtRest(sample)).isFalse();
         assertThat(sample.stuck(Set.of())).hasSize(1);
     }
 
@@ -107,8 +108,7 @@ class FlushTest {
         boolean rests = Set.of(VolumeState.FLUSHED, VolumeState.CLEANED, VolumeState.GONE, VolumeState.TEMPLATE)
                 .contains(state);
 
-        assertThat(sample(Map.of(at("n1"), read(seen(volume("vp1", "a", "vp1M1", state)))))
-                        .drained(Set.of()))
+        assertThat(isAtRest(sample(Map.of(at("n1"), read(seen(volume("vp1", "a", "vp1M1", state)))))))
                 .isEqualTo(rests);
         assertThat(state.atRest() ^ state.outstanding() ^ state.stuck()).isTrue();
     }
@@ -118,9 +118,9 @@ class FlushTest {
         Sample sample = twoNodes(
                 volume("vp1", "a", "vp1M1", VolumeState.HALTED), volume("vp1", "b", "vp1M2", VolumeState.FLUSHED));
 
-        assertThat(sample.drained(Set.of())).isFalse();
-        assertThat(sample.drained(Set.of("vp1/a"))).isTrue();
-        assertThat(sample.counts()).isEqualTo(Map.of(VolumeState.HALTED, 1L, VolumeState.FLUSHED, 1L));
+        assertThat(isAtRest(sample)).isFalse();
+        assertThat(isAtRest(sample, "vp1/a")).isTrue();
+        assertThat(sample.volumes()).extracting(Volume::state).containsExactly(VolumeState.HALTED, VolumeState.FLUSHED);
     }
 
     @Test
@@ -128,7 +128,7 @@ class FlushTest {
         Sample sample = sample(Map.of(
                 at("n1"), read(seen(volume("vp1", "a", "vp1M1", VolumeState.FLUSHED))), at("n2"), unreachable()));
 
-        assertThat(sample.drained(Set.of())).isFalse();
+        assertThat(isAtRest(sample)).isFalse();
         assertThat(sample.notRead()).containsKey(at("n2"));
     }
 
@@ -139,14 +139,14 @@ class FlushTest {
                 sample(Map.of(at("n1"), read(fault("vp1", VolumeState.VOLUMEDRIVER_DOWN)), at("n2"), read(seen())));
 
         assertThat(one.silentPools()).containsExactly("vp1");
-        assertThat(one.drained(Set.of())).isFalse();
+        assertThat(isAtRest(one)).isFalse();
         assertThat(both.silentPools()).isEmpty();
-        assertThat(both.drained(Set.of())).isTrue();
+        assertThat(isAtRest(both)).isTrue();
     }
 
     @Test
     void noVolumesAtAllIsDrained() {
-        assertThat(sample(Map.of(at("n1"), read(seen()))).drained(Set.of())).isTrue();
+        assertThat(isAtRest(sample(Map.of(at("n1"), read(seen()))))).isTrue();
     }
 
     @Test
@@ -161,10 +161,8 @@ class FlushTest {
                 at("n1"), read(seen(mine, halted, template, lost, dead)),
                 at("n2"), read(seen(theirs, volume("vp1", "a", "vp1M1", VolumeState.NOT_LOCAL)))));
 
-        Assignment assignment = Flush.assign(listing);
-
-        assertThat(assignment.byNode()).isEqualTo(Map.of(at("n1"), List.of(mine), at("n2"), List.of(theirs)));
-        assertThat(assignment.halted()).containsExactly(halted);
-        assertThat(assignment.withoutOwner()).extracting(Volume::id).containsExactly("d", "l");
+        assertThat(Flush.flushableByOwner(listing))
+                .isEqualTo(Map.of(at("n1"), List.of(mine), at("n2"), List.of(theirs)));
+        assertThat(listing.stuck(Set.of())).containsExactly(dead, halted, lost.with(VolumeState.UNOWNED));
     }
 }

@@ -1,6 +1,7 @@
 package io.quiesce.openvstorage;
 
 import static io.quiesce.openvstorage.Fixtures.at;
+import static io.quiesce.openvstorage.Fixtures.whyNotRead;
 import static io.quiesce.openvstorage.ScriptedRunner.answering;
 import static io.quiesce.openvstorage.ScriptedRunner.exited;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -87,8 +88,7 @@ class ForcedBootTest {
     void doesNothingWithoutALook() {
         ScriptedRunner runner = answering(new ConnectionLost("reset", Output.EMPTY, Output.EMPTY));
 
-        assertThat(force(runner)).isInstanceOfSatisfying(Reading.NotRead.class, it -> assertThat(it.why())
-                .contains("nothing was forced", "reset"));
+        assertThat(whyNotRead(force(runner))).contains("nothing was forced", "reset");
         assertThat(runner.sent).hasSize(1);
     }
 
@@ -96,8 +96,7 @@ class ForcedBootTest {
     void doesNotStartWhatMayNotBeForced() {
         ScriptedRunner runner = answering(DOWN, new ConnectionLost("reset", Output.EMPTY, Output.EMPTY));
 
-        assertThat(force(runner)).isInstanceOfSatisfying(Reading.NotRead.class, it -> assertThat(it.why())
-                .contains("not known", "reset"));
+        assertThat(whyNotRead(force(runner))).contains("not known", "reset");
         assertThat(runner.sent).hasSize(2);
     }
 

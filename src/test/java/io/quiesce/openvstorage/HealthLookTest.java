@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage;
 
+import static io.quiesce.openvstorage.Fixtures.answerOf;
+import static io.quiesce.openvstorage.Fixtures.whyNotRead;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.Command;
@@ -38,19 +40,13 @@ class HealthLookTest {
 
     @BeforeEach
     void aMaster() {
-        host = new PretendedHost(directory)
-                .file("/etc/openvstorage_id", "M1\n")
-                .file("/proc/1/comm", "init\n")
-                .file("/proc/uptime", "3600.51 7000.00\n")
-                .file("/opt/OpenvStorage/config/ovs.json", "{\"core\": {\"nodetype\": \"MASTER\"}}\n")
+        host = Fixtures.oldMaster(directory, "M1")
                 .file("/initctl", "ovs-workers start/running, process 1\novs-arakoon-ovsdb start/running, process 2\n")
                 .file("/memcached", RecordedOutputs.text("sysv-memcached-status-running.stdout"))
                 .file("/rabbit", RecordedOutputs.text("sysv-rabbitmq-status-running.stdout"))
                 .file("/status", RecordedOutputs.text("rabbit-cluster_status-healthy-json-q.stdout"))
                 .file("/queues", RecordedOutputs.text("rabbit-list_queues-some-q.stdout"))
-                .program("hostname", "echo m1")
                 .program("initctl", "cat /initctl")
-                .program("df", "echo '/dev/sda1 100 83 12 88% /'")
                 .program("mountpoint", "case $1 in /mnt/vp1|*/a1) exit 0 ;; esac; exit 32")
                 .program("ls", "echo \"ls: cannot access '$2': No such file or directory\" >&2; exit 2")
                 .program("arakoon", "echo Stable_master")
@@ -72,7 +68,7 @@ class HealthLookTest {
     }
 
     private Quick quick() {
-        return look().quick().asOptional().orElseThrow();
+        return answerOf(look().quick());
     }
 
     private State state(String daemon) {
@@ -85,15 +81,35 @@ class HealthLookTest {
 
         assertThat(check.facts().orElseThrow().machineId()).contains("M1");
         assertThat(check.facts().orElseThrow().vpools()).containsEntry("vp1", Mount.MOUNTED);
-        assertThat(state("memcached")).isEqualTo(State.RUNNING);
-        assertThat(state("nginx")).isEqualTo(State.STOPPED);
-        assertThat(state("rabbitmq-server")).isEqualTo(State.RUNNING);
         assertThat(quick().disks()).isEmpty();
         assertThat(check.rabbit().orElseThrow().asOptional()).containsInstanceOf(Answering.class);
         assertThat(check.queues().orElseThrow().asOptional().orElseThrow().messages())
                 .containsEntry("orders", 7L);
         assertThat(check.arakoon().orElseThrow().asOptional()).contains(Map.of("ovsdb", Fixtures.LEADS));
         assertThat(check.volumes()).isEmpty();
+    }
+
+    @Test
+    void readsTheStateOfEachDaemon() {
+        assertThat(state("memcached")).isEqualTo(State.RUNNING);
+        assertThat(state("nginx")).isEqualTo(State.STOPPED);
+        assertThat(state("rabbitmq-server")).isEqualTo(State.RUNNING);
+    }
+
+    @Test
+    void tellsAMountFromADirectoryFromADeadOne() {
+        host.program(
+                "mountpoint",
+                "case $1 in /mnt/vp1) exit 0;; /mnt/vp2) exit 32;; esac;"
+                        + " echo 'Transport endpoint is not connected' >&2; exit 1");
+        // the apostrophe would end an unescaped word of the shell
+        List<VPool> vpools =
+                List.of(POOLS.get(0), new VPool("vp2", "/mnt/vp2", "x"), new VPool("vp3", "/mnt/it's", "x"));
+
+        Quick quick = answerOf(new HealthLook(host, Clock.systemUTC()).quick(M1, vpools));
+
+        assertThat(quick.facts().vpools())
+                .isEqualTo(Map.of("vp1", Mount.MOUNTED, "vp2", Mount.NOT_MOUNTED, "vp3", Mount.STALE));
     }
 
     @Test
@@ -114,9 +130,7 @@ class HealthLookTest {
     void oneDaemonThatCannotBeUnderstoodHidesNoOther() {
         host.file("/memcached", "memcached is out to lunch\n");
 
-        assertThat(quick().daemons().get("memcached"))
-                .isInstanceOfSatisfying(
-                        Reading.NotRead.class, r -> assertThat(r.why()).contains("out to lunch"));
+        assertThat(whyNotRead(quick().daemons().get("memcached"))).contains("out to lunch");
         assertThat(state("nginx")).isEqualTo(State.STOPPED);
     }
 
@@ -135,8 +149,7 @@ class HealthLookTest {
         NodeCheck check = look();
 
         assertThat(check.facts()).isPresent();
-        assertThat(check.rabbit().orElseThrow()).isInstanceOfSatisfying(Reading.NotRead.class, r -> assertThat(r.why())
-                .contains("gibberish"));
+        assertThat(whyNotRead(check.rabbit().orElseThrow())).contains("gibberish");
         assertThat(check.queues().orElseThrow().asOptional()).isEmpty();
         assertThat(check.arakoon().orElseThrow().asOptional()).isPresent();
     }
@@ -152,8 +165,7 @@ class HealthLookTest {
     void aListOfDisksThatFailedIsNoEmptyList() {
         host.program("ls", "echo 'ls: Input/output error' >&2; exit 2");
 
-        assertThat(look().quick()).isInstanceOfSatisfying(Reading.NotRead.class, r -> assertThat(r.why())
-                .contains("Input/output error"));
+        assertThat(whyNotRead(look().quick())).contains("Input/output error");
     }
 
     @Test

@@ -26,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +49,10 @@ class HealthTest {
                     throw new AssertionError("two problems: " + a + " and " + b);
                 })
                 .orElseThrow(() -> new AssertionError("no such problem among " + cluster.problems()));
+    }
+
+    private static Problem toBeStarted(String node, String service, String state) {
+        return Problem.fault(node, Subject.of(service), state, "running", Repair.start(at(node), service));
     }
 
     private boolean healthy() {
@@ -85,13 +88,7 @@ class HealthTest {
     void aServiceThatIsDownIsStarted() {
         cluster.service("m1", "ovs-arakoon-ovsdb", "stop/waiting");
 
-        assertThat(about("m1", "ovs-arakoon-ovsdb"))
-                .isEqualTo(Problem.fault(
-                        "m1",
-                        Subject.of("ovs-arakoon-ovsdb"),
-                        "stop/waiting",
-                        "running",
-                        Repair.start(at("m1"), "ovs-arakoon-ovsdb")));
+        assertThat(about("m1", "ovs-arakoon-ovsdb")).isEqualTo(toBeStarted("m1", "ovs-arakoon-ovsdb", "stop/waiting"));
         assertThat(healthy()).isFalse();
     }
 
@@ -131,18 +128,7 @@ class HealthTest {
 
         assertThat(cluster.problems())
                 .containsExactly(
-                        Problem.fault(
-                                "m2",
-                                Subject.of("ovs-webapp-api"),
-                                "failed",
-                                "running",
-                                Repair.start(at("m2"), "ovs-webapp-api")),
-                        Problem.fault(
-                                "m2",
-                                Subject.of("ovs-workers"),
-                                "inactive",
-                                "running",
-                                Repair.start(at("m2"), "ovs-workers")));
+                        toBeStarted("m2", "ovs-webapp-api", "failed"), toBeStarted("m2", "ovs-workers", "inactive"));
     }
 
     @ParameterizedTest
@@ -155,7 +141,7 @@ class HealthTest {
 
     @ParameterizedTest
     @CsvSource({"ovs-volumedriver_vp1, false", "ovs-dtl_vp1, true"})
-    void aVolumedriverThatSystemdStartsAgainAfterSixMinutesIsStartedNow(String service, boolean waits) {
+    void aVolumedriverIsStartedWithoutWaitingForSystemdsRetry(String service, boolean waits) {
         cluster.service("e1", service, "auto-restart");
 
         assertThat(about("e1", service).mayPass()).isEqualTo(waits);
@@ -637,16 +623,7 @@ class HealthTest {
 
     @Test
     void aTransactionLogThatCatchesUpIsANotice() {
-        Volume volume = new Volume(
-                "vp1",
-                "a",
-                Optional.of("vp1id-e1"),
-                VolumeState.PRESENT,
-                "CATCHUP",
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                List.of(),
-                Optional.empty());
+        Volume volume = volume("vp1", "a", "vp1id-e1", VolumeState.PRESENT, "CATCHUP");
         cluster.volumes.put("e1", read(seen(volume)));
 
         assertThat(only().severity()).isEqualTo(Severity.NOTICE);

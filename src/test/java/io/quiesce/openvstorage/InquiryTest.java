@@ -28,17 +28,9 @@ class InquiryTest {
 
     @BeforeEach
     void aMasterOfTheOldEra() {
-        host = new PretendedHost(directory)
-                .file("/etc/openvstorage_id", "3K6zCllKaoL5gXUY\n")
-                .file("/proc/1/comm", "init\n")
-                .file("/proc/uptime", "3600.51 7000.00\n")
-                .file("/opt/OpenvStorage/config/ovs.json", "{\"core\": {\"nodetype\": \"MASTER\"}}\n")
-                .program("hostname", "echo m1")
+        host = Fixtures.oldMaster(directory, "3K6zCllKaoL5gXUY")
                 .program(
                         "initctl", "echo 'ovs-workers stop/waiting'; echo 'ovs-arakoon-ovsdb start/running, process 9'")
-                .program(
-                        "df",
-                        "echo 'Filesystem 1024-blocks Used Available Capacity Mounted on'; echo '/dev/sda1 100 83 12 88% /'")
                 .program("uname", "echo 3.13.0-71-generic")
                 .file("/etc/os-release", "PRETTY_NAME=\"Ubuntu 14.04.3 LTS\"\n")
                 .program("dpkg-query", "echo 'openvstorage-core 2.6.0'")

@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage;
 
+import static io.quiesce.openvstorage.Fixtures.answerOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.Command;
@@ -46,10 +47,7 @@ class LogsTest {
     }
 
     private Collected collect(String... services) {
-        return new Logs(host)
-                .collect(M1, node.build(), POOLS, List.of(services), 64)
-                .asOptional()
-                .orElseThrow();
+        return answerOf(new Logs(host).collect(M1, node.build(), POOLS, List.of(services), 64));
     }
 
     @Test
@@ -134,10 +132,8 @@ class LogsTest {
         List<Command> sent = new ArrayList<>();
         host.file("/var/log/upstart/ovs-workers.log", "a\nb\nc\n");
 
-        Map<String, String> lines = new Logs(new Noting(host, sent))
-                .lastLines(M1, node.build(), List.of("ovs-workers", "ovs-volumedriver_vp1", "ovs-snmp"), 2)
-                .asOptional()
-                .orElseThrow();
+        Map<String, String> lines = answerOf(new Logs(new Noting(host, sent))
+                .lastLines(M1, node.build(), List.of("ovs-workers", "ovs-volumedriver_vp1", "ovs-snmp"), 2));
 
         assertThat(lines)
                 .containsEntry("ovs-workers", "b\nc")

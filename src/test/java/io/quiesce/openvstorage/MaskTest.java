@@ -26,7 +26,9 @@ class MaskTest {
 
     private static final String ID = "3K6zCllKaoL5gXUY";
 
-    private final Mask mask = new Mask(cluster(), facts());
+    private static final KnownNames NO_NAMES = new KnownNames(Map.of(), Set.of(), List.of());
+
+    private final Mask mask = new Mask(cluster(), facts(), NO_NAMES);
 
     private static Cluster cluster() {
         SshAccess ssh = new SshAccess(
@@ -96,13 +98,9 @@ class MaskTest {
     @Test
     void theIdOfANodeThatSaysNothingIsKnownByWhereItStands() {
         Cluster cluster = cluster();
-        Mask silent = new Mask(
-                new Cluster(
-                        cluster.name(),
-                        cluster.stack(),
-                        cluster.nodes(),
-                        List.of(new VPool("vpool1", "/mnt/vpool1", "vpool1.json"))),
-                Map.of());
+        List<VPool> vpools = List.of(new VPool("vpool1", "/mnt/vpool1", "vpool1.json"));
+        Mask silent =
+                new Mask(new Cluster(cluster.name(), cluster.stack(), cluster.nodes(), vpools), Map.of(), NO_NAMES);
 
         assertThat(silent.apply("vpool1eV6nJt1MoKi9DpSx and ovs_eV6nJt1MoKi9DpSx, vpool13K6zCllKaoL5gXUY"))
                 .isEqualTo("vpool-1silent-machine-1 and ovs_silent-machine-1, vpool-1silent-machine-2");
@@ -190,7 +188,7 @@ class MaskTest {
     void aDomainOfOneWordIsAWordOfTheLanguage() {
         Fixtures.NodeBuilder one = Fixtures.node("M1");
         one.hostname = "box7.local";
-        Mask local = new Mask(Fixtures.cluster(), Map.of(at("m1"), one.build()));
+        Mask local = new Mask(Fixtures.cluster(), Map.of(at("m1"), one.build()), NO_NAMES);
 
         assertThat(local.apply("the local host box7.local")).isEqualTo("the local host node-1");
     }
@@ -201,7 +199,7 @@ class MaskTest {
         one.hostname = "node1";
         Fixtures.NodeBuilder four = Fixtures.node("id-of-four-0004");
         four.hostname = "node4";
-        Mask real = new Mask(Fixtures.cluster(), Map.of(at("m1"), one.build(), at("e1"), four.build()));
+        Mask real = new Mask(Fixtures.cluster(), Map.of(at("m1"), one.build(), at("e1"), four.build()), NO_NAMES);
 
         for (String file : List.of(
                 "sysd-systemctl-status-ssh-running.stdout",

@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage;
 
+import static io.quiesce.openvstorage.Fixtures.answerOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,15 +9,12 @@ import io.quiesce.command.PretendedHost;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
-import io.quiesce.inventory.VPool;
 import io.quiesce.openvstorage.NodeFacts.Era;
 import io.quiesce.openvstorage.NodeFacts.Init;
-import io.quiesce.openvstorage.NodeFacts.Mount;
 import io.quiesce.openvstorage.NodeFacts.Service;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,10 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeLookTest {
 
     private static final Target M1 = new Target("ovs", "m1");
-    private static final List<VPool> POOLS = List.of(
-            new VPool("vp1", "/mnt/vp1", "vp1.json"),
-            new VPool("vp2", "/mnt/vp2", "vp2.json"),
-            new VPool("vp3", "/mnt/it's", "x"));
     private static final String INITCTL =
             """
             tty1 start/running, process 900
@@ -47,22 +41,9 @@ class NodeLookTest {
 
     @BeforeEach
     void aMasterOfTheOldEra() {
-        host = new PretendedHost(directory)
-                .file("/etc/openvstorage_id", "3K6zCllKaoL5gXUY\n")
-                .file("/proc/1/comm", "init\n")
-                .file("/proc/uptime", "3600.51 7000.00\n")
-                .file("/opt/OpenvStorage/config/ovs.json", "{\"core\": {\"nodetype\": \"MASTER\"}}\n")
+        host = Fixtures.oldMaster(directory, "3K6zCllKaoL5gXUY")
                 .file("/initctl", INITCTL)
-                .program("hostname", "echo m1")
-                .program("initctl", "cat /initctl")
-                .program(
-                        "df",
-                        "echo 'Filesystem 1024-blocks Used Available Capacity Mounted on'; echo '/dev/sda1 100 83 12 88% /'")
-                .program(
-                        "mountpoint",
-                        "case $1 in /mnt/vp1) echo \"$1 is a mountpoint\";; /mnt/vp2) echo \"$1 is not a mountpoint\";"
-                                + " exit 32;; *) echo \"mountpoint: $1: Transport endpoint is not connected\" >&2; exit 1;;"
-                                + " esac");
+                .program("initctl", "cat /initctl");
     }
 
     private NodeFacts look() {
@@ -70,7 +51,7 @@ class NodeLookTest {
     }
 
     private NodeFacts look(Clock clock) {
-        return new NodeLook(host, clock).look(M1, POOLS).asOptional().orElseThrow();
+        return answerOf(new NodeLook(host, clock).look(M1));
     }
 
     @Test
@@ -101,14 +82,6 @@ class NodeLookTest {
         assertThat(look().arakoonClusters()).containsExactly("ovsdb");
         assertThat(look().serves("vp1")).isTrue();
         assertThat(look().serves("vp2")).isFalse();
-    }
-
-    @Test
-    void tellsAMountFromADirectoryFromADeadOne() {
-        assertThat(look().vpools())
-                .containsEntry("vp1", Mount.MOUNTED)
-                .containsEntry("vp2", Mount.NOT_MOUNTED)
-                .containsEntry("vp3", Mount.STALE);
     }
 
     @Test
@@ -227,7 +200,7 @@ class NodeLookTest {
     void saysWhyANodeWasNotRead() {
         CommandResult refused = new CommandResult.NotStarted(CommandResult.Reason.REFUSED, "connection refused");
 
-        Reading<NodeFacts> reading = new NodeLook(ScriptedRunner.answering(refused), Clock.systemUTC()).look(M1, POOLS);
+        Reading<NodeFacts> reading = new NodeLook(ScriptedRunner.answering(refused), Clock.systemUTC()).look(M1);
 
         assertThat(reading).isEqualTo(new Reading.NotRead<>("nothing was sent: connection refused", refused));
     }
@@ -237,7 +210,7 @@ class NodeLookTest {
         assertThatThrownBy(() -> new NodeLook(
                                 ScriptedRunner.answering(ScriptedRunner.exited(0, "@clock 0\n|1.0\n", "")),
                                 Clock.systemUTC())
-                        .look(M1, List.of()))
+                        .look(M1))
                 .isInstanceOf(Unreadable.class)
                 .hasMessageContaining("@end");
     }

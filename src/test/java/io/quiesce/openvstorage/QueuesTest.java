@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage;
 
+import static io.quiesce.openvstorage.Fixtures.answerOf;
+import static io.quiesce.openvstorage.Fixtures.whyNotRead;
 import static io.quiesce.openvstorage.RecordedOutputs.exited;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QueuesTest {
 
     private static Sample printed(String out) {
-        return Queues.read(ScriptedRunner.exited(0, out, "")).asOptional().orElseThrow();
+        return answerOf(Queues.read(ScriptedRunner.exited(0, out, "")));
     }
 
     private static Sample counted(Map<String, Long> messages) {
@@ -57,26 +59,23 @@ class QueuesTest {
         "rabbit-list_queues-stopped-json, RabbitMQ is down"
     })
     void aRabbitThatIsDownHasNoKnownQueues(String name, String why) {
-        assertThat(Queues.read(exited(name))).isInstanceOfSatisfying(Reading.NotRead.class, r -> assertThat(r.why())
-                .contains(why));
+        assertThat(whyNotRead(Queues.read(exited(name)))).contains(why);
     }
 
     @Test
     void aStoppedBrokerOfVersion3HasNoTable() {
-        assertThat(Queues.read(ScriptedRunner.exited(
-                        2, "Listing queues ...\n", "Error: {aborted,{no_exists,[rabbit_queue,\n")))
-                .isInstanceOfSatisfying(
-                        Reading.NotRead.class, r -> assertThat(r.why()).contains("stopped"));
+        assertThat(whyNotRead(Queues.read(ScriptedRunner.exited(
+                        2, "Listing queues ...\n", "Error: {aborted,{no_exists,[rabbit_queue,\n"))))
+                .contains("stopped");
     }
 
     @Test
     void aStoppedBrokerOfVersion35SaysSoItself() {
-        assertThat(Queues.read(ScriptedRunner.exited(
+        assertThat(whyNotRead(Queues.read(ScriptedRunner.exited(
                         2,
                         "",
-                        "Error: rabbit application is not running on node rabbit@m1.\n * Suggestion: start it\n")))
-                .isInstanceOfSatisfying(
-                        Reading.NotRead.class, r -> assertThat(r.why()).startsWith("the broker is stopped"));
+                        "Error: rabbit application is not running on node rabbit@m1.\n * Suggestion: start it\n"))))
+                .startsWith("the broker is stopped");
     }
 
     @Test

@@ -178,6 +178,10 @@ class QuorumGuardTest {
         assertThat(QuorumGuard.decide(List.of(), "n0"))
                 .isInstanceOfSatisfying(
                         Verdict.Refused.class, r -> assertThat(r.why()).contains("not known"));
+    }
+
+    @Test
+    void aClusterNeedsAMember() {
         assertThatThrownBy(() -> new ArakoonCluster("x", Optional.empty(), List.of()))
                 .hasMessageContaining("no member");
     }

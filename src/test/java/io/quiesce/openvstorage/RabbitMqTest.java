@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage;
 
+import static io.quiesce.openvstorage.Fixtures.answerOf;
 import static io.quiesce.openvstorage.RecordedOutputs.exited;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -30,7 +31,7 @@ class RabbitMqTest {
     private static final String N3 = "rabbit@node3";
 
     private static RabbitState read(Exited exited) {
-        return RabbitMq.read(exited).asOptional().orElseThrow();
+        return answerOf(RabbitMq.read(exited));
     }
 
     private static RabbitState printed(String out) {
@@ -49,7 +50,7 @@ class RabbitMqTest {
 
         assertThat(state.nodes()).containsExactlyInAnyOrder(N1, N2, N3);
         assertThat(state.running()).containsExactlyInAnyOrder(N1, N2, N3);
-        assertThat(state.healthy()).isTrue();
+        assertThat(isWhole(state)).isTrue();
         assertThat(state.alarms()).isEmpty();
     }
 
@@ -73,7 +74,7 @@ class RabbitMqTest {
 
         assertThat(state.running()).contains(N3);
         assertThat(state.silent()).containsExactly(N3);
-        assertThat(state.healthy()).isFalse();
+        assertThat(isWhole(state)).isFalse();
     }
 
     @ParameterizedTest
@@ -153,7 +154,7 @@ class RabbitMqTest {
                 """));
 
         assertThat(state.nodes()).containsExactlyInAnyOrder("rabbit@ctl01", "rabbit@ctl02", "rabbit@ctl03");
-        assertThat(state.healthy()).isTrue();
+        assertThat(isWhole(state)).isTrue();
     }
 
     @Test
@@ -268,9 +269,12 @@ class RabbitMqTest {
                         "case \"$*\" in *formatter*) echo usage; echo 'Error: invalid command' >&2; exit 1;; esac\n"
                                 + "echo '[{nodes,[{disc,[rabbit@a]}]},{running_nodes,[rabbit@a]},{partitions,[]}]'");
 
-        RabbitState state =
-                new RabbitMq(host).status(new Target("ovs", "a")).asOptional().orElseThrow();
+        RabbitState state = answerOf(new RabbitMq(host).status(new Target("ovs", "a")));
 
-        assertThat(answering(state).healthy()).isTrue();
+        assertThat(isWhole(answering(state))).isTrue();
+    }
+
+    private static boolean isWhole(Answering view) {
+        return view.down().isEmpty() && !view.partitioned();
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage;
 
+import static io.quiesce.openvstorage.Fixtures.answerOf;
+import static io.quiesce.openvstorage.Fixtures.whyNotRead;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.Command;
@@ -54,7 +56,7 @@ class RepairingTest {
     }
 
     private Outcome repair(Repair repair) {
-        return new Repairing(host).repair(repair).asOptional().orElseThrow();
+        return answerOf(new Repairing(host).repair(repair));
     }
 
     private List<String> done() {
@@ -187,9 +189,8 @@ class RepairingTest {
     void nothingIsDoneWithoutALook() {
         host.program("service", "echo \"$*\" >> \"$root/effects\"; echo gibberish");
 
-        assertThat(new Repairing(host).repair(Repair.restart(M1, "nginx")))
-                .isInstanceOfSatisfying(
-                        Reading.NotRead.class, r -> assertThat(r.why()).contains("nothing was done", "gibberish"));
+        assertThat(whyNotRead(new Repairing(host).repair(Repair.restart(M1, "nginx"))))
+                .contains("nothing was done", "gibberish");
         assertThat(done()).isEmpty();
     }
 
@@ -231,9 +232,8 @@ class RepairingTest {
         CommandResult lost = new CommandResult.ConnectionLost("reset", Output.EMPTY, Output.EMPTY);
         ScriptedRunner runner = ScriptedRunner.answering(status("x stop/waiting"), lost, lost);
 
-        assertThat(new Repairing(runner).repair(Repair.start(M1, "x")))
-                .isInstanceOfSatisfying(
-                        Reading.NotRead.class, r -> assertThat(r.why()).contains("not known", "reset"));
+        assertThat(whyNotRead(new Repairing(runner).repair(Repair.start(M1, "x"))))
+                .contains("not known", "reset");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.quiesce.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.command.NodePresence;
 import io.quiesce.inventory.Cluster;
@@ -185,8 +186,6 @@ class RestartPlanTest {
                         Optional.empty(),
                         Map.of("m1", new State(NodePresence.DOWN, "down"), "b1", new State(NodePresence.UP, "up"))))
                 .extracting(Finding::subject, Finding::severity)
-                .containsExactly(
-                        org.assertj.core.groups.Tuple.tuple("b1", Severity.INFORMS),
-                        org.assertj.core.groups.Tuple.tuple("m1", Severity.INFORMS));
+                .containsExactly(tuple("b1", Severity.INFORMS), tuple("m1", Severity.INFORMS));
     }
 }

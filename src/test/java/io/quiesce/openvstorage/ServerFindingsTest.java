@@ -12,12 +12,11 @@ import io.quiesce.openvstorage.Fixtures.SurveyBuilder;
 import io.quiesce.openvstorage.QuorumGuard.Count;
 import io.quiesce.openvstorage.QuorumGuard.Verdict;
 import io.quiesce.openvstorage.VirtualMachine.State;
+import io.quiesce.openvstorage.Volumes.Seen;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.Finding.Severity;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -149,15 +148,10 @@ class ServerFindingsTest {
 
     @Test
     void namesTheVolumesForWhichNobodyAnswersThoughAllNodesDo() {
-        survey.volumes.put(
-                at("m1"),
-                read(new Volumes.Seen(
-                        Set.of("vp1", "vp2"),
-                        List.of(volume("vp1", "v1", "", VolumeState.UNREACHABLE)),
-                        List.of(),
-                        List.of(),
-                        Set.of(),
-                        Map.of("vp1/v1", "root.raw of db01"))));
+        List<Volume> volumes = List.of(volume("vp1", "v1", "", VolumeState.UNREACHABLE));
+        Seen report = new Seen(
+                Set.of("vp1", "vp2"), volumes, List.of(), List.of(), Set.of(), Map.of("vp1/v1", "root.raw of db01"));
+        survey.volumes.put(at("m1"), read(report));
 
         assertThat(blocking("m1"))
                 .containsExactly(
@@ -185,13 +179,15 @@ class ServerFindingsTest {
 
     @Test
     void saysThatAnotherNodeMayTakeOverWhatIsUsedOverTheNetwork() {
-        survey.volumes.put(
-                at("m1"),
-                read(new Volumes.Seen(
-                        Set.of("vp1", "vp2"),
-                        List.of(withLog("v1", "vp1id-m1", "OK_SYNC"), withLog("v2", "vp1id-m1", "OK_SYNC")),
-                        List.of(),
-                        List.of(new Volumes.Client("vp1", "10.0.0.9", "v1")))));
+        List<Volume> volumes = List.of(withLog("v1", "vp1id-m1", "OK_SYNC"), withLog("v2", "vp1id-m1", "OK_SYNC"));
+        Seen report = new Seen(
+                Set.of("vp1", "vp2"),
+                volumes,
+                List.of(),
+                List.of(new Volumes.Client("vp1", "10.0.0.9", "v1")),
+                Set.of(),
+                Map.of());
+        survey.volumes.put(at("m1"), read(report));
 
         assertThat(findings("m1"))
                 .extracting(Finding::text)
@@ -201,17 +197,7 @@ class ServerFindingsTest {
     }
 
     private static Volume withLog(String id, String owner, String dtl) {
-        Volume plain = volume("vp1", id, owner, VolumeState.PRESENT);
-        return new Volume(
-                plain.vpool(),
-                plain.id(),
-                plain.owner(),
-                plain.state(),
-                dtl,
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                List.of(),
-                Optional.empty());
+        return volume("vp1", id, owner, VolumeState.PRESENT, dtl);
     }
 
     @Test

@@ -7,8 +7,8 @@ import static io.quiesce.openvstorage.Fixtures.seen;
 import static io.quiesce.openvstorage.Fixtures.unreachable;
 import static io.quiesce.openvstorage.Fixtures.volume;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quiesce.json.Json;
 import io.quiesce.openvstorage.Fixtures.SurveyBuilder;
 import io.quiesce.openvstorage.ShutdownPlan.Machine;
 import io.quiesce.openvstorage.ShutdownPlan.NodeEntry;
@@ -129,7 +129,7 @@ class ShutdownPlanTest {
         survey.machines("e1", machine("it's \"odd\" ü", State.RUNNING));
         ShutdownPlan plan = plan();
 
-        ShutdownPlan again = ShutdownPlan.fromJson(plan.json());
+        ShutdownPlan again = Json.read("the plan", Json.write(plan), ShutdownPlan.class);
 
         assertThat(again).isEqualTo(plan);
         assertThat(again.hash()).isEqualTo(plan.hash()).matches("[0-9a-f]{64}");
@@ -185,12 +185,5 @@ class ShutdownPlanTest {
         assertThat(plan.extras()).isEmpty();
         assertThat(plan.masters()).isEmpty();
         assertThat(plan.backends()).isEmpty();
-    }
-
-    @Test
-    void refusesWhatIsNoPlan() {
-        assertThatThrownBy(() -> ShutdownPlan.fromJson("{\"cluster\":")).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> ShutdownPlan.fromJson("{\"cluster\":\"x\",\"more\":1}"))
-                .isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -248,11 +247,14 @@ class SurveyFindingsTest {
 
     @Test
     void whoUsesTheStorageFromElsewhereNeedsConsent() {
+        // 127.0.0.1 is a guest on the node itself
         Seen used = new Seen(
                 Set.of("vp1"),
                 List.of(),
                 List.of(),
-                List.of(new Volumes.Client("vp1", "10.0.0.7", "a"), new Volumes.Client("vp1", "127.0.0.1", "b")));
+                List.of(new Volumes.Client("vp1", "10.0.0.7", "a"), new Volumes.Client("vp1", "127.0.0.1", "b")),
+                Set.of(),
+                Map.of());
         survey.volumes.put(at("e1"), read(used));
         survey.machines.put(at("e2"), read(new Listed(true, List.of(), read(Set.of("10.0.0.9")))));
 
@@ -282,16 +284,7 @@ class SurveyFindingsTest {
 
     @Test
     void leftoversAndLaggingLogsInform() {
-        Volume volume = new Volume(
-                "vp1",
-                "a",
-                Optional.of("vp1id-m1"),
-                VolumeState.PRESENT,
-                "DEGRADED",
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                List.of("quiesce-1-x"),
-                Optional.empty());
+        Volume volume = volume("vp1", "a", "vp1id-m1", VolumeState.PRESENT, "DEGRADED", "quiesce-1-x");
         survey.volumes.put(at("m1"), read(seen(volume)));
 
         assertThat(findings())

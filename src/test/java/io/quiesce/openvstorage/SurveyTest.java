@@ -12,6 +12,7 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.Role;
 import io.quiesce.openvstorage.Fixtures.NodeBuilder;
 import io.quiesce.openvstorage.Fixtures.SurveyBuilder;
+import io.quiesce.openvstorage.HealthLook.Quick;
 import io.quiesce.openvstorage.NodeFacts.Service;
 import java.time.Duration;
 import java.util.Map;
@@ -107,19 +108,13 @@ class SurveyTest {
     }
 
     @Test
-    void whatIsKnownIsExcusedAfterwardsAlthoughTheFreshNodeShowsItDifferently() {
+    void aKnownProblemIsExcusedEvenIfItsStateDiffers() {
         down("e1", "ovs-workers");
         Set<String> known = known();
         survey.nodes.get("e1").up = Optional.of(Duration.ofSeconds(10));
         Survey after = survey.build();
-        Map<Target, NodeCheck> checks = Map.of(
-                at("e1"),
-                new NodeCheck(
-                        read(new HealthLook.Quick(after.facts().get(at("e1")), Map.of(), Map.of())),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty()));
+        Quick basics = new Quick(after.facts().get(at("e1")), Map.of(), Map.of());
+        Map<Target, NodeCheck> checks = Map.of(at("e1"), Fixtures.basicsOnly(read(basics)));
 
         Health health = new Health(ServiceHealth.of(new Checkup(after.cluster(), checks)));
 

@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage;
 
+import static io.quiesce.openvstorage.Fixtures.answerOf;
+import static io.quiesce.openvstorage.Fixtures.whyNotRead;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -69,7 +71,7 @@ class VPoolProbeTest {
     }
 
     private Outcome probe(Duration patience) {
-        return new VPoolProbe(host, patience).probe(M1, VP, "r1").asOptional().orElseThrow();
+        return answerOf(new VPoolProbe(host, patience).probe(M1, VP, "r1"));
     }
 
     private List<String> onTheVPool() {
@@ -214,7 +216,7 @@ class VPoolProbeTest {
         ScriptedRunner hung = ScriptedRunner.answering(
                 new CommandResult.TimedOut(Duration.ofSeconds(185), Output.EMPTY, Output.EMPTY, -1));
 
-        Outcome outcome = new VPoolProbe(hung).probe(M1, VP, "r1").asOptional().orElseThrow();
+        Outcome outcome = answerOf(new VPoolProbe(hung).probe(M1, VP, "r1"));
 
         assertThat(outcome).isInstanceOf(Outcome.Hung.class);
         assertThat(outcome.left()).containsExactly(RAW, XML);
@@ -252,9 +254,7 @@ class VPoolProbeTest {
     void aVPoolThatIsNotMountedDoesNotShowWhetherTheFilesAreGone() {
         host.program("mountpoint", "exit 32");
 
-        assertThat(new VPoolProbe(host).remove(M1, VP, "r1"))
-                .isInstanceOfSatisfying(
-                        Reading.NotRead.class, r -> assertThat(r.why()).contains("not mounted"));
+        assertThat(whyNotRead(new VPoolProbe(host).remove(M1, VP, "r1"))).contains("not mounted");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage;
 
+import static io.quiesce.openvstorage.Fixtures.answerOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.PretendedHost;
@@ -31,7 +32,7 @@ class VersionsTest {
     }
 
     private Installed look() {
-        return new Versions(host).look(new Target("ovs", "m1")).asOptional().orElseThrow();
+        return answerOf(new Versions(host).look(new Target("ovs", "m1")));
     }
 
     @Test

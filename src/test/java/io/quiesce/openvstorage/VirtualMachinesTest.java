@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage;
 
+import static io.quiesce.openvstorage.Fixtures.answerOf;
+import static io.quiesce.openvstorage.Fixtures.whyNotRead;
 import static io.quiesce.openvstorage.RecordedOutputs.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -69,7 +71,7 @@ class VirtualMachinesTest {
     }
 
     private Listed list() {
-        return machines.list(N1).asOptional().orElseThrow();
+        return answerOf(machines.list(N1));
     }
 
     private void startLeadsTo(int code, State state, String said) {
@@ -79,11 +81,11 @@ class VirtualMachinesTest {
     }
 
     private MachineStart start(String name) {
-        return machines.start(N1, name).asOptional().orElseThrow();
+        return answerOf(machines.start(N1, name));
     }
 
     private VirtualMachines.Answer ask(String name) {
-        return machines.askToStop(N1, name).asOptional().orElseThrow();
+        return answerOf(machines.askToStop(N1, name));
     }
 
     @Test
@@ -136,8 +138,7 @@ class VirtualMachinesTest {
 
     @Test
     void aListOfConnectionsThatCannotBeReadIsNotAnEmptyOne() {
-        assertThat(nfsClients()).isInstanceOfSatisfying(Reading.NotRead.class, r -> assertThat(r.why())
-                .contains("/proc/net/tcp"));
+        assertThat(whyNotRead(nfsClients())).contains("/proc/net/tcp");
     }
 
     @Test
@@ -151,8 +152,7 @@ class VirtualMachinesTest {
     void aDeadDaemonIsNotAnEmptyList() {
         host.file("/said", text("virsh-list-daemon-down.stderr")).program("virsh", "cat /said >&2; exit 1");
 
-        assertThat(machines.list(N1)).isInstanceOfSatisfying(Reading.NotRead.class, r -> assertThat(r.why())
-                .contains("failed to connect to the hypervisor"));
+        assertThat(whyNotRead(machines.list(N1))).contains("failed to connect to the hypervisor");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage;
 
+import static io.quiesce.openvstorage.Fixtures.answerOf;
+import static io.quiesce.openvstorage.Fixtures.whyNotRead;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -166,9 +168,7 @@ class VolumesTest {
                 .file("/domains/networks/default.xml", "<network/>");
         Volumes named = new Volumes(host, Duration.ofSeconds(10), directory + "/domains");
 
-        Seen seen = named.list(N1, List.of(new Access("vp1", "/conf/vp1.json", "vp1M1", "/mnt/vp1")))
-                .asOptional()
-                .orElseThrow();
+        Seen seen = answerOf(named.list(N1, List.of(new Access("vp1", "/conf/vp1.json", "vp1M1", "/mnt/vp1"))));
 
         assertThat(seen.disks()).isEqualTo(Map.of("vp1/a", "db.raw of db & co"));
         assertThat(seen.volumes()).extracting(Volume::id).containsExactly("a", "b");
@@ -185,7 +185,7 @@ class VolumesTest {
                 'h': {'owner': 'vp1M1', 'snapshots': [], 'halted': true}
                 """);
 
-        Seen seen = volumes.list(N1, List.of(VP1)).asOptional().orElseThrow();
+        Seen seen = answerOf(volumes.list(N1, List.of(VP1)));
 
         assertThat(seen.listed()).containsExactly("vp1");
         assertThat(seen.volumes().get(0))
@@ -213,7 +213,7 @@ class VolumesTest {
         assertThat(states(volumes.begin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.BEGUN);
         assertThat(stored().path("a").path("snapshots")).hasSize(2);
 
-        Seen pending = volumes.poll(N1, List.of(VP1), SNAPSHOT).asOptional().orElseThrow();
+        Seen pending = answerOf(volumes.poll(N1, List.of(VP1), SNAPSHOT));
         assertThat(pending.volumes().get(0).state()).isEqualTo(VolumeState.PENDING);
         assertThat(pending.volumes().get(0).waitingBytes()).hasValue(4096);
 
@@ -304,7 +304,7 @@ class VolumesTest {
                   "b": {"owner": "vp1M2", "snapshots": [], "faults": {"info": ["RuntimeError", "it was asked"]}}}}
                 """);
 
-        Seen seen = volumes.begin(N1, List.of(VP1), SNAPSHOT).asOptional().orElseThrow();
+        Seen seen = answerOf(volumes.begin(N1, List.of(VP1), SNAPSHOT));
 
         assertThat(states(new Reading.Read<>(seen)))
                 .isEqualTo(Map.of("a", VolumeState.BEGUN, "b", VolumeState.NOT_LOCAL));
@@ -387,9 +387,7 @@ class VolumesTest {
         vp1(
                 "'a': {'owner': 'vp1M1', 'snapshots': [{'name': 'quiesce-1-x', 'in_backend': true}, {'name': 'y', 'in_backend': true}]}");
 
-        Seen seen = volumes.leftovers(N1, List.of(VP1), Volumes.PREFIX, Set.of())
-                .asOptional()
-                .orElseThrow();
+        Seen seen = answerOf(volumes.leftovers(N1, List.of(VP1), Volumes.PREFIX, Set.of()));
 
         assertThat(seen.volumes().get(0).snapshots()).containsExactly("quiesce-1-x");
     }
@@ -413,7 +411,7 @@ class VolumesTest {
     @Test
     void namesWhoUsesVolumesOverTheNetworkWhereTheClientCanTell() {
         vp1("'a': {'owner': 'vp1M1', 'snapshots': []}");
-        Seen old = volumes.list(N1, List.of(VP1)).asOptional().orElseThrow();
+        Seen old = answerOf(volumes.list(N1, List.of(VP1)));
         assertThat(old.clients()).isEmpty();
         assertThat(old.tooOld()).containsExactly("vp1");
 
@@ -431,7 +429,7 @@ class VolumesTest {
                             Client('10.0.0.7', 'a'), Client('10.0.0.8', None), Client('10.0.0.7', 'a')]
                         """);
 
-        Seen known = volumes.list(N1, List.of(VP1)).asOptional().orElseThrow();
+        Seen known = answerOf(volumes.list(N1, List.of(VP1)));
         assertThat(known.tooOld()).isEmpty();
         assertThat(known.clients())
                 .containsExactly(new Client("vp1", "10.0.0.7", "a"), new Client("vp1", "10.0.0.8", ""));
@@ -441,7 +439,7 @@ class VolumesTest {
     void oneVPoolsFaultDoesNotHideAnother() {
         vp1("'a': {'owner': 'vp1M1', 'snapshots': []}");
 
-        Seen seen = volumes.list(N1, List.of(VP2, VP1)).asOptional().orElseThrow();
+        Seen seen = answerOf(volumes.list(N1, List.of(VP2, VP1)));
 
         assertThat(seen.faults())
                 .containsExactly(
@@ -453,7 +451,7 @@ class VolumesTest {
     void saysThatTheLocalVolumedriverIsDown() {
         vp1("'down': {}");
 
-        assertThat(volumes.list(N1, List.of(VP1)).asOptional().orElseThrow().faults())
+        assertThat(answerOf(volumes.list(N1, List.of(VP1))).faults())
                 .extracting(PoolFault::state)
                 .containsExactly(VolumeState.VOLUMEDRIVER_DOWN);
     }
@@ -462,7 +460,7 @@ class VolumesTest {
     void aVPoolWithoutVolumesIsAFact() {
         vp1("");
 
-        Seen seen = volumes.list(N1, List.of(VP1)).asOptional().orElseThrow();
+        Seen seen = answerOf(volumes.list(N1, List.of(VP1)));
 
         assertThat(seen.listed()).containsExactly("vp1");
         assertThat(seen.volumes()).isEmpty();
@@ -472,21 +470,14 @@ class VolumesTest {
     void saysThatPythonIsMissing() {
         host.without("/bin/python2.7");
 
-        assertThat(volumes.list(N1, List.of(VP1)))
-                .isInstanceOfSatisfying(
-                        Reading.NotRead.class, r -> assertThat(r.why()).contains("python2.7 is not on the node"));
+        assertThat(whyNotRead(volumes.list(N1, List.of(VP1)))).contains("python2.7 is not on the node");
     }
 
     @Test
     void saysThatTheClientIsMissing() {
         host.without("/volumedriver/storagerouter/storagerouterclient.py");
 
-        assertThat(volumes.list(N1, List.of(VP1))
-                        .asOptional()
-                        .orElseThrow()
-                        .faults()
-                        .get(0)
-                        .why())
+        assertThat(answerOf(volumes.list(N1, List.of(VP1))).faults().get(0).why())
                 .contains("storagerouterclient");
     }
 
@@ -512,9 +503,7 @@ class VolumesTest {
     void aHangingVolumedriverIsNotRead() {
         Volumes scripted = new Volumes(ScriptedRunner.answering(ScriptedRunner.exited(137, "", "")));
 
-        assertThat(scripted.poll(N1, List.of(VP1), SNAPSHOT))
-                .isInstanceOfSatisfying(
-                        Reading.NotRead.class, r -> assertThat(r.why()).contains("within 1800 s"));
+        assertThat(whyNotRead(scripted.poll(N1, List.of(VP1), SNAPSHOT))).contains("within 1800 s");
     }
 
     @Test
