@@ -15,7 +15,7 @@ record AskedFor(String taskId, Map<String, @Nullable Object> answer) implements 
     public @Nullable Void execute(CommandContext context) {
         TaskEntity task = context.getTaskManager().findTaskById(taskId);
         if (task != null && task.getTaskDefinition() != null && context.getAuthenticatedUserId() != null) {
-            context.getProcessEngineConfiguration().getCommandCheckers().forEach(rights -> rights.checkTaskWork(task));
+            TaskRights.require(task, context);
             Set<String> fields = TaskForm.of(task).map(TaskForm::fields).orElse(Set.of());
             AnswerRule.refusal(task.getName(), fields, answer).ifPresent(why -> {
                 throw new RequestRefused(Status.BAD_REQUEST, TaskRun.of(task), why);

@@ -25,10 +25,10 @@ record Attempt(Thing thing, String id, String why) {
     /** Returns empty if the exception is not a refusal, or if the person only wanted to read. */
     static Optional<Attempt> of(RuntimeException problem) {
         if (problem instanceof AuthorizationException noRight) {
-            return isToRead(noRight) ? Optional.empty() : Optional.of(without(noRight));
+            return isToRead(noRight) ? Optional.empty() : Optional.of(ofMissingRight(noRight));
         }
         if (problem instanceof DeploymentRefused) {
-            return Optional.of(new Attempt(Thing.OTHER, "", sentence(problem)));
+            return Optional.of(aboutNothing(problem));
         }
         return ForWhoeverAsked.among(problem)
                 .map(refusal -> new Attempt(
@@ -39,14 +39,17 @@ record Attempt(Thing thing, String id, String why) {
                                 : "%s: %s".formatted(refusal.wanted(), refusal.getMessage())));
     }
 
-    private static Attempt without(AuthorizationException right) {
-        List<MissingAuthorization> missing = right.getMissingAuthorizations();
-        return missing.stream()
-                .filter(one -> one.getResourceId() != null)
-                .filter(one -> thing(one) != Thing.OTHER)
-                .findFirst()
-                .map(one -> new Attempt(thing(one), one.getResourceId(), sentence(right)))
-                .orElseGet(() -> new Attempt(Thing.OTHER, "", sentence(right)));
+    private static Attempt ofMissingRight(AuthorizationException noRight) {
+        for (MissingAuthorization missing : noRight.getMissingAuthorizations()) {
+            if (missing.getResourceId() != null && thing(missing) != Thing.OTHER) {
+                return new Attempt(thing(missing), missing.getResourceId(), sentence(noRight));
+            }
+        }
+        return aboutNothing(noRight);
+    }
+
+    private static Attempt aboutNothing(RuntimeException problem) {
+        return new Attempt(Thing.OTHER, "", sentence(problem));
     }
 
     private static Thing thing(MissingAuthorization missing) {
@@ -57,8 +60,8 @@ record Attempt(Thing thing, String id, String why) {
         return Resources.PROCESS_INSTANCE.resourceName().equals(type) ? Thing.PROCESS_INSTANCE : Thing.OTHER;
     }
 
-    private static boolean isToRead(AuthorizationException right) {
-        List<MissingAuthorization> missing = right.getMissingAuthorizations();
+    private static boolean isToRead(AuthorizationException noRight) {
+        List<MissingAuthorization> missing = noRight.getMissingAuthorizations();
         return !missing.isEmpty()
                 && missing.stream().allMatch(one -> String.valueOf(one.getViolatedPermissionName())
                         .startsWith("READ"));

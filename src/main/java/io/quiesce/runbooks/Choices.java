@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * @param allowed the choices, in the diagram's order
  * @param needComment the choices that need a comment
  * @param forceful the choices that need a second person
- * @param question the question for the second person after a forceful choice; empty if there is none
+ * @param question the question for the second person after a forceful choice
  * @param cost the cost of the forceful choice, in words; empty if there is none
  */
 record Choices(
@@ -22,7 +22,7 @@ record Choices(
         List<String> allowed,
         Set<String> needComment,
         Set<String> forceful,
-        String question,
+        Optional<String> question,
         String cost) {
 
     Choices {
@@ -44,10 +44,10 @@ record Choices(
     static Choices of(String task, Map<String, String> properties) {
         return new Choices(
                 task,
-                words(properties, "choices"),
-                Set.copyOf(words(properties, "commentFor")),
-                Set.copyOf(words(properties, "forceful")),
-                properties.getOrDefault("question", ""),
+                listProperty(properties, "choices"),
+                Set.copyOf(listProperty(properties, "commentFor")),
+                Set.copyOf(listProperty(properties, "forceful")),
+                Optional.ofNullable(properties.get("question")).filter(text -> !text.isEmpty()),
                 properties.getOrDefault("cost", ""));
     }
 
@@ -64,7 +64,7 @@ record Choices(
         }
         if (!allowed.contains(choice)) {
             return Optional.of("The decision '%s' is unknown to the task '%s'; expected one of %s."
-                    .formatted(cut(choice), name, String.join(", ", allowed)));
+                    .formatted(shortened(choice), name, String.join(", ", allowed)));
         }
         if (needComment.contains(choice) && comment.isEmpty()) {
             return Optional.of(
@@ -73,11 +73,11 @@ record Choices(
         return Optional.empty();
     }
 
-    private static String cut(String text) {
+    private static String shortened(String text) {
         return text.length() <= 60 ? text : text.substring(0, 59) + "…";
     }
 
-    private static List<String> words(Map<String, String> properties, String name) {
+    private static List<String> listProperty(Map<String, String> properties, String name) {
         return Arrays.stream(properties.getOrDefault(name, "").split(","))
                 .map(String::trim)
                 .filter(word -> !word.isEmpty())

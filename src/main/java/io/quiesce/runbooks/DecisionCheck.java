@@ -5,10 +5,9 @@ import static io.quiesce.runbooks.AskedQuestion.CONFIRM_FORCE;
 import static io.quiesce.runbooks.AskedQuestion.RESOLVE_FAILURE;
 import static io.quiesce.runbooks.KeptForce.FORCE;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.json.Json;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.transcript.ForceToConfirm;
@@ -18,18 +17,14 @@ import io.quiesce.work.GivenByCall;
 import io.quiesce.work.Work;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.camunda.bpm.engine.IdentityService;
-import org.camunda.bpm.engine.delegate.DelegateTask;
 import org.camunda.bpm.engine.impl.identity.Authentication;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
-import org.camunda.spin.json.SpinJsonNode;
 import org.camunda.spin.plugin.variable.SpinValues;
-import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
@@ -38,19 +33,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class DecisionCheck {
-
-    private static final List<String> SHOWN = List.of(
-            "drain",
-            "failure",
-            FORCE,
-            "planHash",
-            "planView",
-            "services",
-            "rabbit",
-            "nodes",
-            "controlsSaid",
-            "differences",
-            "taken");
 
     /** Variables that parallel steps set when a question has become needless, as when the drain has ended. */
     private static final List<String> CAUSE_GONE = List.of("drained", "nodesUp", "rabbitRuns", "healthy", "repairable");
@@ -61,66 +43,50 @@ final class DecisionCheck {
     private final ForceToConfirm toConfirm;
     private final KeptForce keptForce;
     private final Leases leases;
-    private final ObjectProvider<IdentityService> identity;
     private final List<DecisionRule> rules;
     private final Work work;
-    private final ObjectMapper json;
 
     DecisionCheck(
             Transcript transcript,
             ForceToConfirm toConfirm,
             KeptForce keptForce,
             Leases leases,
-            ObjectProvider<IdentityService> identity,
             List<DecisionRule> rules,
-            Work work,
-            ObjectMapper json) {
+            Work work) {
         this.transcript = transcript;
         this.toConfirm = toConfirm;
         this.keptForce = keptForce;
         this.leases = leases;
-        this.identity = identity;
         this.rules = List.copyOf(rules);
         this.work = work;
-        this.json = json;
     }
 
-    private record Person(String name, Set<String> groups) {}
-
-    void answered(DelegateTask task, Choices choices) {
-        String rootId = TaskRun.of((TaskEntity) task);
+    void answered(TaskEntity task, Choices choices) {
+        String rootId = TaskRun.of(task);
         try {
-            answered(rootId, task, choices, person());
+            checkAndRecord(rootId, task, choices, person(task));
         } catch (DecisionRefused refused) {
             throw refused.in(rootId);
         }
     }
 
-    private void answered(String rootId, DelegateTask task, Choices choices, Person person) {
-        String choice = text(task.getVariable("decision"));
-        String comment = text(task.getVariable("comment")).strip();
-        choices.refusal(task.getName(), choice, comment).ifPresent(why -> {
-            throw new DecisionRefused(why);
-        });
+    private void checkAndRecord(String rootId, TaskEntity task, Choices choices, Respondent person) {
+        String choice = Objects.toString(task.getVariable("decision"), "");
+        String comment = Objects.toString(task.getVariable("comment"), "").strip();
+        choices.refusal(task.getName(), choice, comment).ifPresent(DecisionCheck::refuse);
         String question = question(task);
         boolean confirms = question.equals(CONFIRM_FORCE);
         if (confirms) {
-            Optional<String> asked = toConfirm.of(rootId).map(ForcefulDecision::person);
-            SecondPerson second = new SecondPerson(task.getName(), asked);
-            second.refusal(choice, person.name(), person.groups()).ifPresent(why -> {
-                throw new DecisionRefused(why);
-            });
-            if (second.isWhoAsked(person.name())) {
-                transcript.note(rootId, person.name(), "%s withdrew the request for force.".formatted(person.name()));
-            }
+            checkSecondPerson(rootId, task, choice, person);
         }
         askRules(rootId, task, question, choice, person);
-        String shown = shown(rootId, task).toString();
+        String shown = shownValues(rootId, task).toString();
         if (confirms) {
             toConfirm.answered(rootId);
         }
         if (choices.forceful().contains(choice)) {
-            String force = force(task, choices, choice, comment, person.name()).toString();
+            String force =
+                    forceRequest(task, choices, choice, comment, person.name()).toString();
             toConfirm.ask(rootId, new ForcefulDecision(person.name(), force));
             task.getExecution()
                     .getProcessInstance()
@@ -129,7 +95,20 @@ final class DecisionCheck {
         transcript.decided(rootId, task.getId(), question, person.name(), choice, comment, shown);
     }
 
-    private void askRules(String rootId, DelegateTask task, String question, String choice, Person person) {
+    private void checkSecondPerson(String rootId, TaskEntity task, String choice, Respondent person) {
+        SecondPerson second =
+                new SecondPerson(task.getName(), toConfirm.of(rootId).map(ForcefulDecision::person));
+        second.refusal(choice, person.name(), person.groups()).ifPresent(DecisionCheck::refuse);
+        if (second.isWhoAsked(person.name())) {
+            transcript.note(rootId, person.name(), "%s withdrew the request for force.".formatted(person.name()));
+        }
+    }
+
+    private static void refuse(String sentence) {
+        throw new DecisionRefused(sentence);
+    }
+
+    private void askRules(String rootId, TaskEntity task, String question, String choice, Respondent person) {
         Optional<Lease> lease = leases.ofRunIfAny(rootId);
         SecondPerson second = new SecondPerson(task.getName(), lease.map(Lease::person));
         String runbook = lease.map(Lease::runbook).orElse("");
@@ -149,23 +128,22 @@ final class DecisionCheck {
      * Offers <i>Confirm force</i> also to the person who asked for force, who can withdraw the request there. For a
      * failure that may be temporary, starts background work that checks whether it has passed.
      */
-    void opened(DelegateTask task) {
+    void opened(TaskEntity task) {
         // the variable may still hold a failure that is fixed, while the task asks about something else
-        boolean showsFailure = TaskForm.of((TaskEntity) task)
-                .map(form -> form.names("failure"))
-                .orElse(true);
+        boolean showsFailure =
+                TaskForm.of(task).map(form -> form.mentions("failure")).orElse(true);
         if (question(task).equals(RESOLVE_FAILURE) && showsFailure) {
-            JsonNode failure = tree(task.getVariable("failure"));
+            JsonNode failure = ShownValues.variable(task, "failure");
             if (!failure.path("silent").isEmpty() || !failure.path("notDown").isEmpty()) {
                 work.beginBeside(
-                        ((TaskEntity) task).getExecution(),
+                        task.getExecution(),
                         RETRY_ONCE_MENDED,
                         Map.of("task", task.getId(), "failure", failure.toString()));
             }
         }
         if (question(task).equals(CONFIRM_FORCE)) {
             toConfirm
-                    .of(TaskRun.of((TaskEntity) task))
+                    .of(TaskRun.of(task))
                     .map(ForcefulDecision::person)
                     .filter(person -> !person.isEmpty())
                     .ifPresent(task::addCandidateUser);
@@ -173,9 +151,9 @@ final class DecisionCheck {
     }
 
     /** Handles a task that closes unanswered. Writes a transcript note if the cause of the question has gone. */
-    void withdrawn(DelegateTask task) {
-        String rootId = TaskRun.of((TaskEntity) task);
-        work.endBeside(((TaskEntity) task).getExecution(), RETRY_ONCE_MENDED);
+    void withdrawn(TaskEntity task) {
+        String rootId = TaskRun.of(task);
+        work.endBeside(task.getExecution(), RETRY_ONCE_MENDED);
         if (question(task).equals(CONFIRM_FORCE)) {
             toConfirm.answered(rootId);
         }
@@ -187,85 +165,67 @@ final class DecisionCheck {
     }
 
     /** Returns the task's question. An approval counts as an editor's own question if no survey has made a plan. */
-    static String question(DelegateTask task) {
-        String question = AskedQuestion.of((TaskEntity) task);
+    static String question(TaskEntity task) {
+        String question = AskedQuestion.of(task);
         return question.equals(APPROVE_PLAN) && task.getVariable("planHash") == null
                 ? task.getTaskDefinitionKey()
                 : question;
     }
 
-    private ObjectNode force(DelegateTask task, Choices choices, String choice, String comment, String person) {
-        return json.createObjectNode()
+    private static ObjectNode forceRequest(
+            TaskEntity task, Choices choices, String choice, String comment, String person) {
+        return Json.object()
                 .put("askedBy", person)
                 .put("choice", choice)
                 .put("comment", comment)
                 .put("cost", GivenByCall.to(task.getExecution(), Set.of("cost")).getOrDefault("cost", choices.cost()))
-                .put("question", choices.question().isEmpty() ? task.getName() : choices.question())
-                .set("what", concerned(task));
+                .put("question", choices.question().orElse(task.getName()))
+                .set("what", forceTargets(task));
     }
 
     /** Returns a row for each target of the force: the rest of a drain, hanging nodes, or the broker to boot. */
-    private JsonNode concerned(DelegateTask task) {
+    private static JsonNode forceTargets(TaskEntity task) {
         return Stream.of(
-                        tree(task.getVariable("drain")).path("rows"),
-                        tree(task.getVariable("nodes")).path("rows"),
-                        tree(task.getVariable("rabbit")).path("what"))
+                        ShownValues.variable(task, "drain").path("rows"),
+                        ShownValues.variable(task, "nodes").path("rows"),
+                        ShownValues.variable(task, "rabbit").path("what"))
                 .filter(JsonNode::isArray)
                 .findFirst()
                 .map(DecisionCheck::withDisks)
-                .orElseGet(json::createArrayNode);
+                .orElseGet(Json::array);
     }
 
     /** Puts the disk's name before each volume. Both people who decide know a volume by its disk. */
     private static JsonNode withDisks(JsonNode rows) {
         for (JsonNode row : rows) {
             String disk = row.path("disk").asText();
-            if (!disk.isEmpty() && row instanceof ObjectNode known) {
-                known.put("what", disk + ", " + row.path("what").asText());
+            if (!disk.isEmpty() && row instanceof ObjectNode volume) {
+                volume.put("what", disk + ", " + row.path("what").asText());
             }
         }
         return rows;
     }
 
-    private ObjectNode shown(String rootId, DelegateTask task) {
-        Optional<TaskForm> form = TaskForm.of((TaskEntity) task);
-        ObjectNode shown = json.createObjectNode();
-        for (String name : SHOWN) {
-            Object value = task.getVariable(name);
-            if (value != null && form.map(text -> text.names(name)).orElse(true)) {
-                shown.set(name, tree(value));
-            }
-        }
+    private ObjectNode shownValues(String rootId, TaskEntity task) {
+        Optional<TaskForm> form = TaskForm.of(task);
+        ObjectNode shown = ShownValues.of(form, task);
         if (question(task).equals(CONFIRM_FORCE)) {
-            keptForce.text(rootId).ifPresent(text -> shown.set(FORCE, parsed(text)));
+            keptForce.text(rootId).ifPresent(text -> shown.set(FORCE, Json.readTree(FORCE, text)));
         }
         // the variables hold more than the form shows, so record the form's tables too
-        form.map(TaskForm::tables).filter(tables -> !tables.isEmpty()).ifPresent(tables -> shown.set("tables", tables));
+        form.map(TaskForm::tables)
+                .filter(tables -> !tables.isEmpty())
+                .ifPresent(tables -> shown.set(ShownValues.TABLES, tables));
         return shown;
     }
 
-    private JsonNode tree(@Nullable Object value) {
-        return value instanceof SpinJsonNode node ? parsed(node.toString()) : json.valueToTree(value);
-    }
-
-    private JsonNode parsed(String text) {
-        try {
-            return json.readTree(text);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private Person person() {
-        Authentication now = identity.getObject().getCurrentAuthentication();
+    private static Respondent person(TaskEntity task) {
+        Authentication now =
+                task.getProcessEngineServices().getIdentityService().getCurrentAuthentication();
         if (now == null || now.getUserId() == null) {
-            return new Person("", Set.of());
+            return new Respondent("", Set.of());
         }
         List<String> groups = Optional.ofNullable(now.getGroupIds()).orElse(List.of());
-        return new Person(now.getUserId(), new TreeSet<>(groups));
-    }
-
-    private static String text(@Nullable Object value) {
-        return value == null ? "" : value.toString();
+        return new Respondent(now.getUserId(), new TreeSet<>(groups));
     }
 }

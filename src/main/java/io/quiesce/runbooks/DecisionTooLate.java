@@ -13,6 +13,10 @@ public final class DecisionTooLate extends RestException implements ForWhoeverAs
 
     private final String run;
 
+    DecisionTooLate(String sentence, Exception cause) {
+        this(sentence, "", cause);
+    }
+
     DecisionTooLate(String sentence, String run, Exception cause) {
         super(Status.CONFLICT, cause, sentence);
         this.run = run;

@@ -37,9 +37,8 @@ final class DrawnExceptions implements DiagramFindings {
                 .getObject()
                 .getProcessDefinition(run.getProcessDefinitionId())
                 .getDeploymentId();
-        return ReviewedException.in(
-                        new Submission(DeployedFiles.of(repository.getObject(), deployment), Optional.empty()))
-                .stream()
+        Submission submission = new Submission(DeployedFiles.of(repository.getObject(), deployment), Optional.empty());
+        return ReviewedException.in(submission).stream()
                 .map(exception -> Finding.needsConsent(
                         exception.name(),
                         "The diagram breaks the rule '%s' here on purpose: %s"

@@ -11,7 +11,6 @@ import java.util.Set;
 import org.camunda.bpm.engine.impl.persistence.deploy.Deployer;
 import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.ResourceEntity;
-import org.springframework.stereotype.Component;
 
 /**
  * Prepares each file for the engine: UTF-8, a file extension that it knows, and no schema locations. The engine would
@@ -20,7 +19,6 @@ import org.springframework.stereotype.Component;
  * <p>After a restart the engine reads its old deployments again. Some are older than this class, so their files are
  * converted too. The copies in the database stay unchanged.
  */
-@Component
 final class EngineFiles implements Deployer {
 
     /** Extensions of decision tables and cases, which the engine also parses in any deployment. */

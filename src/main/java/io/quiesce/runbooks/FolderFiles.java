@@ -109,7 +109,7 @@ record FolderFiles(Path folder, Map<String, Content> contents) {
 
     /** Returns empty if the file is neither a diagram nor a form, or has been deleted meanwhile. */
     private static Optional<Content> read(Path file, String name) {
-        boolean isNamedSo = FileKind.of(name, "") != FileKind.OTHER;
+        boolean isNamedSo = FileKind.byName(name) != FileKind.OTHER;
         try {
             if (Files.exists(file) && !Files.isRegularFile(file)) {
                 // opening a named pipe would block until it has a writer

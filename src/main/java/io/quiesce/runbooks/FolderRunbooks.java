@@ -41,11 +41,11 @@ record FolderRunbooks(List<Found> runbooks, List<Refusal> faults) {
      * @param forms the shipped forms, by file name
      */
     static FolderRunbooks of(FolderFiles folder, Map<String, String> diagrams, Map<String, String> forms) {
-        return new Gathering(folder).runbooks(diagrams, forms);
+        return new FolderMerge(folder).runbooks(diagrams, forms);
     }
 
     /** Merges the folder's files with the shipped files. */
-    private static final class Gathering {
+    private static final class FolderMerge {
 
         private final Path folder;
         private final Set<String> names = new TreeSet<>();
@@ -53,7 +53,7 @@ record FolderRunbooks(List<Found> runbooks, List<Refusal> faults) {
         private final Map<String, String> usable = new TreeMap<>();
         private final List<Refusal> faults = new ArrayList<>();
 
-        Gathering(FolderFiles files) {
+        FolderMerge(FolderFiles files) {
             this.folder = files.folder();
             Map<String, List<Map.Entry<String, Content>>> byName = files.contents().entrySet().stream()
                     .collect(Collectors.groupingBy(
@@ -61,11 +61,8 @@ record FolderRunbooks(List<Found> runbooks, List<Refusal> faults) {
             names.addAll(byName.keySet());
             byName.forEach((name, same) -> {
                 if (same.size() > 1) {
-                    fault(
-                            name,
-                            "It lies there more than once: %s. Leave only one."
-                                    .formatted(
-                                            same.stream().map(Map.Entry::getKey).collect(Collectors.joining(", "))));
+                    String places = same.stream().map(Map.Entry::getKey).collect(Collectors.joining(", "));
+                    fault(name, "It lies there more than once: %s. Leave only one.".formatted(places));
                 } else if (same.get(0).getValue() instanceof Content.Unusable unusable) {
                     fault(same.get(0).getKey(), unusable.why());
                 } else if (same.get(0).getValue() instanceof Content.Text text) {
@@ -91,7 +88,7 @@ record FolderRunbooks(List<Found> runbooks, List<Refusal> faults) {
 
         /** {@link FolderFiles} holds only diagrams and forms, so any file that is not a form is a diagram. */
         private static boolean isDiagram(String name) {
-            return FileKind.of(name, "") != FileKind.FORM;
+            return FileKind.byName(name) != FileKind.FORM;
         }
 
         FolderRunbooks runbooks(Map<String, String> shippedDiagrams, Map<String, String> shippedForms) {
@@ -115,6 +112,12 @@ record FolderRunbooks(List<Found> runbooks, List<Refusal> faults) {
                     .filter(runbook -> ids.contains(runbook.id()) || names.contains(runbook.id()))
                     .map(runbook -> new Found(runbook, ofFolder(runbook)))
                     .toList();
+            reportUnused(found, shippedDiagrams, shippedForms);
+            return new FolderRunbooks(found, faults);
+        }
+
+        private void reportUnused(
+                List<Found> found, Map<String, String> shippedDiagrams, Map<String, String> shippedForms) {
             Map<String, String> unused = new TreeMap<>(usable);
             found.forEach(one -> one.files().keySet().forEach(resource -> unused.remove(FileNames.last(resource))));
             // people copy whole folders, so don't report unused files that equal the shipped ones
@@ -125,7 +128,6 @@ record FolderRunbooks(List<Found> runbooks, List<Refusal> faults) {
                             name,
                             "No runbook in the folder uses it, and one uses only what is deployed with it."
                                     + " Put the runbook that uses it beside it."));
-            return new FolderRunbooks(found, faults);
         }
 
         private Map<String, String> ofFolder(Runbook runbook) {

@@ -1,13 +1,13 @@
 package io.quiesce.runbooks;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
+import io.quiesce.json.Json;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -18,40 +18,34 @@ import java.util.stream.Collectors;
  */
 final class FormLists {
 
-    private final ObjectMapper json;
+    private FormLists() {}
 
-    FormLists(ObjectMapper json) {
-        this.json = json;
-    }
-
-    /** The form with these clusters and their nodes to choose from; the same text if nothing in it changes. */
-    String with(String form, List<Cluster> clusters) {
-        try {
-            JsonNode asItWas = json.readTree(form);
-            JsonNode filled = asItWas.deepCopy();
-            fill(filled, clusters);
-            return filled.equals(asItWas) ? form : json.writeValueAsString(filled);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("a form is not JSON: " + e.getOriginalMessage(), e);
+    /** Returns the form with these clusters and their nodes to choose from. Leaves an unreadable form to the rules. */
+    static String with(String form, List<Cluster> clusters) {
+        Optional<JsonNode> original = Json.parse(form);
+        if (original.isEmpty()) {
+            return form;
         }
+        JsonNode filled = original.get().deepCopy();
+        fill(filled, clusters);
+        return filled.equals(original.get()) ? form : Json.write(filled);
     }
 
-    private void fill(JsonNode node, List<Cluster> clusters) {
+    private static void fill(JsonNode node, List<Cluster> clusters) {
         if (node instanceof ObjectNode field) {
             switch (field.path("properties").path("quiesce").asText()) {
-                case "clusters" -> clusters(field, clusters);
-                case "nodes" -> nodes(field, clusters);
+                case "clusters" -> offerClusters(field, clusters);
+                case "nodes" -> offerNodes(field, clusters);
                 default -> {}
             }
         }
         node.forEach(child -> fill(child, clusters));
     }
 
-    private void clusters(ObjectNode field, List<Cluster> clusters) {
-        ArrayNode values = json.createArrayNode();
-        clusters.forEach(cluster ->
-                values.add(json.createObjectNode().put("label", cluster.name()).put("value", cluster.name())));
-        field.set("values", values);
+    private static void offerClusters(ObjectNode field, List<Cluster> clusters) {
+        ArrayNode values = field.putArray("values");
+        clusters.forEach(
+                cluster -> values.addObject().put("label", cluster.name()).put("value", cluster.name()));
         if (clusters.size() == 1) {
             field.put("defaultValue", clusters.get(0).name());
         } else {
@@ -60,7 +54,7 @@ final class FormLists {
     }
 
     /** Names of clusters and nodes need no escape in an expression: their grammar has neither quotes nor backslashes. */
-    private static void nodes(ObjectNode field, List<Cluster> clusters) {
+    private static void offerNodes(ObjectNode field, List<Cluster> clusters) {
         StringBuilder expression = new StringBuilder("=");
         for (Cluster cluster : clusters) {
             String offered = cluster.nodes().stream()

@@ -1,20 +1,20 @@
 package io.quiesce.runbooks;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import java.util.List;
+import java.util.Optional;
 import org.camunda.bpm.engine.variable.VariableMap;
 import org.camunda.bpm.engine.variable.Variables;
+import org.camunda.bpm.engine.variable.value.SerializableValue;
 import org.camunda.bpm.engine.variable.value.StringValue;
 import org.camunda.bpm.engine.variable.value.TypedValue;
 import org.camunda.spin.plugin.variable.SpinValues;
 import org.camunda.spin.plugin.variable.value.JsonValue;
+import org.jspecify.annotations.Nullable;
 
 /** Prepares variables for display in a form: replaces invisible characters with {@link Signs}. */
 final class FormValues {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private FormValues() {}
 
@@ -34,14 +34,24 @@ final class FormValues {
     }
 
     private static TypedValue shown(JsonValue value) {
-        try {
-            JsonNode before = JSON.readTree(value.getValueSerialized());
-            JsonNode after = Signs.in(before.deepCopy());
-            return after.equals(before)
-                    ? value
-                    : SpinValues.jsonValue(after.toString()).create();
-        } catch (JsonProcessingException unreadable) {
+        Optional<JsonNode> before = Json.parse(value.getValueSerialized());
+        if (before.isEmpty()) {
             return value;
         }
+        JsonNode after = Signs.in(before.get().deepCopy());
+        return after.equals(before.get())
+                ? value
+                : SpinValues.jsonValue(after.toString()).create();
+    }
+
+    /** Returns JSON as maps and lists, and null for a serialized object. Deserializing would run code of its class. */
+    static @Nullable Object plain(TypedValue value) {
+        if (value instanceof JsonValue json && json.getValueSerialized() != null) {
+            return Json.parse(json.getValueSerialized())
+                    .filter(tree -> !tree.isMissingNode())
+                    .map(tree -> Json.read("a variable", tree, Object.class))
+                    .orElse(null);
+        }
+        return value instanceof SerializableValue ? null : value.getValue();
     }
 }

@@ -1,7 +1,6 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.runbooks.rules.Originals;
-import java.util.Optional;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
@@ -29,18 +28,14 @@ public final class FurtherFields {
         return configuration
                 .getCommandExecutorTxRequired()
                 .execute(context -> context.runWithoutAuthorization(() -> {
-                    Optional<ProcessDefinition> latest = Optional.ofNullable(
-                            context.getProcessDefinitionManager().findLatestDefinitionByKeyAndTenantId(runbook, null));
-                    return latest.map(deployed::of).stream()
-                            .flatMap(start -> start.fields().stream())
-                            .anyMatch(field -> !isKnown(runbook, field));
+                    ProcessDefinition latest =
+                            context.getProcessDefinitionManager().findLatestDefinitionByKeyAndTenantId(runbook, null);
+                    return latest != null
+                            && deployed.of(latest).fields().stream().anyMatch(field -> !isKnown(runbook, field));
                 }));
     }
 
     private boolean isKnown(String runbook, String field) {
-        return runbooks.startOf(runbook)
-                .filter(start ->
-                        start.required().contains(field) || start.optional().contains(field))
-                .isPresent();
+        return runbooks.startOf(runbook).filter(start -> start.takes(field)).isPresent();
     }
 }

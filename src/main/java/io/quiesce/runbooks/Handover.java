@@ -42,7 +42,7 @@ record Handover(String taskId, @Nullable String to, Supplier<Transcript> transcr
 
     @SuppressWarnings("NullAway") // the engine uses null for no assignee
     private void take(TaskEntity task, CommandContext context) {
-        context.getProcessEngineConfiguration().getCommandCheckers().forEach(rights -> rights.checkTaskWork(task));
+        TaskRights.require(task, context);
         task.setAssignee(to);
         task.triggerUpdateEvent();
         task.logUserOperation(UserOperationLogEntry.OPERATION_TYPE_ASSIGN);

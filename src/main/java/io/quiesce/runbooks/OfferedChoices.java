@@ -5,39 +5,38 @@ import io.quiesce.runbooks.forms.AskedForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Combines the choices that a task's diagram allows with their wording in the form.
  *
  * @param allowed the diagram's choices; if empty, all choices of the form apply
- * @param said the form's choices
+ * @param ofForm the form's choices
  */
-record OfferedChoices(Optional<Choices> allowed, List<AskedForm.Choice> said) {
+record OfferedChoices(Optional<Choices> allowed, List<AskedForm.Choice> ofForm) {
 
     /** Returns the choices in the form's order. Choices missing from the form follow, labelled with their value. */
     List<Choice> all() {
         List<Choice> all = new ArrayList<>();
-        said.stream()
-                .filter(choice ->
-                        allowed.map(of -> of.allowed().contains(choice.value())).orElse(true))
-                .map(choice -> choice(choice.value(), choice.name(), choice.cost()))
-                .forEach(all::add);
-        allowed.stream()
-                .flatMap(of -> of.allowed().stream())
-                .filter(Predicate.not(
-                        value -> all.stream().anyMatch(choice -> choice.value().equals(value))))
-                .forEach(value -> all.add(choice(value, value, "")));
+        for (AskedForm.Choice option : ofForm) {
+            if (allowed.isEmpty() || allowed.get().allowed().contains(option.value())) {
+                all.add(choice(option.value(), option.name(), option.cost()));
+            }
+        }
+        for (String value : allowed.map(Choices::allowed).orElse(List.of())) {
+            if (all.stream().noneMatch(choice -> choice.value().equals(value))) {
+                all.add(choice(value, value, ""));
+            }
+        }
         return all;
     }
 
     private Choice choice(String value, String name, String cost) {
-        boolean force = allowed.map(of -> of.forceful().contains(value)).orElse(false);
-        return new Choice(
-                value,
-                name,
-                force && cost.isEmpty() ? allowed.map(Choices::cost).orElse("") : cost,
-                force,
-                allowed.map(of -> of.needComment().contains(value)).orElse(false));
+        if (allowed.isEmpty()) {
+            return new Choice(value, name, cost, false, false);
+        }
+        Choices drawn = allowed.get();
+        boolean force = drawn.forceful().contains(value);
+        boolean needsComment = drawn.needComment().contains(value);
+        return new Choice(value, name, force && cost.isEmpty() ? drawn.cost() : cost, force, needsComment);
     }
 }

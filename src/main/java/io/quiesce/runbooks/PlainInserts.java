@@ -1,9 +1,9 @@
 package io.quiesce.runbooks;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.json.Json;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,8 +12,6 @@ import java.util.regex.Pattern;
  * Markdown and HTML. An unescaped comment could inject a table or an image.
  */
 final class PlainInserts {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Both the type of a text component and the name of the field with its content. */
     private static final String TEXT = "text";
@@ -29,23 +27,17 @@ final class PlainInserts {
 
     /** Returns the form with its values escaped. Text that is not a Camunda form is returned unchanged. */
     static String in(String form) {
-        try {
-            JsonNode tree = JSON.readTree(form);
-            if (tree.path("components").isArray()) {
-                plain(tree);
-                return JSON.writeValueAsString(tree);
-            }
-            return form;
-        } catch (JsonProcessingException otherwise) {
-            return form;
-        }
+        Optional<JsonNode> tree =
+                Json.parse(form).filter(json -> json.path("components").isArray());
+        tree.ifPresent(PlainInserts::escapeTexts);
+        return tree.map(Json::write).orElse(form);
     }
 
-    private static void plain(JsonNode component) {
+    private static void escapeTexts(JsonNode component) {
         if (component instanceof ObjectNode text && text.path("type").asText().equals(TEXT)) {
             text.put(TEXT, plain(text.path(TEXT).asText()));
         }
-        component.path("components").forEach(PlainInserts::plain);
+        component.path("components").forEach(PlainInserts::escapeTexts);
     }
 
     static String plain(String text) {

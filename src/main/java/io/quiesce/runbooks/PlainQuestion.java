@@ -29,47 +29,45 @@ public record PlainQuestion(String sentence, String detail) {
     /** @param name the name of the task, used if the form has no title */
     public static PlainQuestion of(String cluster, String name, TaskQuestion question) {
         String title = question.title().isEmpty() ? name : question.title();
-        String about = title.replaceFirst("^" + Pattern.quote(cluster) + "(/[^:]+)?: ", "");
-        return new PlainQuestion(sentence(about, question.choices()), detail(question.parts()));
+        String subject = title.replaceFirst("^" + Pattern.quote(cluster) + "(/[^:]+)?: ", "");
+        return new PlainQuestion(sentence(subject, question.choices()), detail(question.parts()));
     }
 
-    private static String sentence(String about, List<Choice> choices) {
-        Matcher plan = PLAN.matcher(about);
+    private static String sentence(String subject, List<Choice> choices) {
+        Matcher plan = PLAN.matcher(subject);
         if (plan.matches()) {
             boolean isBlocked = choices.stream()
                     .anyMatch(choice ->
                             choice.value().equals("approve") && !choice.whyNot().isEmpty());
             return (isBlocked ? "The plan to %s is blocked." : "Approve the plan to %s?").formatted(plan.group(1));
         }
-        String begun = begun(about);
-        return about.endsWith("?") || choices.isEmpty()
-                ? begun
-                : "%s: %s?"
-                        .formatted(
-                                begun,
-                                Naming.either(choices.stream()
-                                        .map(choice -> choice.label().toLowerCase(Locale.ROOT))
-                                        .toList()));
+        if (subject.endsWith("?") || choices.isEmpty()) {
+            return capitalized(subject);
+        }
+        List<String> labels = choices.stream()
+                .map(choice -> choice.label().toLowerCase(Locale.ROOT))
+                .toList();
+        return "%s: %s?".formatted(capitalized(subject), Naming.either(labels));
     }
 
-    private static String begun(String text) {
+    private static String capitalized(String text) {
         return text.isEmpty() ? "" : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 
     /** Returns the texts above the first table, and its first rows. That table holds the question's subject. */
     private static String detail(List<Part> parts) {
-        List<String> said = new ArrayList<>();
+        List<String> sentences = new ArrayList<>();
         for (Part part : parts) {
             if (part.kind() == Kind.text) {
-                part.lines().forEach(line -> said.add(ended(line)));
+                part.lines().forEach(line -> sentences.add(withFullStop(line)));
             } else {
                 if (!part.rows().isEmpty()) {
-                    said.add(ended(part.label() + ": " + rows(part.rows())));
+                    sentences.add(withFullStop(part.label() + ": " + rows(part.rows())));
                 }
                 break;
             }
         }
-        return String.join(" ", said);
+        return String.join(" ", sentences);
     }
 
     private static String rows(List<List<String>> rows) {
@@ -83,7 +81,7 @@ public record PlainQuestion(String sentence, String detail) {
         return rows.size() <= ROWS ? first : "%s; and %d more".formatted(first, rows.size() - ROWS);
     }
 
-    private static String ended(String text) {
+    private static String withFullStop(String text) {
         return text.matches("(?s).*[.!?:]") ? text : text + ".";
     }
 }

@@ -31,16 +31,16 @@ record ProcessFiles(Map<String, String> diagrams, Set<String> processes, List<Re
         diagrams.forEach(
                 (file, text) -> Runbook.idIn(text).ifPresent(id -> filesOf.computeIfAbsent(id, any -> new TreeSet<>())
                         .add(file)));
-        Map<String, String> left = new TreeMap<>(diagrams);
+        Map<String, String> deployable = new TreeMap<>(diagrams);
         List<Refusal> faults = new ArrayList<>();
         filesOf.forEach((id, files) -> {
             if (files.size() > 1) {
                 String own = id + ".bpmn";
-                files.stream().filter(file -> !file.equals(own)).forEach(left::remove);
-                faults.add(files.contains(own) ? copies(id, own, files, folder) : unclear(id, files, folder));
+                files.stream().filter(file -> !file.equals(own)).forEach(deployable::remove);
+                faults.add(files.contains(own) ? copies(id, own, files, folder) : ambiguity(id, files, folder));
             }
         });
-        return new ProcessFiles(left, filesOf.keySet(), faults);
+        return new ProcessFiles(deployable, filesOf.keySet(), faults);
     }
 
     private static Refusal copies(String id, String own, Set<String> files, Path folder) {
@@ -53,7 +53,7 @@ record ProcessFiles(Map<String, String> diagrams, Set<String> processes, List<Re
                         .formatted(id, own));
     }
 
-    private static Refusal unclear(String id, Set<String> files, Path folder) {
+    private static Refusal ambiguity(String id, Set<String> files, Path folder) {
         return new Refusal(
                 "The process %s in %s is not deployed".formatted(id, folder),
                 List.of("It is in more than one file: %s. Give the others another id, or leave them out."

@@ -52,9 +52,9 @@ final class Reconciler {
     /** The engine can be told to skip the phases when it deletes a run. Such phases keep the id of that run. */
     private void endPhasesWithoutRun() {
         List<ProcessInstance> all = runtime.createProcessInstanceQuery().list();
-        Set<String> there = all.stream().map(ProcessInstance::getId).collect(Collectors.toSet());
+        Set<String> activeIds = all.stream().map(ProcessInstance::getId).collect(Collectors.toSet());
         for (ProcessInstance phase : all) {
-            if (!there.contains(phase.getRootProcessInstanceId())) {
+            if (!activeIds.contains(phase.getRootProcessInstanceId())) {
                 end(phase);
             }
         }

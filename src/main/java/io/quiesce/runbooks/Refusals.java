@@ -1,17 +1,15 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.transcript.RefusedAttempts;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.context.Context;
+import org.camunda.bpm.engine.impl.history.event.HistoryEvent;
 import org.camunda.bpm.engine.impl.identity.Authentication;
 import org.camunda.bpm.engine.impl.interceptor.Command;
-import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.interceptor.CommandInterceptor;
-import org.camunda.bpm.engine.impl.persistence.entity.HistoricProcessInstanceEntity;
-import org.camunda.bpm.engine.impl.persistence.entity.HistoricTaskInstanceEntity;
 import org.camunda.bpm.engine.rest.exception.RestException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Intercepts the engine commands of people, and records each refused attempt. Passes on the message of the step or rule
@@ -30,8 +28,8 @@ final class Refusals extends CommandInterceptor {
     @Override
     public <T> T execute(Command<T> command) {
         Authentication person = engine.getIdentityService().getCurrentAuthentication();
-        boolean within = Context.getCommandContext() != null;
-        if (within || person == null || person.getUserId() == null) {
+        boolean isNested = Context.getCommandContext() != null;
+        if (isNested || person == null || person.getUserId() == null) {
             return next.execute(command);
         }
         try {
@@ -39,12 +37,12 @@ final class Refusals extends CommandInterceptor {
         } catch (RuntimeException problem) {
             Attempt.of(problem).ifPresent(attempt -> keep(attempt, person.getUserId(), problem));
             throw ForWhoeverAsked.among(problem)
-                    .<RuntimeException>map(refusal -> told(refusal, problem))
+                    .<RuntimeException>map(refusal -> forRequester(refusal, problem))
                     .orElse(problem);
         }
     }
 
-    private static RuntimeException told(ForWhoeverAsked refusal, RuntimeException problem) {
+    private static RuntimeException forRequester(ForWhoeverAsked refusal, RuntimeException problem) {
         return refusal == problem && problem instanceof RestException ? problem : new RequestRefused(refusal, problem);
     }
 
@@ -58,30 +56,19 @@ final class Refusals extends CommandInterceptor {
     }
 
     private String run(Attempt attempt) {
-        @Nullable
-        String run =
-                switch (attempt.thing()) {
-                    case RUN -> attempt.id();
-                    case TASK -> read(context -> rootOfTask(context, attempt.id()));
-                    case PROCESS_INSTANCE -> read(context -> rootOfInstance(context, attempt.id()));
-                    case OTHER -> "";
-                };
-        return run == null ? "" : run;
+        String id = attempt.id();
+        return switch (attempt.thing()) {
+            case RUN -> id;
+            case TASK ->
+                rootOf(context -> context.getHistoricTaskInstanceManager().findHistoricTaskInstanceById(id));
+            case PROCESS_INSTANCE ->
+                rootOf(context -> context.getHistoricProcessInstanceManager().findHistoricProcessInstance(id));
+            case OTHER -> "";
+        };
     }
 
-    private <T> T read(Command<T> look) {
-        return next.execute(context -> context.runWithoutAuthorization(() -> look.execute(context)));
-    }
-
-    private static @Nullable String rootOfTask(CommandContext context, String id) {
-        HistoricTaskInstanceEntity task =
-                context.getHistoricTaskInstanceManager().findHistoricTaskInstanceById(id);
-        return task == null ? null : task.getRootProcessInstanceId();
-    }
-
-    private static @Nullable String rootOfInstance(CommandContext context, String id) {
-        HistoricProcessInstanceEntity instance =
-                context.getHistoricProcessInstanceManager().findHistoricProcessInstance(id);
-        return instance == null ? null : instance.getRootProcessInstanceId();
+    private String rootOf(Command<HistoryEvent> lookUp) {
+        HistoryEvent event = next.execute(context -> context.runWithoutAuthorization(() -> lookUp.execute(context)));
+        return event == null ? "" : Objects.requireNonNullElse(event.getRootProcessInstanceId(), "");
     }
 }

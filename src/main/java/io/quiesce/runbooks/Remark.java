@@ -1,7 +1,6 @@
 package io.quiesce.runbooks;
 
 import jakarta.ws.rs.core.Response.Status;
-import org.camunda.bpm.engine.AuthorizationException;
 import org.camunda.bpm.engine.impl.interceptor.Command;
 import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
@@ -18,11 +17,9 @@ record Remark(String taskId) implements Command<@Nullable Void> {
         }
         TaskEntity task = context.getTaskManager().findTaskById(taskId);
         if (task == null) {
-            throw new RequestRefused(Status.CONFLICT, "", "This task is over, and takes no remarks any more.");
+            throw new RequestRefused(Status.CONFLICT, "This task is over, and takes no remarks any more.");
         }
-        try {
-            context.getProcessEngineConfiguration().getCommandCheckers().forEach(rights -> rights.checkTaskWork(task));
-        } catch (AuthorizationException noRight) {
+        if (!TaskRights.mayWork(task, context)) {
             throw new RequestRefused(
                     Status.FORBIDDEN,
                     TaskRun.of(task),

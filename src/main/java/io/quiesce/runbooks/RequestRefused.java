@@ -13,7 +13,11 @@ public final class RequestRefused extends RestException implements ForWhoeverAsk
 
     private final String run;
 
-    /** @param run the run that the request was about; empty if it was about none */
+    /** Refuses a request that is about no run. */
+    RequestRefused(Status status, String sentence) {
+        this(status, "", sentence);
+    }
+
     RequestRefused(Status status, String run, String sentence) {
         super(status, sentence);
         this.run = run;

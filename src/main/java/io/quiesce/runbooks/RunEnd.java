@@ -30,14 +30,14 @@ final class RunEnd {
     private final Work work;
     private final Transcript transcript;
     private final AbortedRuns aborted;
-    private final List<RunOver> beside;
+    private final List<RunOver> listeners;
 
-    RunEnd(Leases leases, Work work, Transcript transcript, AbortedRuns aborted, List<RunOver> beside) {
+    RunEnd(Leases leases, Work work, Transcript transcript, AbortedRuns aborted, List<RunOver> listeners) {
         this.leases = leases;
         this.work = work;
         this.transcript = transcript;
         this.aborted = aborted;
-        this.beside = beside;
+        this.listeners = listeners;
     }
 
     void ended(ExecutionEntity process) {
@@ -47,7 +47,7 @@ final class RunEnd {
         }
         leases.ofRunIfAny(rootId).ifPresent(lease -> {
             if (reachedAnEnd(process)) {
-                beside.forEach(each -> each.over(rootId));
+                listeners.forEach(listener -> listener.over(rootId));
                 if (!leases.isEffectUnknown(rootId)) {
                     leases.release(rootId);
                 }

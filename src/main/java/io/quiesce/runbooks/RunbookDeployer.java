@@ -60,7 +60,7 @@ final class RunbookDeployer implements SmartLifecycle {
     }
 
     void deployAll() {
-        Set<String> there = watched.runbooks();
+        Set<String> inWatchedFolder = watched.runbooks();
         RunbookFiles diagrams = shipped.readDiagrams();
         RunbookFiles forms = shipped.readForms();
         ProcessFiles processes = ProcessFiles.among(diagrams.texts(), shipped.folder());
@@ -75,12 +75,12 @@ final class RunbookDeployer implements SmartLifecycle {
         List<Runbook> runbooks = all.stream().filter(this::isOfUse).toList();
         // shipped runbooks go first, because those in the watched folder may call them
         runbooks.stream()
-                .filter(runbook -> !there.contains(runbook.id()))
+                .filter(runbook -> !inWatchedFolder.contains(runbook.id()))
                 .forEach(runbook ->
                         settle(runbook, deployments.deploy(Door.SHIPPED, runbook, runbook.resources()), refused));
         watched.deployAtStart();
         runbooks.stream()
-                .filter(runbook -> there.contains(runbook.id()))
+                .filter(runbook -> inWatchedFolder.contains(runbook.id()))
                 .forEach(runbook -> settle(runbook, deployments.standBack(runbook), refused));
         notDeployed.are(Door.SHIPPED, refused);
     }
@@ -94,10 +94,10 @@ final class RunbookDeployer implements SmartLifecycle {
     }
 
     private void settle(Runbook runbook, Outcome outcome, List<Refusal> refused) {
-        if (outcome instanceof Outcome.Refused no) {
-            refused.add(Refusal.ofRunbook(runbook.id(), shipped.folder(), no.why()));
-        } else if (outcome instanceof Outcome.Later away) {
-            throw away.why();
+        if (outcome instanceof Outcome.Refused refusal) {
+            refused.add(Refusal.ofRunbook(runbook.id(), shipped.folder(), refusal.why()));
+        } else if (outcome instanceof Outcome.Later later) {
+            throw later.why();
         }
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.camunda.bpm.engine.OptimisticLockingException;
 import org.camunda.bpm.engine.ProcessEngineException;
 import org.camunda.bpm.engine.ProcessEnginePersistenceException;
@@ -16,6 +17,7 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.Deployment;
 import org.camunda.bpm.engine.repository.DeploymentBuilder;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
+import org.camunda.bpm.engine.repository.ProcessDefinitionQuery;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -36,17 +38,17 @@ final class RunbookDeployments {
 
     private final RepositoryService repository;
     private final StartForms startForms;
-    private final DeployedRunbooks memory;
+    private final DeployedRunbooks storedDigests;
     private final TransactionTemplate transaction;
 
     RunbookDeployments(
             RepositoryService repository,
             StartForms startForms,
-            DeployedRunbooks memory,
+            DeployedRunbooks storedDigests,
             PlatformTransactionManager transactions) {
         this.repository = repository;
         this.startForms = startForms;
-        this.memory = memory;
+        this.storedDigests = storedDigests;
         this.transaction = new TransactionTemplate(transactions);
     }
 
@@ -77,31 +79,26 @@ final class RunbookDeployments {
      */
     Outcome standBack(Runbook runbook) {
         return attempt(() -> {
-            if (whose(Door.SHIPPED, runbook.id()) != Active.ANOTHER) {
+            if (activeOrigin(Door.SHIPPED, runbook.id()) != Active.ANOTHER) {
                 return deployIfDue(Door.SHIPPED, runbook, runbook.resources());
             }
-            memory.keep(Door.SHIPPED, runbook.id(), digests(runbook.resources(), filled(runbook)));
+            storedDigests.keep(Door.SHIPPED, runbook.id(), digests(runbook.resources(), filled(runbook)));
             return false;
         });
     }
 
-    @FunctionalInterface
-    private interface Attempt {
-        /** Whether anything was deployed. */
-        boolean make();
-    }
-
-    private Outcome attempt(Attempt attempt) {
+    /** @param deploying tells whether it has deployed anything */
+    private Outcome attempt(BooleanSupplier deploying) {
         try {
-            return new Outcome.Settled(Boolean.TRUE.equals(transaction.execute(status -> attempt.make())));
+            return new Outcome.Settled(Boolean.TRUE.equals(transaction.execute(status -> deploying.getAsBoolean())));
         } catch (DeploymentRefused refused) {
             return new Outcome.Refused(Fault.behind(refused.breaches()).stream()
                     .map(Fault::sentence)
                     .toList());
         } catch (RuntimeException failed) {
-            Optional<String> unstorable = unstorable(failed);
-            if (unstorable.isPresent()) {
-                return new Outcome.Refused(List.of("The database cannot keep it: " + unstorable.get()));
+            Optional<String> misfitMessage = misfitMessage(failed);
+            if (misfitMessage.isPresent()) {
+                return new Outcome.Refused(List.of("The database cannot keep it: " + misfitMessage.get()));
             }
             if (isPassing(failed)) {
                 return new Outcome.Later(failed);
@@ -123,7 +120,7 @@ final class RunbookDeployments {
     }
 
     /** Returns the database's message if a value does not fit its column. A retry would fail the same way. */
-    private static Optional<String> unstorable(Throwable failed) {
+    private static Optional<String> misfitMessage(Throwable failed) {
         for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLException sql
                     && String.valueOf(sql.getSQLState()).startsWith("22")) {
@@ -137,21 +134,26 @@ final class RunbookDeployments {
     private boolean deployIfDue(Door door, Runbook runbook, Map<String, String> files) {
         Map<String, String> content = filled(runbook);
         Digests now = digests(files, content);
-        Optional<Digests> before = memory.locked(door, runbook.id());
-        Deed deed = Deed.of(door, now, before, whose(door, runbook.id()));
+        Optional<Digests> before = storedDigests.locked(door, runbook.id());
+        Deed deed = Deed.of(door, now, before, activeOrigin(door, runbook.id()));
         if (deed == Deed.LEAVE) {
             return false;
         }
         if (before.isEmpty()) {
-            memory.keepFirst(door, runbook.id(), now);
+            storedDigests.keepFirst(door, runbook.id(), now);
         } else {
-            memory.keep(door, runbook.id(), now);
+            storedDigests.keep(door, runbook.id(), now);
         }
         if (door == Door.SHIPPED) {
             // if the same files return to the watched folder, they must take effect again
-            memory.forget(Door.WATCHED, runbook.id());
+            storedDigests.forget(Door.WATCHED, runbook.id());
         }
-        Map<String, Deployment> ofOthers = ofOthers(door, runbook);
+        createDeployment(door, runbook, content, deed);
+        return true;
+    }
+
+    private void createDeployment(Door door, Runbook runbook, Map<String, String> content, Deed deed) {
+        Map<String, Deployment> foreignVersions = foreignVersions(door, runbook);
         DeploymentBuilder deployment =
                 repository.createDeployment().name(runbook.id()).source(door.source());
         if (deed == Deed.DEPLOY_UNLESS_SAME) {
@@ -159,9 +161,8 @@ final class RunbookDeployments {
         }
         content.forEach(deployment::addString);
         deployment.deploy();
-        ofOthers.forEach(this::bringBack);
+        foreignVersions.forEach(this::bringBack);
         log.debug("runbook {} is deployed", runbook.id());
-        return true;
     }
 
     private static Digests digests(Map<String, String> files, Map<String, String> content) {
@@ -170,31 +171,21 @@ final class RunbookDeployments {
 
     /** Fills the inventory's lists into the forms early, so that change detection sees the files as deployed. */
     private Map<String, String> filled(Runbook runbook) {
-        Map<String, String> filled = new TreeMap<>();
-        runbook.resources()
-                .forEach((name, text) -> filled.put(
-                        name,
-                        FileKind.of(name, "") == FileKind.FORM
-                                ? startForms.filled(text, List.of(runbook.id()))
-                                : text));
+        Map<String, String> filled = new TreeMap<>(runbook.resources());
+        filled.replaceAll((name, text) ->
+                FileKind.byName(name) == FileKind.FORM ? startForms.filled(text, List.of(runbook.id())) : text);
         return filled;
     }
 
-    private Active whose(Door door, String runbook) {
-        return active(runbook)
+    private Active activeOrigin(Door door, String runbook) {
+        return activeDeployment(runbook)
                 .map(deployment -> door.source().equals(deployment.getSource()) ? Active.THIS_DOOR : Active.ANOTHER)
                 .orElse(Active.NONE);
     }
 
     /** The deployment of the version that people would start. */
-    private Optional<Deployment> active(String runbook) {
-        ProcessDefinition latest = repository
-                .createProcessDefinitionQuery()
-                .processDefinitionKey(runbook)
-                // earlier releases accepted versions with a tenant, which cannot be started
-                .withoutTenantId()
-                .latestVersion()
-                .singleResult();
+    private Optional<Deployment> activeDeployment(String runbook) {
+        ProcessDefinition latest = latestVersion(runbook).singleResult();
         return Optional.ofNullable(latest).map(definition -> repository
                 .createDeploymentQuery()
                 .deploymentId(definition.getDeploymentId())
@@ -205,11 +196,11 @@ final class RunbookDeployments {
      * Returns the called runbooks whose active version has another source. Deploying this runbook would hide those
      * versions. Leaves out versions that were deployed together with an earlier version of this runbook.
      */
-    private Map<String, Deployment> ofOthers(Door door, Runbook runbook) {
+    private Map<String, Deployment> foreignVersions(Door door, Runbook runbook) {
         Map<String, Deployment> others = new TreeMap<>();
         for (String called : runbook.processes()) {
-            if (!called.equals(runbook.id()) && isStarted(called)) {
-                active(called)
+            if (!called.equals(runbook.id()) && isStartable(called)) {
+                activeDeployment(called)
                         .filter(deployment -> !door.source().equals(deployment.getSource()))
                         .filter(deployment -> !holds(deployment, runbook.id()))
                         .ifPresent(deployment -> others.put(called, deployment));
@@ -219,15 +210,17 @@ final class RunbookDeployments {
     }
 
     /** Whether people can start the process in Tasklist. */
-    private boolean isStarted(String process) {
+    private boolean isStartable(String process) {
+        return latestVersion(process).startableInTasklist().count() > 0;
+    }
+
+    /** Leaves out versions with a tenant. Earlier releases accepted them, but nobody can start them. */
+    private ProcessDefinitionQuery latestVersion(String process) {
         return repository
-                        .createProcessDefinitionQuery()
-                        .processDefinitionKey(process)
-                        .withoutTenantId()
-                        .latestVersion()
-                        .startableInTasklist()
-                        .count()
-                > 0;
+                .createProcessDefinitionQuery()
+                .processDefinitionKey(process)
+                .withoutTenantId()
+                .latestVersion();
     }
 
     private boolean holds(Deployment deployment, String process) {
@@ -240,10 +233,7 @@ final class RunbookDeployments {
     }
 
     private void bringBack(String runbook, Deployment before) {
-        if (active(runbook)
-                .map(Deployment::getId)
-                .filter(before.getId()::equals)
-                .isPresent()) {
+        if (activeDeployment(runbook).map(Deployment::getId).equals(Optional.of(before.getId()))) {
             return;
         }
         try {

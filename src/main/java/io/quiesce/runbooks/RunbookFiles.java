@@ -44,7 +44,7 @@ record RunbookFiles(Map<String, String> texts, List<Refusal> faults) {
         FolderFiles.directlyIn(folder).contents().forEach((file, content) -> {
             if (content instanceof Content.Text text && FileKind.of(file, text.text()) == kind) {
                 texts.put(file, text.text());
-            } else if (content instanceof Content.Unusable unusable && FileKind.of(file, "") == kind) {
+            } else if (content instanceof Content.Unusable unusable && FileKind.byName(file) == kind) {
                 faults.add(Refusal.ofFile(file, folder, unusable.why()));
             }
         });

@@ -15,6 +15,7 @@ import org.camunda.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
 import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParse;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
+import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.camunda.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.camunda.bpm.engine.impl.pvm.process.TransitionImpl;
@@ -74,7 +75,6 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
         if (execution.getSuperExecution() == null) {
             throw new RequestRefused(
                     Status.BAD_REQUEST,
-                    "",
                     "%s is a phase of a runbook and holds no lease of its own, so it cannot be started by itself. Start the runbook."
                             .formatted(((ExecutionEntity) execution)
                                     .getProcessDefinition()
@@ -102,23 +102,23 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
             AskedQuestion.keep(activity, element.attributeNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, "formRef"), choices);
             TaskDefinition definition = ((UserTaskActivityBehavior) activity.getActivityBehavior()).getTaskDefinition();
             definition.addBuiltInTaskListener(
-                    TaskListener.EVENTNAME_CREATE, task -> decisions.getObject().opened(task));
+                    TaskListener.EVENTNAME_CREATE, task -> decisions.getObject().opened((TaskEntity) task));
             definition.addBuiltInTaskListener(
                     TaskListener.EVENTNAME_COMPLETE,
-                    task -> decisions.getObject().answered(task, choices));
+                    task -> decisions.getObject().answered((TaskEntity) task, choices));
             definition.addBuiltInTaskListener(
-                    TaskListener.EVENTNAME_DELETE, task -> decisions.getObject().withdrawn(task));
+                    TaskListener.EVENTNAME_DELETE, task -> decisions.getObject().withdrawn((TaskEntity) task));
         }
     }
 
     @Override
-    public void parseEndEvent(Element element, ScopeImpl scope, ActivityImpl activity) {
-        ReachedEnd.tell(element, scope, activity);
+    public void parseEndEvent(Element element, ScopeImpl scope, ActivityImpl end) {
+        ReachedEnd.tell(element, scope, end);
     }
 
     @Override
     public void parseSequenceFlow(Element element, ScopeImpl scope, TransitionImpl transition) {
-        transition.addBuiltInListener(ExecutionListener.EVENTNAME_TAKE, took(transition.getId()));
+        transition.addBuiltInListener(ExecutionListener.EVENTNAME_TAKE, flowRecorder(transition.getId()));
     }
 
     /** Records the flows out of event-based gateways. The engine skips them and resumes directly at the event. */
@@ -129,13 +129,13 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
             if (source != null
                     && event != null
                     && source.getActivityBehavior() instanceof EventBasedGatewayActivityBehavior) {
-                event.addBuiltInListener(ExecutionListener.EVENTNAME_START, took(flow.attribute("id")));
+                event.addBuiltInListener(ExecutionListener.EVENTNAME_START, flowRecorder(flow.attribute("id")));
             }
         }
         scope.elements().forEach(inner -> listenBehindGatewaysOfEvents(inner, process));
     }
 
-    private ExecutionListener took(String flow) {
+    private ExecutionListener flowRecorder(String flow) {
         return execution -> {
             ExecutionEntity entity = (ExecutionEntity) execution;
             transcript

@@ -3,8 +3,10 @@ package io.quiesce.runbooks;
 import io.quiesce.transcript.RefusedAttempts;
 import io.quiesce.transcript.Transcript;
 import java.util.ArrayList;
+import java.util.List;
 import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -15,7 +17,6 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
 
     private final RunbookParseListener listener;
     private final DeploymentCheck check;
-    private final EngineFiles files;
     private final StartForms startForms;
     private final ObjectProvider<KeptForce> force;
     private final ObjectProvider<RefusedAttempts> attempts;
@@ -25,7 +26,6 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
     RunbookPlugin(
             RunbookParseListener listener,
             DeploymentCheck check,
-            EngineFiles files,
             StartForms startForms,
             ObjectProvider<KeptForce> force,
             ObjectProvider<RefusedAttempts> attempts,
@@ -33,7 +33,6 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
             ObjectProvider<JdbcClient> jdbc) {
         this.listener = listener;
         this.check = check;
-        this.files = files;
         this.startForms = startForms;
         this.force = force;
         this.attempts = attempts;
@@ -42,31 +41,26 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
     }
 
     @Override
-    public void preInit(ProcessEngineConfigurationImpl configuration) {
-        if (configuration.getCustomPostBPMNParseListeners() == null) {
-            configuration.setCustomPostBPMNParseListeners(new ArrayList<>());
-        }
-        configuration.getCustomPostBPMNParseListeners().add(listener);
-        if (configuration.getCustomPreDeployers() == null) {
-            configuration.setCustomPreDeployers(new ArrayList<>());
-        }
-        configuration.getCustomPreDeployers().add(check);
-        configuration.getCustomPreDeployers().add(files);
-        configuration.getCustomPreDeployers().add(startForms);
-        configuration.setTaskService(new AnsweredTasks(force::getObject, transcript::getObject));
-        configuration.setFormService(new AnsweredForms(force::getObject, transcript::getObject));
-        configuration.setRepositoryService(new ToldDeletions());
-        if (configuration.getCustomPreCommandInterceptorsTxRequired() == null) {
-            configuration.setCustomPreCommandInterceptorsTxRequired(new ArrayList<>());
-        }
+    public void preInit(ProcessEngineConfigurationImpl engine) {
+        engine.setCustomPostBPMNParseListeners(joined(engine.getCustomPostBPMNParseListeners(), List.of(listener)));
+        engine.setCustomPreDeployers(
+                joined(engine.getCustomPreDeployers(), List.of(check, new EngineFiles(), startForms)));
+        engine.setTaskService(new AnsweredTasks(force::getObject, transcript::getObject));
+        engine.setFormService(new AnsweredForms(force::getObject, transcript::getObject));
+        engine.setRepositoryService(new ToldDeletions());
         // the first interceptor sees the refusals of all others
-        configuration
-                .getCustomPreCommandInterceptorsTxRequired()
-                .add(0, new Refusals(configuration, attempts::getObject));
+        engine.setCustomPreCommandInterceptorsTxRequired(joined(
+                List.of(new Refusals(engine, attempts::getObject)),
+                engine.getCustomPreCommandInterceptorsTxRequired()));
         // unlike pre-command interceptors, these run within the engine's transaction
-        if (configuration.getCustomPostCommandInterceptorsTxRequired() == null) {
-            configuration.setCustomPostCommandInterceptorsTxRequired(new ArrayList<>());
-        }
-        configuration.getCustomPostCommandInterceptorsTxRequired().add(new TextLimits(jdbc::getObject));
+        engine.setCustomPostCommandInterceptorsTxRequired(
+                joined(engine.getCustomPostCommandInterceptorsTxRequired(), List.of(new TextLimits(jdbc::getObject))));
+    }
+
+    /** The engine's lists are null until a plugin sets them. Later plugins add to the result. */
+    private static <T> List<T> joined(@Nullable List<T> first, @Nullable List<T> second) {
+        List<T> both = new ArrayList<>(first == null ? List.of() : first);
+        both.addAll(second == null ? List.of() : second);
+        return both;
     }
 }

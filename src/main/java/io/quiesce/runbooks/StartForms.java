@@ -1,6 +1,5 @@
 package io.quiesce.runbooks;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import java.nio.charset.StandardCharsets;
@@ -18,11 +17,9 @@ import org.springframework.stereotype.Component;
 final class StartForms implements Deployer {
 
     private final Inventory inventory;
-    private final ObjectMapper json;
 
-    StartForms(Inventory inventory, ObjectMapper json) {
+    StartForms(Inventory inventory) {
         this.inventory = inventory;
-        this.json = json;
     }
 
     @Override
@@ -48,11 +45,7 @@ final class StartForms implements Deployer {
 
     /** Fills in the lists for these runbooks. Leaves an unreadable form for the deployment check to report. */
     String filled(String form, Collection<String> runbooks) {
-        try {
-            return new FormLists(json).with(form, clustersFor(runbooks));
-        } catch (IllegalArgumentException unreadable) {
-            return form;
-        }
+        return FormLists.with(form, clustersFor(runbooks));
     }
 
     private List<Cluster> clustersFor(Collection<String> runbooks) {

@@ -56,15 +56,15 @@ final class TaskAnswer {
                     take(context);
                     return giving.get();
                 });
-            } catch (NullValueException nothing) {
-                refuseIfOver(nothing);
-                throw nothing;
+            } catch (NullValueException noTask) {
+                refuseIfOver(noTask);
+                throw noTask;
             } catch (RuntimeException problem) {
                 if (!Passing.isRace(problem)) {
                     throw problem;
                 }
                 if (tried == TRIES) {
-                    throw new DecisionTooLate("The run moves on just now; answer again.", "", problem);
+                    throw new DecisionTooLate("The run moves on just now; answer again.", problem);
                 }
                 LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(1_000_000L * tried, 5_000_000L * tried));
             }
@@ -81,18 +81,18 @@ final class TaskAnswer {
     }
 
     /** Throws {@link DecisionTooLate} with the reason if the task existed and has ended. */
-    private void refuseIfOver(NullValueException nothing) {
+    private void refuseIfOver(NullValueException noTask) {
         engine.execute(context -> {
             HistoricTaskInstanceEntity task =
                     context.getHistoricTaskInstanceManager().findHistoricTaskInstanceById(taskId);
             if (task != null && task.getEndTime() != null) {
-                throw new DecisionTooLate(over(task), task.getRootProcessInstanceId(), nothing);
+                throw new DecisionTooLate(tooLateSentence(task), task.getRootProcessInstanceId(), noTask);
             }
             return null;
         });
     }
 
-    private static String over(HistoricTaskInstanceEntity task) {
+    private static String tooLateSentence(HistoricTaskInstanceEntity task) {
         return "The task '%s' is over: %s. This answer does not count."
                 .formatted(
                         task.getName(),

@@ -1,13 +1,17 @@
 package io.quiesce.runbooks;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.quiesce.json.Json;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.camunda.bpm.engine.delegate.Expression;
@@ -18,8 +22,15 @@ import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 /** The JSON of a task's form, as it was deployed with the task's diagram. */
 record TaskForm(String text) {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Pattern ROWS = Pattern.compile("=\\s*([A-Za-z_]\\w*(?:\\.[A-Za-z_]\\w*)*)\\s*");
+    private static final String PATH = "\\s*([A-Za-z_]\\w*(?:\\.[A-Za-z_]\\w*)*)\\s*";
+    private static final Pattern ONLY_PATH = Pattern.compile("=" + PATH);
+    private static final Pattern INSERTED_PATH = Pattern.compile("\\{\\{" + PATH + "}}");
+
+    /** Matches {@code if cost = null then "unknown" else cost}, which prints the value whenever there is one. */
+    private static final Pattern WITH_FALLBACK = Pattern.compile("if (\\S+) = null then \"[^\"]*\" else \\1\\b");
+
+    /** Matches from the first block of a text, such as {@code {{#if …}}}, to the end of the last one. */
+    private static final Pattern BLOCKS = Pattern.compile("\\{\\{\\s*#.*\\{\\{\\s*/", Pattern.DOTALL);
 
     /** Empty if the task has no form of its own. */
     static Optional<TaskForm> of(TaskEntity task) {
@@ -36,19 +47,24 @@ record TaskForm(String text) {
                 .map(resource -> new TaskForm(new String(resource.getBytes(), StandardCharsets.UTF_8)));
     }
 
-    boolean names(String variable) {
+    boolean mentions(String variable) {
         return Pattern.compile("\\b" + variable + "\\b").matcher(text).find();
     }
 
     /** The variables that the form sends when a person submits it. */
     Set<String> fields() {
         Set<String> fields = new TreeSet<>();
-        try {
-            collect(JSON.readTree(text), fields);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a deployed form cannot be read: " + e.getOriginalMessage(), e);
+        for (JsonNode component : components(any -> true)) {
+            // a field with a path, such as ticket.number, sends the variable ticket
+            fields.add(variableOf(component.path("key").asText()));
+            fields.add(variableOf(component.path("path").asText()));
         }
+        fields.remove("");
         return fields;
+    }
+
+    static String variableOf(String path) {
+        return path.split("\\.", 2)[0];
     }
 
     /**
@@ -56,33 +72,66 @@ record TaskForm(String text) {
      * columns}. A table whose rows are calculated is left out.
      */
     ArrayNode tables() {
-        ArrayNode tables = JSON.createArrayNode();
-        try {
-            collectTables(JSON.readTree(text), tables);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a deployed form cannot be read: " + e.getOriginalMessage(), e);
+        ArrayNode tables = Json.array();
+        for (JsonNode component : components(any -> true)) {
+            rowsPath(component)
+                    .ifPresent(rows -> tables.addObject().put("rows", rows).set("columns", component.get("columns")));
         }
         return tables;
     }
 
-    private static void collectTables(JsonNode component, ArrayNode tables) {
-        Matcher rows = ROWS.matcher(component.path("dataSource").asText());
-        if (component.path("type").asText().equals("table")
-                && rows.matches()
-                && component.path("columns").isArray()) {
-            tables.addObject().put("rows", rows.group(1)).set("columns", component.get("columns"));
-        }
-        component.path("components").forEach(inner -> collectTables(inner, tables));
-    }
-
-    /** A field in a group can have a path, such as {@code ticket.number}. The form then sends {@code ticket}. */
-    private static void collect(JsonNode component, Set<String> fields) {
-        for (String place : new String[] {"key", "path"}) {
-            String name = component.path(place).asText().split("\\.", 2)[0];
-            if (!name.isEmpty()) {
-                fields.add(name);
+    /** Returns the paths, such as {@code ticket.number}, that the form's texts always print unchanged. */
+    Set<String> printedPaths() {
+        Set<String> paths = new TreeSet<>();
+        for (JsonNode component : components(TaskForm::isAlwaysVisible)) {
+            for (String property : List.of("text", "content", "label", "description")) {
+                String template =
+                        BLOCKS.matcher(component.path(property).asText()).replaceAll("");
+                template = WITH_FALLBACK.matcher(template).replaceAll("$1");
+                Matcher whole = ONLY_PATH.matcher(template);
+                if (whole.matches()) {
+                    paths.add(whole.group(1));
+                } else if (!template.startsWith("=")) {
+                    INSERTED_PATH.matcher(template).results().forEach(insert -> paths.add(insert.group(1)));
+                }
             }
         }
-        component.path("components").forEach(inner -> collect(inner, fields));
+        return paths;
+    }
+
+    /** Returns the column keys of the tables that are always visible, by the path of their rows. */
+    Map<String, Set<String>> printedColumns() {
+        Map<String, Set<String>> columns = new TreeMap<>();
+        for (JsonNode component : components(TaskForm::isAlwaysVisible)) {
+            rowsPath(component).ifPresent(rows -> columns.computeIfAbsent(rows, any -> new TreeSet<>())
+                    .addAll(component.path("columns").findValuesAsText("key")));
+        }
+        return columns;
+    }
+
+    private static boolean isAlwaysVisible(JsonNode component) {
+        return component.at("/conditional/hide").asText().isEmpty()
+                && !component.at("/properties/quiesce").asText().equals("tasklist");
+    }
+
+    private static Optional<String> rowsPath(JsonNode component) {
+        Matcher rows = ONLY_PATH.matcher(component.path("dataSource").asText());
+        boolean isTable = component.path("type").asText().equals("table")
+                && component.path("columns").isArray();
+        return isTable && rows.matches() ? Optional.of(rows.group(1)) : Optional.empty();
+    }
+
+    /** Flattens the groups. A group that is not wanted is left out with all that it holds. */
+    private List<JsonNode> components(Predicate<JsonNode> wanted) {
+        List<JsonNode> components = new ArrayList<>();
+        collect(Json.readTree("a deployed form", text), wanted, components);
+        return components;
+    }
+
+    private static void collect(JsonNode component, Predicate<JsonNode> wanted, List<JsonNode> components) {
+        if (wanted.test(component)) {
+            components.add(component);
+            component.path("components").forEach(inner -> collect(inner, wanted, components));
+        }
     }
 }

@@ -1,8 +1,10 @@
 package io.quiesce.runbooks;
 
+import io.quiesce.runbooks.forms.AskedForm;
 import io.quiesce.runbooks.forms.AskedForm.Field;
 import io.quiesce.runbooks.forms.AskedForm.Part;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The question of an open task, as one person sees it.
@@ -32,6 +34,18 @@ public record TaskQuestion(
         fields = List.copyOf(fields);
     }
 
+    static TaskQuestion of(String question, AskedForm form, List<Choice> choices, Optional<String> refusal) {
+        return new TaskQuestion(
+                question,
+                refusal.isEmpty(),
+                refusal.orElse(""),
+                form.title(),
+                form.parts(),
+                choices,
+                form.comment(),
+                form.fields());
+    }
+
     /**
      * One of the answers that the task accepts.
      *
@@ -46,6 +60,10 @@ public record TaskQuestion(
 
         Choice(String value, String label, String cost, boolean force, boolean needsComment) {
             this(value, label, cost, force, needsComment, "");
+        }
+
+        Choice refusedBecause(String reason) {
+            return new Choice(value, label, cost, force, needsComment, reason);
         }
     }
 }

@@ -1,7 +1,5 @@
 package io.quiesce.runbooks;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.TaskQuestion.Choice;
@@ -14,15 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.camunda.bpm.engine.AuthorizationException;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.camunda.bpm.engine.variable.VariableMap;
-import org.camunda.bpm.engine.variable.value.SerializableValue;
 import org.camunda.bpm.engine.variable.value.TypedValue;
-import org.camunda.spin.plugin.variable.value.JsonValue;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -36,7 +31,6 @@ public final class TaskQuestions {
     private final ForceToConfirm toConfirm;
     private final Leases leases;
     private final List<DecisionRule> rules;
-    private final ObjectMapper json;
     private final FormReader forms = new FormReader();
 
     TaskQuestions(
@@ -44,14 +38,12 @@ public final class TaskQuestions {
             KeptForce force,
             ForceToConfirm toConfirm,
             Leases leases,
-            List<DecisionRule> rules,
-            ObjectMapper json) {
+            List<DecisionRule> rules) {
         this.engine = engine;
         this.force = force;
         this.toConfirm = toConfirm;
         this.leases = leases;
         this.rules = List.copyOf(rules);
-        this.json = json;
     }
 
     /**
@@ -66,56 +58,39 @@ public final class TaskQuestions {
             if (task == null) {
                 return Optional.empty();
             }
-            boolean mayWork = mayWork(task, context);
+            boolean mayWork = TaskRights.mayWork(task, context);
             return Optional.of(context.runWithoutAuthorization(
-                    () -> question(task, context, mayWork, new Visitor(person, groups))));
+                    () -> question(task, context, mayWork, new Respondent(person, groups))));
         });
     }
 
-    private record Visitor(String person, Collection<String> groups) {}
-
-    private static boolean mayWork(TaskEntity task, CommandContext context) {
-        try {
-            context.getProcessEngineConfiguration().getCommandCheckers().forEach(rights -> rights.checkTaskWork(task));
-            return true;
-        } catch (AuthorizationException noRight) {
-            return false;
-        }
-    }
-
-    private TaskQuestion question(TaskEntity task, CommandContext context, boolean mayWork, Visitor visitor) {
+    private TaskQuestion question(TaskEntity task, CommandContext context, boolean mayWork, Respondent visitor) {
         Map<String, @Nullable Object> values = values(task, context);
-        AskedForm form = TaskForm.of(task)
-                .map(text -> forms.read(text.text(), values))
-                .orElseGet(() -> new AskedForm("", List.of(), List.of(), "", List.of()));
+        AskedForm form =
+                TaskForm.of(task).map(text -> forms.read(text.text(), values)).orElse(AskedForm.NONE);
         List<Choice> choices = new OfferedChoices(AskedQuestion.choices(task), form.choices())
-                .all().stream().map(choice -> told(choice, task)).toList();
+                .all().stream().map(choice -> withRuleRefusal(choice, task)).toList();
         Optional<String> whyNot =
                 mayWork ? Optional.empty() : Optional.of("You may read this question, not answer it.");
         String question = AskedQuestion.of(task);
         if (question.equals(AskedQuestion.CONFIRM_FORCE)) {
             SecondPerson second = new SecondPerson(
                     task.getName(), toConfirm.of(TaskRun.of(task)).map(ForcefulDecision::person));
-            choices = ForceChoices.of(choices, cost(values.get(KeptForce.FORCE)));
-            if (second.isWhoAsked(visitor.person())) {
-                choices = ForceChoices.toWithdraw(choices);
+            String cost = cost(values.get(KeptForce.FORCE));
+            choices = choices.stream()
+                    .map(choice -> withCostIfConfirming(choice, cost))
+                    .toList();
+            if (second.isWhoAsked(visitor.name())) {
+                choices = toWithdraw(choices);
             } else if (mayWork) {
-                whyNot = second.refusal(SecondPerson.CONFIRM, visitor.person(), visitor.groups());
+                whyNot = second.refusal(SecondPerson.CONFIRM, visitor.name(), visitor.groups());
             }
         }
-        return new TaskQuestion(
-                question,
-                whyNot.isEmpty(),
-                whyNot.orElse(""),
-                form.title(),
-                form.parts(),
-                choices,
-                form.comment(),
-                form.fields());
+        return TaskQuestion.of(question, form, choices, whyNot);
     }
 
     /** Adds the reason to a choice that a rule currently forbids. */
-    private Choice told(Choice choice, TaskEntity task) {
+    private Choice withRuleRefusal(Choice choice, TaskEntity task) {
         String rootId = TaskRun.of(task);
         String question = DecisionCheck.question(task);
         String runbook = leases.ofRunIfAny(rootId).map(Lease::runbook).orElse("");
@@ -123,9 +98,23 @@ public final class TaskQuestions {
                 .filter(rule -> rule.isFor(question, runbook))
                 .flatMap(rule -> rule.whyNot(rootId, choice.value()).stream())
                 .findFirst()
-                .map(why -> new Choice(
-                        choice.value(), choice.label(), choice.cost(), choice.force(), choice.needsComment(), why))
+                .map(choice::refusedBecause)
                 .orElse(choice);
+    }
+
+    private static Choice withCostIfConfirming(Choice choice, String cost) {
+        String fullCost = (choice.cost() + " " + cost).strip();
+        return choice.value().equals(SecondPerson.CONFIRM)
+                ? new Choice(choice.value(), choice.label(), fullCost, true, choice.needsComment())
+                : choice;
+    }
+
+    /** Returns the only choice for the person who asked for force: to withdraw the request. */
+    private static List<Choice> toWithdraw(List<Choice> choices) {
+        return choices.stream()
+                .filter(choice -> choice.value().equals(SecondPerson.REFUSE))
+                .map(choice -> new Choice(choice.value(), "Withdraw", choice.cost(), false, choice.needsComment()))
+                .toList();
     }
 
     private static String cost(@Nullable Object force) {
@@ -139,21 +128,8 @@ public final class TaskQuestions {
         Map<String, @Nullable Object> values = new TreeMap<>();
         for (String name : variables.keySet()) {
             TypedValue value = variables.getValueTyped(name);
-            values.put(name, value instanceof JsonValue tree ? tree(tree.getValueSerialized()) : plain(value));
+            values.put(name, FormValues.plain(value));
         }
         return values;
-    }
-
-    /** Returns null for a serialized object. Deserializing it would run code of its class. */
-    private static @Nullable Object plain(TypedValue value) {
-        return value instanceof SerializableValue ? null : value.getValue();
-    }
-
-    private @Nullable Object tree(@Nullable String text) {
-        try {
-            return text == null ? null : json.readValue(text, Object.class);
-        } catch (JsonProcessingException unreadable) {
-            return null;
-        }
     }
 }

@@ -1,7 +1,9 @@
 package io.quiesce.runbooks;
 
 import jakarta.ws.rs.core.Response.Status;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -60,16 +62,16 @@ final class TextLimits extends CommandInterceptor implements CommandContextListe
     @Override
     public void onCommandContextClose(CommandContext context) {
         DbSqlSession session = context.getDbSqlSession();
-        context.getDbEntityManager().getDbEntityCache().getCachedEntities().stream()
-                // check the operation log last: it repeats the person's texts under other field names
-                .sorted(Comparator.comparing(entity -> entity.getEntity() instanceof UserOperationLogEntryEventEntity))
-                .flatMap(entity -> statement(session, entity)
-                        .flatMap(id -> tooLong(session.getSqlSession().getConfiguration(), id, entity.getEntity()))
-                        .stream())
-                .findFirst()
-                .ifPresent(sentence -> {
-                    throw new RequestRefused(Status.BAD_REQUEST, "", sentence);
-                });
+        Configuration statements = session.getSqlSession().getConfiguration();
+        List<CachedDbEntity> entities =
+                new ArrayList<>(context.getDbEntityManager().getDbEntityCache().getCachedEntities());
+        // check the operation log last: it repeats the person's texts under other field names
+        entities.sort(Comparator.comparing(entity -> entity.getEntity() instanceof UserOperationLogEntryEventEntity));
+        for (CachedDbEntity entity : entities) {
+            statement(session, entity)
+                    .filter(statements::hasStatement)
+                    .ifPresent(id -> checkEntity(statements, id, entity.getEntity()));
+        }
     }
 
     @Override
@@ -88,26 +90,22 @@ final class TextLimits extends CommandInterceptor implements CommandContextListe
                 : Optional.empty();
     }
 
-    private Optional<String> tooLong(Configuration statements, String id, DbEntity entity) {
-        if (!statements.hasStatement(id)) {
-            return Optional.empty();
-        }
+    private void checkEntity(Configuration statements, String id, DbEntity entity) {
         BoundSql sql = statements.getMappedStatement(id).getBoundSql(entity);
         MetaObject fields = statements.newMetaObject(entity);
-        return WrittenColumns.of(sql).entrySet().stream()
-                .flatMap(column -> tooLong(fields, column.getKey(), column.getValue()).stream())
-                .findFirst();
+        WrittenColumns.of(sql).forEach((column, field) -> checkField(fields, column, field));
     }
 
-    private Optional<String> tooLong(MetaObject fields, String column, String field) {
-        if (!fields.hasGetter(field) || !(fields.getValue(field) instanceof String text)) {
-            return Optional.empty();
+    private void checkField(MetaObject fields, String column, String field) {
+        if (fields.hasGetter(field) && fields.getValue(field) instanceof String text) {
+            long longest = lengths().getOrDefault(column.toLowerCase(Locale.ROOT), Long.MAX_VALUE);
+            if (text.codePointCount(0, text.length()) > longest) {
+                throw new RequestRefused(
+                        Status.BAD_REQUEST,
+                        "The text '%s' has %d characters, expected %d at the most."
+                                .formatted(name(fields, field), text.length(), longest));
+            }
         }
-        long longest = lengths().getOrDefault(column.toLowerCase(Locale.ROOT), Long.MAX_VALUE);
-        return text.codePointCount(0, text.length()) <= longest
-                ? Optional.empty()
-                : Optional.of("The text '%s' has %d characters, expected %d at the most."
-                        .formatted(name(fields, field), text.length(), longest));
     }
 
     /** Names the text for the refusal. The sender knows a variable by its name, not by the entity's field. */
@@ -125,15 +123,15 @@ final class TextLimits extends CommandInterceptor implements CommandContextListe
 
     /** Returns column lengths by keys like {@code act_ru_task.name_}. Cached, as the schema is fixed at run time. */
     private Map<String, Long> lengths() {
-        Map<String, Long> known = lengths;
-        if (known == null) {
+        Map<String, Long> cached = lengths;
+        if (cached == null) {
             Map<String, Long> read = new TreeMap<>();
             jdbc.get().sql(LENGTHS).query(row -> {
                 read.put((row.getString(1) + "." + row.getString(2)).toLowerCase(Locale.ROOT), row.getLong(3));
             });
-            known = Map.copyOf(read);
-            lengths = known;
+            cached = Map.copyOf(read);
+            lengths = cached;
         }
-        return known;
+        return cached;
     }
 }

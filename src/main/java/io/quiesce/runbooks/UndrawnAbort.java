@@ -2,10 +2,10 @@ package io.quiesce.runbooks;
 
 import io.quiesce.transcript.AbortedRuns;
 import io.quiesce.transcript.AbortedRuns.Abort;
-import java.util.Optional;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.runtime.ProcessInstance;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.MessageEventDefinition;
 import org.springframework.stereotype.Component;
 
@@ -31,15 +31,15 @@ public final class UndrawnAbort {
 
     /** Whether an active run's diagram has an event for this message, even if the run is not waiting there. */
     public boolean isDrawn(String rootId, String message) {
-        return Optional.ofNullable(runtime.createProcessInstanceQuery()
-                        .processInstanceId(rootId)
-                        .singleResult())
-                .map(ProcessInstance::getProcessDefinitionId)
-                .map(repository::getBpmnModelInstance)
-                .filter(model -> model.getModelElementsByType(MessageEventDefinition.class).stream()
-                        .map(MessageEventDefinition::getMessage)
-                        .anyMatch(awaited -> awaited != null && message.equals(awaited.getName())))
-                .isPresent();
+        ProcessInstance run =
+                runtime.createProcessInstanceQuery().processInstanceId(rootId).singleResult();
+        if (run == null) {
+            return false;
+        }
+        BpmnModelInstance model = repository.getBpmnModelInstance(run.getProcessDefinitionId());
+        return model.getModelElementsByType(MessageEventDefinition.class).stream()
+                .map(MessageEventDefinition::getMessage)
+                .anyMatch(awaited -> awaited != null && message.equals(awaited.getName()));
     }
 
     /**

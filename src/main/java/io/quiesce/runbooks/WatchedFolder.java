@@ -34,7 +34,7 @@ final class WatchedFolder {
     private final NotDeployed notDeployed;
 
     /** The file digests of the last poll; empty before the first poll. */
-    private Optional<Map<String, String>> seen = Optional.empty();
+    private Optional<Map<String, String>> lastPoll = Optional.empty();
 
     /** The file digests when the folder was last processed completely. */
     private Map<String, String> dealtWith = Map.of();
@@ -65,14 +65,14 @@ final class WatchedFolder {
         return read().stream()
                 .map(files -> FolderRunbooks.of(files, shipped.diagrams(), shipped.forms()))
                 .flatMap(found -> found.runbooks().stream())
-                .map(one -> one.runbook().id())
+                .map(candidate -> candidate.runbook().id())
                 .collect(Collectors.toSet());
     }
 
     /** Reads the folder for the first time, and deploys without waiting for a second poll. */
     synchronized void deployAtStart() {
         read().ifPresent(files -> {
-            seen = Optional.of(files.digests());
+            lastPoll = Optional.of(files.digests());
             FolderRunbooks found = dealWith(files);
             if (found.runbooks().isEmpty()) {
                 log.warn(
@@ -84,14 +84,14 @@ final class WatchedFolder {
 
     @Scheduled(fixedDelayString = "${quiesce.runbooks-every:PT3S}")
     synchronized void look() {
-        if (seen.isEmpty()) {
+        if (lastPoll.isEmpty()) {
             return;
         }
         read().ifPresent(files -> {
             Map<String, String> now = files.digests();
-            boolean rests = seen.filter(now::equals).isPresent();
-            seen = Optional.of(now);
-            if (rests && !now.equals(dealtWith)) {
+            boolean unchanged = lastPoll.filter(now::equals).isPresent();
+            lastPoll = Optional.of(now);
+            if (unchanged && !now.equals(dealtWith)) {
                 dealWith(files);
             }
         });
@@ -119,31 +119,37 @@ final class WatchedFolder {
         FolderRunbooks found = FolderRunbooks.of(files, shipped.diagrams(), shipped.forms());
         Map<String, String> nowSettled = new TreeMap<>();
         List<Refusal> nowRefused = new ArrayList<>(found.faults());
-        boolean all = true;
-        for (Found one : found.runbooks()) {
-            String id = one.runbook().id();
-            String digest = Digests.of(one.files());
-            Outcome outcome = digest.equals(settled.get(id))
-                    ? new Outcome.Settled(false)
-                    : deployments.deploy(Door.WATCHED, one.runbook(), one.files());
-            if (outcome instanceof Outcome.Settled done) {
-                nowSettled.put(id, digest);
-                if (done.deployed()) {
-                    log.info("the runbook {} in {} is deployed", id, files.folder());
-                }
-            } else if (outcome instanceof Outcome.Refused no) {
-                nowRefused.add(Refusal.ofRunbook(id, files.folder(), no.why()));
+        boolean complete = true;
+        for (Found candidate : found.runbooks()) {
+            String id = candidate.runbook().id();
+            Outcome outcome = deployUnlessSettled(candidate, files.folder());
+            if (outcome instanceof Outcome.Settled) {
+                nowSettled.put(id, Digests.of(candidate.files()));
+            } else if (outcome instanceof Outcome.Refused refusal) {
+                nowRefused.add(Refusal.ofRunbook(id, files.folder(), refusal.why()));
             } else if (outcome instanceof Outcome.Later later) {
-                all = false;
+                complete = false;
                 log.debug("the runbook {} is tried again at the next look", id, later.why());
             }
         }
         settled = nowSettled;
         refused = nowRefused;
         notDeployed.are(Door.WATCHED, refused);
-        if (all) {
+        if (complete) {
             dealtWith = files.digests();
         }
         return found;
+    }
+
+    private Outcome deployUnlessSettled(Found candidate, Path place) {
+        String id = candidate.runbook().id();
+        if (Digests.of(candidate.files()).equals(settled.get(id))) {
+            return new Outcome.Settled(false);
+        }
+        Outcome outcome = deployments.deploy(Door.WATCHED, candidate.runbook(), candidate.files());
+        if (outcome instanceof Outcome.Settled done && done.deployed()) {
+            log.info("the runbook {} in {} is deployed", id, place);
+        }
+        return outcome;
     }
 }

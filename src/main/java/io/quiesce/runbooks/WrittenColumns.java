@@ -13,16 +13,13 @@ import org.apache.ibatis.mapping.ParameterMapping;
 /** Parses an SQL statement of the engine to find which entity field is written to which column. */
 final class WrittenColumns {
 
+    private static final int FLAGS = Pattern.CASE_INSENSITIVE | Pattern.DOTALL;
     private static final Pattern INSERT =
-            Pattern.compile("\\s*insert\\s+into\\s+(\\S+?)\\s*\\((.*?)\\)\\s*values\\s*\\((.*)\\)\\s*", options());
-    private static final Pattern UPDATE = Pattern.compile("\\s*update\\s+(\\S+)\\s+set\\s+(.*)", options());
+            Pattern.compile("\\s*insert\\s+into\\s+(\\S+?)\\s*\\((.*?)\\)\\s*values\\s*\\((.*)\\)\\s*", FLAGS);
+    private static final Pattern UPDATE = Pattern.compile("\\s*update\\s+(\\S+)\\s+set\\s+(.*)", FLAGS);
     private static final Pattern SET = Pattern.compile("(\\w+)\\s*=\\s*\\?");
 
     private WrittenColumns() {}
-
-    private static int options() {
-        return Pattern.CASE_INSENSITIVE | Pattern.DOTALL;
-    }
 
     /** The fields by {@code table.column}; empty if the statement is of another form. */
     static Map<String, String> of(BoundSql sql) {
@@ -37,42 +34,40 @@ final class WrittenColumns {
     static Map<String, String> of(String sql, List<String> fields) {
         Matcher insert = INSERT.matcher(sql);
         if (insert.matches()) {
-            return together(insert.group(1), inserted(words(insert.group(2)), words(insert.group(3))), fields);
+            return fieldsByColumn(
+                    insert.group(1), boundColumns(items(insert.group(2)), items(insert.group(3))), fields);
         }
         Matcher update = UPDATE.matcher(sql);
-        return update.matches()
-                ? together(
-                        update.group(1),
-                        SET.matcher(update.group(2))
-                                .results()
-                                .map(set -> set.group(1))
-                                .toList(),
-                        fields)
-                : Map.of();
+        if (!update.matches()) {
+            return Map.of();
+        }
+        List<String> columns =
+                SET.matcher(update.group(2)).results().map(set -> set.group(1)).toList();
+        return fieldsByColumn(update.group(1), columns, fields);
     }
 
     /** The columns whose value is a question mark. */
-    private static List<String> inserted(List<String> columns, List<String> values) {
-        List<String> asked = new ArrayList<>();
+    private static List<String> boundColumns(List<String> columns, List<String> values) {
+        List<String> bound = new ArrayList<>();
         for (int i = 0; i < Math.min(columns.size(), values.size()); i++) {
             if (values.get(i).equals("?")) {
-                asked.add(columns.get(i));
+                bound.add(columns.get(i));
             }
         }
-        return asked;
+        return bound;
     }
 
-    private static Map<String, String> together(String table, List<String> columns, List<String> fields) {
-        Map<String, String> together = new LinkedHashMap<>();
+    private static Map<String, String> fieldsByColumn(String table, List<String> columns, List<String> fields) {
+        Map<String, String> fieldsByColumn = new LinkedHashMap<>();
         if (columns.size() == fields.size()) {
             for (int i = 0; i < columns.size(); i++) {
-                together.putIfAbsent(table + "." + columns.get(i), fields.get(i));
+                fieldsByColumn.putIfAbsent(table + "." + columns.get(i), fields.get(i));
             }
         }
-        return together;
+        return fieldsByColumn;
     }
 
-    private static List<String> words(String list) {
+    private static List<String> items(String list) {
         return Arrays.stream(list.split(",")).map(String::strip).toList();
     }
 }

@@ -130,14 +130,9 @@ class BrokenRunbooksTest {
                         UNREADABLE_FILE,
                         bpmn("flush-volumes"),
                         ""),
-                text(
-                        "a second pool that does not say what it is",
-                        ASSESS,
-                        ASSESS,
-                        "<bpmn:process ",
-                        "<bpmn:process id=\"vendor\" /><bpmn:process ",
-                        UNREADABLE_FILE,
-                        "vendor"),
+                when("a second pool that does not say what it is", ASSESS, ASSESS)
+                        .replacing("<bpmn:process ", "<bpmn:process id=\"vendor\" /><bpmn:process ")
+                        .breaks(UNREADABLE_FILE, "vendor"),
                 new Mutation(
                         "a form without its first brace",
                         SHUTDOWN,
@@ -191,398 +186,201 @@ class BrokenRunbooksTest {
 
     private static Stream<Mutation> processes() {
         return Stream.of(
-                drawn(
-                        "a call of the latest version",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        it -> element(it, "Call_FlushVolumes", CallActivity.class)
-                                .setCamundaCalledElementBinding("latest"),
-                        CALL_BINDING,
-                        "Call_FlushVolumes"),
-                text(
-                        "no history time to live",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        " camunda:historyTimeToLive=\"P180D\"",
-                        "",
-                        HISTORY_TIME_TO_LIVE,
-                        "flush-volumes"),
-                text(
-                        "a phase for people to start",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        " camunda:isStartableInTasklist=\"false\"",
-                        "",
-                        STARTABLE_PHASE,
-                        "flush-volumes"),
-                drawn(
-                        "a runbook that is a copy of none",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        it -> element(it, SHUTDOWN, Process.class).setId("open-vstorage-shut-down"),
-                        UNKNOWN_RUNBOOK,
-                        "open-vstorage-shut-down"),
-                drawn(
-                        "a decision that is read from elsewhere",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        it -> remove(input(it, "Task_ConfirmForce", "decision")),
-                        DECISION_NOT_LOCAL,
-                        "Task_ConfirmForce"),
-                drawn(
-                        "a comment that is read from elsewhere",
-                        LEAVE,
-                        "leave-cluster",
-                        it -> remove(input(it, "Task_ResolveFailure", "comment")),
-                        DECISION_NOT_LOCAL,
-                        "Task_ResolveFailure"));
+                when("a call of the latest version", SHUTDOWN, SHUTDOWN)
+                        .redrawing(it -> element(it, "Call_FlushVolumes", CallActivity.class)
+                                .setCamundaCalledElementBinding("latest"))
+                        .breaks(CALL_BINDING, "Call_FlushVolumes"),
+                when("no history time to live", SHUTDOWN, "flush-volumes")
+                        .replacing(" camunda:historyTimeToLive=\"P180D\"", "")
+                        .breaks(HISTORY_TIME_TO_LIVE, "flush-volumes"),
+                when("a phase for people to start", SHUTDOWN, "flush-volumes")
+                        .replacing(" camunda:isStartableInTasklist=\"false\"", "")
+                        .breaks(STARTABLE_PHASE, "flush-volumes"),
+                when("a runbook that is a copy of none", SHUTDOWN, SHUTDOWN)
+                        .redrawing(it -> element(it, SHUTDOWN, Process.class).setId("open-vstorage-shut-down"))
+                        .breaks(UNKNOWN_RUNBOOK, "open-vstorage-shut-down"),
+                when("a decision that is read from elsewhere", SHUTDOWN, "flush-volumes")
+                        .redrawing(it -> remove(input(it, "Task_ConfirmForce", "decision")))
+                        .breaks(DECISION_NOT_LOCAL, "Task_ConfirmForce"),
+                when("a comment that is read from elsewhere", LEAVE, "leave-cluster")
+                        .redrawing(it -> remove(input(it, "Task_ResolveFailure", "comment")))
+                        .breaks(DECISION_NOT_LOCAL, "Task_ResolveFailure"));
     }
 
     private static Stream<Mutation> steps() {
         return Stream.of(
-                text(
-                        "a step with a typing error",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        "${beginFlush}",
-                        "${beginFlushing}",
-                        UNKNOWN_STEP,
-                        "Task_BeginFlush"),
-                text(
-                        "a bean that is no step",
-                        RESTART,
-                        "start-virtual-machines",
-                        "${startVirtualMachines}",
-                        "${clock}",
-                        UNKNOWN_STEP,
-                        "Task_StartVirtualMachines"),
-                text(
-                        "an expression in place of a name",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        "${deleteSnapshots}",
-                        "${beans.get('deleteSnapshots')}",
-                        UNKNOWN_STEP,
-                        "Task_DeleteSnapshots"),
-                drawn(
-                        "a task that names nothing",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        it -> element(it, "Task_KeepShutdownRecord", ServiceTask.class)
-                                .removeAttributeNs(CAMUNDA, "delegateExpression"),
-                        UNKNOWN_STEP,
-                        "Task_KeepShutdownRecord"),
-                drawn(
-                        "a step that is not asynchronous",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        it -> element(it, "Task_BeginFlush", ServiceTask.class).setCamundaAsyncBefore(false),
-                        ASYNC_BEFORE,
-                        "Task_BeginFlush"),
-                drawn(
-                        "a lease that is taken later",
-                        LEAVE,
-                        LEAVE,
-                        it -> element(it, "Task_TakeLease", ServiceTask.class).setCamundaAsyncBefore(true),
-                        ASYNC_BEFORE,
-                        "Task_TakeLease"),
-                drawn(
-                        "a listener",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        it -> element(it, "Task_BeginFlush", ServiceTask.class)
+                when("a step with a typing error", SHUTDOWN, "flush-volumes")
+                        .replacing("${beginFlush}", "${beginFlushing}")
+                        .breaks(UNKNOWN_STEP, "Task_BeginFlush"),
+                when("a bean that is no step", RESTART, "start-virtual-machines")
+                        .replacing("${startVirtualMachines}", "${clock}")
+                        .breaks(UNKNOWN_STEP, "Task_StartVirtualMachines"),
+                when("an expression in place of a name", SHUTDOWN, "flush-volumes")
+                        .replacing("${deleteSnapshots}", "${beans.get('deleteSnapshots')}")
+                        .breaks(UNKNOWN_STEP, "Task_DeleteSnapshots"),
+                when("a task that names nothing", SHUTDOWN, SHUTDOWN)
+                        .redrawing(it -> element(it, "Task_KeepShutdownRecord", ServiceTask.class)
+                                .removeAttributeNs(CAMUNDA, "delegateExpression"))
+                        .breaks(UNKNOWN_STEP, "Task_KeepShutdownRecord"),
+                when("a step that is not asynchronous", SHUTDOWN, "flush-volumes")
+                        .redrawing(it -> element(it, "Task_BeginFlush", ServiceTask.class)
+                                .setCamundaAsyncBefore(false))
+                        .breaks(ASYNC_BEFORE, "Task_BeginFlush"),
+                when("a lease that is taken later", LEAVE, LEAVE)
+                        .redrawing(it ->
+                                element(it, "Task_TakeLease", ServiceTask.class).setCamundaAsyncBefore(true))
+                        .breaks(ASYNC_BEFORE, "Task_TakeLease"),
+                when("a listener", SHUTDOWN, "flush-volumes")
+                        .redrawing(it -> element(it, "Task_BeginFlush", ServiceTask.class)
                                 .builder()
-                                .camundaExecutionListenerExpression("end", "${true}"),
-                        FOREIGN_CODE,
-                        "Task_BeginFlush"),
-                text(
-                        "a call of a method",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        "${powerOffBackend}",
-                        "${powerOffBackend.equals('true')}",
-                        FOREIGN_CODE,
-                        "Flow_BackendToo_PowerOffBackend"));
+                                .camundaExecutionListenerExpression("end", "${true}"))
+                        .breaks(FOREIGN_CODE, "Task_BeginFlush"),
+                when("a call of a method", SHUTDOWN, SHUTDOWN)
+                        .replacing("${powerOffBackend}", "${powerOffBackend.equals('true')}")
+                        .breaks(FOREIGN_CODE, "Flow_BackendToo_PowerOffBackend"));
     }
 
     private static Stream<Mutation> parameters() {
         return Stream.of(
-                drawn(
-                        "a parameter with a typing error",
-                        SHUTDOWN,
-                        "power-off-nodes",
-                        it -> parameter(it, "Task_SelectNodes", "groups", "extras"),
-                        UNKNOWN_PARAMETER,
-                        "Task_SelectNodes"),
-                drawn(
-                        "a limit that is no duration",
-                        REJOIN,
-                        "join-cluster",
-                        it -> parameter(it, "Task_WaitForRecovery", "drainLimit", "30 minutes"),
-                        REFUSED_VALUE,
-                        "Task_WaitForRecovery"),
-                drawn(
-                        "a word that is none of the choices",
-                        SHUTDOWN,
-                        "power-off-nodes",
-                        it -> parameter(it, "Task_SelectNodes", "group", "all"),
-                        REFUSED_VALUE,
-                        "Task_SelectNodes"),
-                text(
-                        "a call with a word that is none of the choices",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        "${&#39;extras&#39;}",
-                        "${&#39;extra&#39;}",
-                        REFUSED_VALUE,
-                        "Call_PowerOffExtras"),
-                drawn(
-                        "a node that is not in the inventory",
-                        RESTART,
-                        "start-rabbitmq",
-                        it -> command(it, "Task_StartRabbitMq", "ovs-mx", "0"),
-                        UNKNOWN_NODES,
-                        "Task_StartRabbitMq"),
-                drawn(
-                        "exit codes that are no numbers",
-                        RESTART,
-                        "start-rabbitmq",
-                        it -> command(it, "Task_StartRabbitMq", "master", "none"),
-                        REFUSED_VALUE,
-                        "Task_StartRabbitMq"),
-                drawn(
-                        "a read that takes longer than a read may",
-                        RESTART,
-                        "start-rabbitmq",
-                        it -> {
+                when("a parameter with a typing error", SHUTDOWN, "power-off-nodes")
+                        .redrawing(it -> parameter(it, "Task_SelectNodes", "groups", "extras"))
+                        .breaks(UNKNOWN_PARAMETER, "Task_SelectNodes"),
+                when("a limit that is no duration", REJOIN, "join-cluster")
+                        .redrawing(it -> parameter(it, "Task_WaitForRecovery", "drainLimit", "30 minutes"))
+                        .breaks(REFUSED_VALUE, "Task_WaitForRecovery"),
+                when("a word that is none of the choices", SHUTDOWN, "power-off-nodes")
+                        .redrawing(it -> parameter(it, "Task_SelectNodes", "group", "all"))
+                        .breaks(REFUSED_VALUE, "Task_SelectNodes"),
+                when("a call with a word that is none of the choices", SHUTDOWN, SHUTDOWN)
+                        .replacing("${&#39;extras&#39;}", "${&#39;extra&#39;}")
+                        .breaks(REFUSED_VALUE, "Call_PowerOffExtras"),
+                when("a node that is not in the inventory", RESTART, "start-rabbitmq")
+                        .redrawing(it -> command(it, "Task_StartRabbitMq", "ovs-mx", "0"))
+                        .breaks(UNKNOWN_NODES, "Task_StartRabbitMq"),
+                when("exit codes that are no numbers", RESTART, "start-rabbitmq")
+                        .redrawing(it -> command(it, "Task_StartRabbitMq", "master", "none"))
+                        .breaks(REFUSED_VALUE, "Task_StartRabbitMq"),
+                when("a read that takes longer than a read may", RESTART, "start-rabbitmq")
+                        .redrawing(it -> {
                             command(it, "Task_StartRabbitMq", "master", "0");
                             parameter(it, "Task_StartRabbitMq", "within", "PT2H");
-                        },
-                        REFUSED_VALUE,
-                        "Task_StartRabbitMq"),
-                drawn(
-                        "an answer that takes the name of the plan",
-                        RESTART,
-                        "start-rabbitmq",
-                        it -> {
+                        })
+                        .breaks(REFUSED_VALUE, "Task_StartRabbitMq"),
+                when("an answer that takes the name of the plan", RESTART, "start-rabbitmq")
+                        .redrawing(it -> {
                             command(it, "Task_StartRabbitMq", "master", "0");
                             parameter(it, "Task_StartRabbitMq", "keepAs", "planHash");
-                        },
-                        REFUSED_VALUE,
-                        "Task_StartRabbitMq"),
-                drawn(
-                        "an answer that takes the name of the cluster",
-                        RESTART,
-                        "start-rabbitmq",
-                        it -> {
+                        })
+                        .breaks(REFUSED_VALUE, "Task_StartRabbitMq"),
+                when("an answer that takes the name of the cluster", RESTART, "start-rabbitmq")
+                        .redrawing(it -> {
                             command(it, "Task_StartRabbitMq", "master", "0");
                             parameter(it, "Task_StartRabbitMq", "keepAs", "cluster");
-                        },
-                        REFUSED_VALUE,
-                        "Task_StartRabbitMq"),
-                drawn(
-                        "an empty parameter",
-                        SHUTDOWN,
-                        "power-off-nodes",
-                        it -> parameter(it, "Task_SelectNodes", "group", ""),
-                        MISSING_PARAMETER,
-                        "Task_SelectNodes"),
-                drawn(
-                        "a call that hands too little over",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        it -> remove(mapping(it, "Call_PowerOffMasters", "group")),
-                        MISSING_PARAMETER,
-                        "Call_PowerOffMasters"));
+                        })
+                        .breaks(REFUSED_VALUE, "Task_StartRabbitMq"),
+                when("an empty parameter", SHUTDOWN, "power-off-nodes")
+                        .redrawing(it -> parameter(it, "Task_SelectNodes", "group", ""))
+                        .breaks(MISSING_PARAMETER, "Task_SelectNodes"),
+                when("a call that hands too little over", SHUTDOWN, SHUTDOWN)
+                        .redrawing(it -> remove(mapping(it, "Call_PowerOffMasters", "group")))
+                        .breaks(MISSING_PARAMETER, "Call_PowerOffMasters"));
     }
 
     private static Stream<Mutation> variables() {
         return Stream.of(
-                text(
-                        "a flag with a typing error",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        "${drained}",
-                        "${drainde}",
-                        UNDEFINED_VARIABLE,
-                        "Flow_Drained_VolumesDrained"),
-                text(
-                        "a timer of an unknown variable",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        "${drainLimit}",
-                        "${flushLimit}",
-                        UNDEFINED_VARIABLE,
-                        "Timer_DrainLimit"),
-                text(
-                        "a condition to wait for that nothing sets",
-                        LEAVE,
-                        "close-volumes",
-                        "${drainStuck}",
-                        "${volumesStuck}",
-                        UNDEFINED_VARIABLE,
-                        "Condition_DrainStuck"),
-                text(
-                        "a number of rounds that nothing sets",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        "${masterCount}",
-                        "${masters}",
-                        UNDEFINED_VARIABLE,
-                        "Call_PowerOffMasters"),
-                drawn(
-                        "an answer that is copied from nowhere",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        it -> Shipped.output(it, "Task_ApprovePlan", "planDecision")
-                                .setTextContent("${answer}"),
-                        UNDEFINED_VARIABLE,
-                        "Task_ApprovePlan"),
-                drawn(
-                        "an outcome that is called otherwise",
-                        STOP,
-                        STOP,
-                        it -> Shipped.outcome(it, "Call_PowerOffServer").setCamundaTarget("off"),
-                        UNDEFINED_VARIABLE,
-                        "Flow_ServerOff_ServerWentDown"),
-                drawn(
-                        "an outcome with a typing error",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        it -> Shipped.outcome(it, "Call_FlushVolumes").setCamundaSource("outcom"),
-                        UNDEFINED_VARIABLE,
-                        "Call_FlushVolumes"),
-                text(
-                        "an end that says 'abandoned' in a word that no caller asks for",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        "outcome=abandoned",
-                        "outcome=abandonned",
-                        UNKNOWN_OUTCOME,
-                        "End_FlushAbandoned"),
-                drawn(
-                        "a new end that says nothing to the callers",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        it -> element(it, "SubProcess_FlushVolumes", SubProcess.class)
+                when("a flag with a typing error", SHUTDOWN, "flush-volumes")
+                        .replacing("${drained}", "${drainde}")
+                        .breaks(UNDEFINED_VARIABLE, "Flow_Drained_VolumesDrained"),
+                when("a timer of an unknown variable", SHUTDOWN, "flush-volumes")
+                        .replacing("${drainLimit}", "${flushLimit}")
+                        .breaks(UNDEFINED_VARIABLE, "Timer_DrainLimit"),
+                when("a condition to wait for that nothing sets", LEAVE, "close-volumes")
+                        .replacing("${drainStuck}", "${volumesStuck}")
+                        .breaks(UNDEFINED_VARIABLE, "Condition_DrainStuck"),
+                when("a number of rounds that nothing sets", SHUTDOWN, SHUTDOWN)
+                        .replacing("${masterCount}", "${masters}")
+                        .breaks(UNDEFINED_VARIABLE, "Call_PowerOffMasters"),
+                when("an answer that is copied from nowhere", SHUTDOWN, SHUTDOWN)
+                        .redrawing(it -> Shipped.output(it, "Task_ApprovePlan", "planDecision")
+                                .setTextContent("${answer}"))
+                        .breaks(UNDEFINED_VARIABLE, "Task_ApprovePlan"),
+                when("an outcome that is called otherwise", STOP, STOP)
+                        .redrawing(
+                                it -> Shipped.outcome(it, "Call_PowerOffServer").setCamundaTarget("off"))
+                        .breaks(UNDEFINED_VARIABLE, "Flow_ServerOff_ServerWentDown"),
+                when("an outcome with a typing error", SHUTDOWN, SHUTDOWN)
+                        .redrawing(
+                                it -> Shipped.outcome(it, "Call_FlushVolumes").setCamundaSource("outcom"))
+                        .breaks(UNDEFINED_VARIABLE, "Call_FlushVolumes"),
+                when("an end that says 'abandoned' in a word that no caller asks for", SHUTDOWN, "flush-volumes")
+                        .replacing("outcome=abandoned", "outcome=abandonned")
+                        .breaks(UNKNOWN_OUTCOME, "End_FlushAbandoned"),
+                when("a new end that says nothing to the callers", SHUTDOWN, "flush-volumes")
+                        .redrawing(it -> element(it, "SubProcess_FlushVolumes", SubProcess.class)
                                 .builder()
                                 .boundaryEvent("Boundary_Late")
                                 .timerWithDuration("PT8H")
-                                .endEvent("End_FlushIsLate"),
-                        UNKNOWN_OUTCOME,
-                        "End_FlushIsLate"),
-                drawn(
-                        "a flush that does not raise that it was abandoned",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        it -> it.getModelElementsByType(EscalationEventDefinition.class)
-                                .forEach(BrokenRunbooksTest::remove),
-                        ABANDONMENT_IGNORED,
-                        SHUTDOWN,
-                        "Call_FlushVolumes"),
-                drawn(
-                        "a call that hands an unknown variable over",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        it -> mapping(it, "Call_FlushVolumes", "drainLimit").setCamundaSource("limit"),
-                        UNDEFINED_VARIABLE,
-                        "Call_FlushVolumes"),
-                drawn(
-                        "a limit that nobody hands over",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        it -> remove(mapping(it, "Call_FlushVolumes", "drainLimit")),
-                        UNDEFINED_VARIABLE,
-                        "flush-volumes",
-                        "Timer_DrainLimit"),
-                text(
-                        "a variable of a scope that is over",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        "${drainOutcome == 'abandon'}",
-                        "${drained}",
-                        UNDEFINED_VARIABLE,
-                        "Flow_FlushAbandoned_AbandonJoin"),
-                text(
-                        "a comparison with one equals sign",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        "${flushDecision == 'wait'}",
-                        "${flushDecision = 'wait'}",
-                        BROKEN_EXPRESSION,
-                        "Flow_WhatNext_RearmJoin"),
+                                .endEvent("End_FlushIsLate"))
+                        .breaks(UNKNOWN_OUTCOME, "End_FlushIsLate"),
+                when("a flush that does not raise that it was abandoned", SHUTDOWN, "flush-volumes")
+                        .redrawing(it -> it.getModelElementsByType(EscalationEventDefinition.class)
+                                .forEach(BrokenRunbooksTest::remove))
+                        .breaks(ABANDONMENT_IGNORED, SHUTDOWN, "Call_FlushVolumes"),
+                when("a call that hands an unknown variable over", SHUTDOWN, SHUTDOWN)
+                        .redrawing(it ->
+                                mapping(it, "Call_FlushVolumes", "drainLimit").setCamundaSource("limit"))
+                        .breaks(UNDEFINED_VARIABLE, "Call_FlushVolumes"),
+                when("a limit that nobody hands over", SHUTDOWN, SHUTDOWN)
+                        .redrawing(it -> remove(mapping(it, "Call_FlushVolumes", "drainLimit")))
+                        .breaks(UNDEFINED_VARIABLE, "flush-volumes", "Timer_DrainLimit"),
+                when("a variable of a scope that is over", SHUTDOWN, "flush-volumes")
+                        .replacing("${drainOutcome == 'abandon'}", "${drained}")
+                        .breaks(UNDEFINED_VARIABLE, "Flow_FlushAbandoned_AbandonJoin"),
+                when("a comparison with one equals sign", SHUTDOWN, "flush-volumes")
+                        .replacing("${flushDecision == 'wait'}", "${flushDecision = 'wait'}")
+                        .breaks(BROKEN_EXPRESSION, "Flow_WhatNext_RearmJoin"),
                 condition("a variable without its braces", "drained"),
                 condition("a comparison outside the braces", "${drained} == 'true'"),
                 condition("an empty condition", ""),
-                text(
-                        "a condition to wait for without its braces",
-                        LEAVE,
-                        "close-volumes",
-                        "${drainStuck}",
-                        "drainStuck",
-                        BROKEN_EXPRESSION,
-                        "Condition_DrainStuck"),
-                drawn(
-                        "a condition that is a script",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        it -> element(it, "Flow_Drained_VolumesDrained", SequenceFlow.class)
+                when("a condition to wait for without its braces", LEAVE, "close-volumes")
+                        .replacing("${drainStuck}", "drainStuck")
+                        .breaks(BROKEN_EXPRESSION, "Condition_DrainStuck"),
+                when("a condition that is a script", SHUTDOWN, "flush-volumes")
+                        .redrawing(it -> element(it, "Flow_Drained_VolumesDrained", SequenceFlow.class)
                                 .getConditionExpression()
-                                .setLanguage("javascript"),
-                        FOREIGN_CODE,
-                        "Flow_Drained_VolumesDrained"),
-                text(
-                        "a brace that is not closed",
-                        HEALTH,
-                        HEALTH,
-                        "${worthWaiting}",
-                        "${worthWaiting",
-                        BROKEN_EXPRESSION,
-                        "Flow_WorthWaiting_NextLook"));
+                                .setLanguage("javascript"))
+                        .breaks(FOREIGN_CODE, "Flow_Drained_VolumesDrained"),
+                when("a brace that is not closed", HEALTH, HEALTH)
+                        .replacing("${worthWaiting}", "${worthWaiting")
+                        .breaks(BROKEN_EXPRESSION, "Flow_WorthWaiting_NextLook"));
     }
 
     private static Mutation condition(String does, String text) {
-        return text(
-                does, SHUTDOWN, "flush-volumes", "${drained}", text, BROKEN_EXPRESSION, "Flow_Drained_VolumesDrained");
+        return when(does, SHUTDOWN, "flush-volumes")
+                .replacing("${drained}", text)
+                .breaks(BROKEN_EXPRESSION, "Flow_Drained_VolumesDrained");
     }
 
     private static Stream<Mutation> timers() {
         return Stream.of(
-                text(
-                        "a limit in plain words",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        ">${drainLimit}<",
-                        ">10 minutes<",
-                        BROKEN_TIMER,
-                        "Timer_DrainLimit"),
-                text(
-                        "a duration without the T",
-                        RESTART,
-                        "power-on-nodes",
-                        ">${answerLimit}<",
-                        ">P15S<",
-                        BROKEN_TIMER,
-                        "Timer_AnswerLimit"),
-                text(
-                        "a pause that was left empty",
-                        HEALTH,
-                        HEALTH,
-                        "Timer_NextLook_Definition\">\n          <bpmn:timeDuration xsi:type=\"bpmn:tFormalExpression\">${nextLook}<",
-                        "Timer_NextLook_Definition\">\n          <bpmn:timeDuration xsi:type=\"bpmn:tFormalExpression\"> <",
-                        BROKEN_TIMER,
-                        "Timer_NextLook"),
-                drawn(
-                        "a limit in plain words that a call hands over",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        it -> {
+                when("a limit in plain words", SHUTDOWN, "flush-volumes")
+                        .replacing(">${drainLimit}<", ">10 minutes<")
+                        .breaks(BROKEN_TIMER, "Timer_DrainLimit"),
+                when("a duration without the T", RESTART, "power-on-nodes")
+                        .replacing(">${answerLimit}<", ">P15S<")
+                        .breaks(BROKEN_TIMER, "Timer_AnswerLimit"),
+                when("a pause that was left empty", HEALTH, HEALTH)
+                        .replacing(
+                                "Timer_NextLook_Definition\">\n          <bpmn:timeDuration xsi:type=\"bpmn:tFormalExpression\">${nextLook}<",
+                                "Timer_NextLook_Definition\">\n          <bpmn:timeDuration xsi:type=\"bpmn:tFormalExpression\"> <")
+                        .breaks(BROKEN_TIMER, "Timer_NextLook"),
+                when("a limit in plain words that a call hands over", SHUTDOWN, SHUTDOWN)
+                        .redrawing(it -> {
                             CamundaIn limit = mapping(it, "Call_FlushVolumes", "drainLimit");
                             limit.removeAttribute("source");
                             limit.setCamundaSourceExpression("30 min");
-                        },
-                        BROKEN_TIMER,
-                        "Call_FlushVolumes"),
+                        })
+                        .breaks(BROKEN_TIMER, "Call_FlushVolumes"),
                 time("a day that does not exist", "timeDate", "2026-02-30T22:15:00"),
                 time("a cycle without a pause", "timeCycle", "R3"),
                 time("a cycle in plain words", "timeCycle", "every hour"));
@@ -613,35 +411,23 @@ class BrokenRunbooksTest {
                         UNCAUGHT_ERROR,
                         bpmn("hand-over-master"),
                         "Task_HandOverMaster"),
-                drawn(
-                        "an error that nothing raises",
-                        LEAVE,
-                        "hand-over-master",
-                        it -> element(it, "SubProcess_HandOverMaster", SubProcess.class)
+                when("an error that nothing raises", LEAVE, "hand-over-master")
+                        .redrawing(it -> element(it, "SubProcess_HandOverMaster", SubProcess.class)
                                 .builder()
                                 .boundaryEvent("Boundary_Unlucky")
                                 .error("BadLuck")
-                                .connectTo("End_HandOverAbandoned"),
-                        UNKNOWN_ERROR,
-                        "Boundary_Unlucky"));
+                                .connectTo("End_HandOverAbandoned"))
+                        .breaks(UNKNOWN_ERROR, "Boundary_Unlucky"));
     }
 
     private static Stream<Mutation> waits() {
         return Stream.of(
-                sketched(
-                        "a join that waits for the way back to it",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        it -> it.turnInto("parallelGateway", it.byId("Gateway_PlanAgainJoin")),
-                        ENDLESS_WAIT,
-                        "Gateway_PlanAgainJoin"),
-                sketched(
-                        "a join that waits for a way that was not chosen",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        it -> it.turnInto("parallelGateway", it.byId("Gateway_AbandonJoin")),
-                        ENDLESS_WAIT,
-                        "Gateway_AbandonJoin"),
+                when("a join that waits for the way back to it", SHUTDOWN, SHUTDOWN)
+                        .sketching(it -> it.turnInto("parallelGateway", it.byId("Gateway_PlanAgainJoin")))
+                        .breaks(ENDLESS_WAIT, "Gateway_PlanAgainJoin"),
+                when("a join that waits for a way that was not chosen", SHUTDOWN, "flush-volumes")
+                        .sketching(it -> it.turnInto("parallelGateway", it.byId("Gateway_AbandonJoin")))
+                        .breaks(ENDLESS_WAIT, "Gateway_AbandonJoin"),
                 new Mutation(
                         "a drain without its limit",
                         SHUTDOWN,
@@ -656,200 +442,100 @@ class BrokenRunbooksTest {
                         ENDLESS_WAIT,
                         bpmn("power-on-nodes"),
                         "Timer_NextLook"),
-                text(
-                        "waiting as what happens by default",
-                        HEALTH,
-                        HEALTH,
-                        "default=\"Flow_WorthWaiting_ProblemsStay\"",
-                        "default=\"Flow_WorthWaiting_NextLook\"",
-                        ENDLESS_WAIT,
-                        "Timer_NextLook"),
-                drawn(
-                        "a receive task",
-                        ASSESS,
-                        ASSESS,
-                        it -> element(it, "Task_AssessRecovery", ServiceTask.class)
+                when("waiting as what happens by default", HEALTH, HEALTH)
+                        .replacing(
+                                "default=\"Flow_WorthWaiting_ProblemsStay\"", "default=\"Flow_WorthWaiting_NextLook\"")
+                        .breaks(ENDLESS_WAIT, "Timer_NextLook"),
+                when("a receive task", ASSESS, ASSESS)
+                        .redrawing(it -> element(it, "Task_AssessRecovery", ServiceTask.class)
                                 .builder()
                                 .receiveTask("Task_AwaitWord")
                                 .message("Word")
-                                .endEvent(),
-                        ENDLESS_WAIT,
-                        "Task_AwaitWord"));
+                                .endEvent())
+                        .breaks(ENDLESS_WAIT, "Task_AwaitWord"));
     }
 
     private static Stream<Mutation> lengths() {
         return Stream.of(
-                text(
-                        "a long version tag",
-                        ASSESS,
-                        ASSESS,
-                        "camunda:versionTag=\"",
-                        "camunda:versionTag=\"" + "approved ".repeat(8),
-                        TEXT_TOO_LONG,
-                        ASSESS),
-                drawn(
-                        "a long name of a process",
-                        ASSESS,
-                        ASSESS,
-                        it -> element(it, ASSESS, Process.class).setName("Look around. ".repeat(20)),
-                        TEXT_TOO_LONG,
-                        ASSESS),
-                drawn(
-                        "a long name of a step",
-                        ASSESS,
-                        ASSESS,
-                        it -> element(it, "Task_AssessRecovery", ServiceTask.class)
-                                .setName("Look. ".repeat(50)),
-                        TEXT_TOO_LONG,
-                        "Task_AssessRecovery"),
-                drawn(
-                        "a long documentation of a user task",
-                        HEALTH,
-                        HEALTH,
-                        it -> element(it, "Task_ResolveServices", UserTask.class)
+                when("a long version tag", ASSESS, ASSESS)
+                        .replacing("camunda:versionTag=\"", "camunda:versionTag=\"" + "approved ".repeat(8))
+                        .breaks(TEXT_TOO_LONG, ASSESS),
+                when("a long name of a process", ASSESS, ASSESS)
+                        .redrawing(it -> element(it, ASSESS, Process.class).setName("Look around. ".repeat(20)))
+                        .breaks(TEXT_TOO_LONG, ASSESS),
+                when("a long name of a step", ASSESS, ASSESS)
+                        .redrawing(it -> element(it, "Task_AssessRecovery", ServiceTask.class)
+                                .setName("Look. ".repeat(50)))
+                        .breaks(TEXT_TOO_LONG, "Task_AssessRecovery"),
+                when("a long documentation of a user task", HEALTH, HEALTH)
+                        .redrawing(it -> element(it, "Task_ResolveServices", UserTask.class)
                                 .builder()
-                                .documentation("Look closely. ".repeat(300)),
-                        TEXT_TOO_LONG,
-                        "Task_ResolveServices"),
-                drawn(
-                        "a long candidate group",
-                        HEALTH,
-                        HEALTH,
-                        it -> element(it, "Task_ResolveServices", UserTask.class)
-                                .setCamundaCandidateGroups("operator, " + "night-shift-".repeat(25)),
-                        TEXT_TOO_LONG,
-                        "Task_ResolveServices"));
+                                .documentation("Look closely. ".repeat(300)))
+                        .breaks(TEXT_TOO_LONG, "Task_ResolveServices"),
+                when("a long candidate group", HEALTH, HEALTH)
+                        .redrawing(it -> element(it, "Task_ResolveServices", UserTask.class)
+                                .setCamundaCandidateGroups("operator, " + "night-shift-".repeat(25)))
+                        .breaks(TEXT_TOO_LONG, "Task_ResolveServices"));
     }
 
     private static Stream<Mutation> lease() {
         return Stream.of(
-                text(
-                        "a way around the lease",
-                        ASSESS,
-                        ASSESS,
-                        "sourceRef=\"Start_AssessmentRequested\" targetRef=\"Task_TakeLease\"",
-                        "sourceRef=\"Start_AssessmentRequested\" targetRef=\"Task_AssessRecovery\"",
-                        LEASE_NOT_FIRST,
-                        "Task_AssessRecovery"),
-                drawn(
-                        "a start that has succeeded before the lease is taken",
-                        ASSESS,
-                        ASSESS,
-                        it -> element(it, "Start_AssessmentRequested", StartEvent.class)
-                                .setCamundaAsyncAfter(true),
-                        LEASE_NOT_FIRST,
-                        "Start_AssessmentRequested"));
+                when("a way around the lease", ASSESS, ASSESS)
+                        .replacing(
+                                "sourceRef=\"Start_AssessmentRequested\" targetRef=\"Task_TakeLease\"",
+                                "sourceRef=\"Start_AssessmentRequested\" targetRef=\"Task_AssessRecovery\"")
+                        .breaks(LEASE_NOT_FIRST, "Task_AssessRecovery"),
+                when("a start that has succeeded before the lease is taken", ASSESS, ASSESS)
+                        .redrawing(it -> element(it, "Start_AssessmentRequested", StartEvent.class)
+                                .setCamundaAsyncAfter(true))
+                        .breaks(LEASE_NOT_FIRST, "Start_AssessmentRequested"));
     }
 
     private static Stream<Mutation> paths() {
         return Stream.of(
-                sketched(
-                        "a command that acts before the approval",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        it -> {
+                when("a command that acts before the approval", SHUTDOWN, SHUTDOWN)
+                        .sketching(it -> {
                             Element approval = it.byId("Task_ApprovePlan");
                             Element command =
                                     it.step(approval, "runCommand", "nodes", "all", "command", "sync", "acts", "yes");
                             command.setAttribute("id", "Task_FlushTooEarly");
                             it.insertBefore(approval, it.caught(command));
-                        },
-                        PLAN_NOT_APPROVED,
-                        "Task_FlushTooEarly"),
-                sketched(
-                        "a forceful choice that is none any more",
-                        SHUTDOWN,
-                        "stop-virtual-machines",
-                        it -> Sketch.within(it.byId("Task_DecideLongVmDrain"), "property").stream()
+                        })
+                        .breaks(PLAN_NOT_APPROVED, "Task_FlushTooEarly"),
+                when("a forceful choice that is none any more", SHUTDOWN, "stop-virtual-machines")
+                        .sketching(it -> Sketch.within(it.byId("Task_DecideLongVmDrain"), "property").stream()
                                 .filter(property ->
                                         property.getAttribute("name").equals("forceful"))
-                                .forEach(Sketch::delete),
-                        FORCE_NOT_CONFIRMED,
-                        "Task_DestroyVirtualMachines"),
-                sketched(
-                        "no record of what ran where",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        it -> it.takeOut(it.byId("Task_KeepShutdownRecord")),
-                        STEP_TOO_EARLY,
-                        "power-off-nodes",
-                        "Task_PowerOffNodes"),
-                sketched(
-                        "nodes that nobody waits for",
-                        SHUTDOWN,
-                        "power-off-nodes",
-                        it -> it.takeOut(it.byId("Task_WaitUntilDown")),
-                        STEP_WITHOUT_ITS_END,
-                        "Task_PowerOffNodes"),
-                text(
-                        "a drain that is over when it is not",
-                        LEAVE,
-                        "watch-recovery",
-                        "${drained}",
-                        "${!drained}",
-                        DONE_UNSEEN,
-                        "End_RecoveryIsOver"),
-                sketched(
-                        "an exception without a reason",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        it -> it.annotate(it.byId("Task_KeepShutdownRecord"), "Exception to step-too-early"),
-                        BROKEN_EXCEPTION,
-                        "Annotation_New"),
-                sketched(
-                        "an abandonment that tries again",
-                        LEAVE,
-                        "hand-over-master",
-                        it -> it.lead(
-                                it.byId("Flow_AfterFailure_HandOverAbandoned"), it.byId("SubProcess_HandOverMaster")),
-                        ANSWERS_NOT_TOLD_APART,
-                        "Task_ResolveFailure"));
-    }
-
-    private static Mutation sketched(
-            String does, String runbook, String process, Consumer<Sketch> change, Rule rule, String element) {
-        return sketched(does, runbook, process, change, rule, process, element);
-    }
-
-    private static Mutation sketched(
-            String does,
-            String runbook,
-            String process,
-            Consumer<Sketch> change,
-            Rule rule,
-            String refused,
-            String element) {
-        return new Mutation(
-                does,
-                runbook,
-                it -> edited(it, bpmn(process), text -> {
-                    Sketch sketch = Sketch.of(text);
-                    change.accept(sketch);
-                    return sketch.text();
-                }),
-                rule,
-                bpmn(refused),
-                element);
+                                .forEach(Sketch::delete))
+                        .breaks(FORCE_NOT_CONFIRMED, "Task_DestroyVirtualMachines"),
+                when("no record of what ran where", SHUTDOWN, SHUTDOWN)
+                        .sketching(it -> it.takeOut(it.byId("Task_KeepShutdownRecord")))
+                        .breaks(STEP_TOO_EARLY, "power-off-nodes", "Task_PowerOffNodes"),
+                when("nodes that nobody waits for", SHUTDOWN, "power-off-nodes")
+                        .sketching(it -> it.takeOut(it.byId("Task_WaitUntilDown")))
+                        .breaks(STEP_WITHOUT_ITS_END, "Task_PowerOffNodes"),
+                when("a drain that is over when it is not", LEAVE, "watch-recovery")
+                        .replacing("${drained}", "${!drained}")
+                        .breaks(DONE_UNSEEN, "End_RecoveryIsOver"),
+                when("an exception without a reason", SHUTDOWN, SHUTDOWN)
+                        .sketching(it -> it.annotate(it.byId("Task_KeepShutdownRecord"), "Exception to step-too-early"))
+                        .breaks(BROKEN_EXCEPTION, "Annotation_New"),
+                when("an abandonment that tries again", LEAVE, "hand-over-master")
+                        .sketching(it -> it.lead(
+                                it.byId("Flow_AfterFailure_HandOverAbandoned"), it.byId("SubProcess_HandOverMaster")))
+                        .breaks(ANSWERS_NOT_TOLD_APART, "Task_ResolveFailure"));
     }
 
     private static Stream<Mutation> forms() {
         return Stream.of(
-                drawn(
-                        "a form with a typing error",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        it -> element(it, "Task_DecideLongFlush", UserTask.class)
-                                .setCamundaFormRef("decide-longflush"),
-                        MISSING_FORM,
-                        "Task_DecideLongFlush"),
-                drawn(
-                        "a task that shows nothing",
-                        HEALTH,
-                        HEALTH,
-                        it -> element(it, "Task_ResolveServices", UserTask.class)
-                                .removeAttributeNs(CAMUNDA, "formRef"),
-                        MISSING_FORM,
-                        "Task_ResolveServices"),
+                when("a form with a typing error", SHUTDOWN, "flush-volumes")
+                        .redrawing(it -> element(it, "Task_DecideLongFlush", UserTask.class)
+                                .setCamundaFormRef("decide-longflush"))
+                        .breaks(MISSING_FORM, "Task_DecideLongFlush"),
+                when("a task that shows nothing", HEALTH, HEALTH)
+                        .redrawing(it -> element(it, "Task_ResolveServices", UserTask.class)
+                                .removeAttributeNs(CAMUNDA, "formRef"))
+                        .breaks(MISSING_FORM, "Task_ResolveServices"),
                 new Mutation(
                         "a start variable with a typing error",
                         SHUTDOWN,
@@ -880,25 +566,17 @@ class BrokenRunbooksTest {
                         START_FORM_MISFIT,
                         bpmn(REJOIN),
                         "Start_RejoinRequested"),
-                drawn(
-                        "the latest form",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        it -> element(it, "Task_DecideLongFlush", UserTask.class)
-                                .setCamundaFormRefBinding("latest"),
-                        FORM_REFERENCE,
-                        "Task_DecideLongFlush"),
-                drawn(
-                        "a form by its key",
-                        SHUTDOWN,
-                        SHUTDOWN,
-                        it -> {
+                when("the latest form", SHUTDOWN, "flush-volumes")
+                        .redrawing(it -> element(it, "Task_DecideLongFlush", UserTask.class)
+                                .setCamundaFormRefBinding("latest"))
+                        .breaks(FORM_REFERENCE, "Task_DecideLongFlush"),
+                when("a form by its key", SHUTDOWN, SHUTDOWN)
+                        .redrawing(it -> {
                             UserTask task = element(it, "Task_ApprovePlan", UserTask.class);
                             task.removeAttributeNs(CAMUNDA, "formRef");
                             task.setCamundaFormKey("camunda-forms:deployment:forms/approve-plan.form");
-                        },
-                        FORM_REFERENCE,
-                        "Task_ApprovePlan"),
+                        })
+                        .breaks(FORM_REFERENCE, "Task_ApprovePlan"),
                 new Mutation(
                         "an answer that nobody takes",
                         SHUTDOWN,
@@ -913,38 +591,18 @@ class BrokenRunbooksTest {
                         CHOICES_NOT_OFFERED,
                         bpmn(SHUTDOWN),
                         "Task_ApprovePlan"),
-                text(
-                        "an answer that nobody can give",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        "value=\"wait,proceed,abandon\"",
-                        "value=\"wait,proceed,skip,abandon\"",
-                        CHOICES_NOT_OFFERED,
-                        "Task_DecideLongFlush"),
-                text(
-                        "a comment for a choice that there is not",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        "value=\"proceed,abandon\"",
-                        "value=\"proceed,abandom\"",
-                        CHOICES_NOT_OFFERED,
-                        "Task_DecideLongFlush"),
-                text(
-                        "a force for a choice that there is not",
-                        SHUTDOWN,
-                        "flush-volumes",
-                        "name=\"forceful\" value=\"proceed\"",
-                        "name=\"forceful\" value=\"go-on\"",
-                        CHOICES_NOT_OFFERED,
-                        "Task_DecideLongFlush"),
-                text(
-                        "no choices",
-                        HEALTH,
-                        HEALTH,
-                        "value=\"retry,restart-volumes,accept,abandon\"",
-                        "value=\" , \"",
-                        CHOICES_NOT_OFFERED,
-                        "Task_ResolveServices"),
+                when("an answer that nobody can give", SHUTDOWN, "flush-volumes")
+                        .replacing("value=\"wait,proceed,abandon\"", "value=\"wait,proceed,skip,abandon\"")
+                        .breaks(CHOICES_NOT_OFFERED, "Task_DecideLongFlush"),
+                when("a comment for a choice that there is not", SHUTDOWN, "flush-volumes")
+                        .replacing("value=\"proceed,abandon\"", "value=\"proceed,abandom\"")
+                        .breaks(CHOICES_NOT_OFFERED, "Task_DecideLongFlush"),
+                when("a force for a choice that there is not", SHUTDOWN, "flush-volumes")
+                        .replacing("name=\"forceful\" value=\"proceed\"", "name=\"forceful\" value=\"go-on\"")
+                        .breaks(CHOICES_NOT_OFFERED, "Task_DecideLongFlush"),
+                when("no choices", HEALTH, HEALTH)
+                        .replacing("value=\"retry,restart-volumes,accept,abandon\"", "value=\" , \"")
+                        .breaks(CHOICES_NOT_OFFERED, "Task_ResolveServices"),
                 field(
                         "a file picker",
                         "confirm-force",
@@ -1013,34 +671,41 @@ class BrokenRunbooksTest {
         return "forms/" + id + ".form";
     }
 
-    private static Mutation text(
-            String does, String runbook, String process, String old, String other, Rule rule, String element) {
-        return new Mutation(does, runbook, it -> swapped(it, bpmn(process), old, other), rule, bpmn(process), element);
+    private static DiagramEdit when(String does, String runbook, String process) {
+        return new DiagramEdit(does, runbook, process, UnaryOperator.identity());
+    }
+
+    /** A change to one diagram of a runbook. */
+    private record DiagramEdit(String does, String runbook, String process, UnaryOperator<Map<String, String>> change) {
+
+        DiagramEdit replacing(String old, String other) {
+            return new DiagramEdit(does, runbook, process, files -> swapped(files, bpmn(process), old, other));
+        }
+
+        DiagramEdit redrawing(Consumer<BpmnModelInstance> edit) {
+            return new DiagramEdit(does, runbook, process, files -> redrawn(files, bpmn(process), edit));
+        }
+
+        DiagramEdit sketching(Consumer<Sketch> edit) {
+            UnaryOperator<String> onText = text -> {
+                Sketch sketch = Sketch.of(text);
+                edit.accept(sketch);
+                return sketch.text();
+            };
+            return new DiagramEdit(does, runbook, process, files -> edited(files, bpmn(process), onText));
+        }
+
+        Mutation breaks(Rule rule, String element) {
+            return breaks(rule, process, element);
+        }
+
+        Mutation breaks(Rule rule, String refusedProcess, String element) {
+            return new Mutation(does, runbook, change, rule, bpmn(refusedProcess), element);
+        }
     }
 
     private static Mutation field(String does, String form, String old, String other, Rule rule) {
         return new Mutation(does, SHUTDOWN, it -> swapped(it, form(form), old, other), rule, form(form), "");
-    }
-
-    private static Mutation drawn(
-            String does,
-            String runbook,
-            String process,
-            java.util.function.Consumer<BpmnModelInstance> change,
-            Rule rule,
-            String element) {
-        return drawn(does, runbook, process, change, rule, process, element);
-    }
-
-    private static Mutation drawn(
-            String does,
-            String runbook,
-            String process,
-            java.util.function.Consumer<BpmnModelInstance> change,
-            Rule rule,
-            String refused,
-            String element) {
-        return new Mutation(does, runbook, it -> redrawn(it, bpmn(process), change), rule, bpmn(refused), element);
     }
 
     private static <T extends ModelElementInstance> T element(BpmnModelInstance diagram, String id, Class<T> type) {

@@ -1,7 +1,6 @@
 package io.quiesce.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.inventory.Cluster;
@@ -28,24 +27,23 @@ class FormListsTest {
             {"components":[{"key":"node","type":"select","valuesExpression":"=[]","properties":{"quiesce":"nodes"}}]}""";
 
     private final ObjectMapper json = new ObjectMapper();
-    private final FormLists lists = new FormLists(json);
 
     @Test
     void writesTheNamesOfTheInventoryIntoTheField() {
-        assertThat(lists.with(FORM, List.of(cluster("a"), cluster("b"))))
+        assertThat(FormLists.with(FORM, List.of(cluster("a"), cluster("b"))))
                 .contains("{\"label\":\"a\",\"value\":\"a\"},{\"label\":\"b\",\"value\":\"b\"}")
                 .doesNotContain("\"x\"");
     }
 
     @Test
     void choosesTheOnlyClusterBeforehand() {
-        assertThat(lists.with(FORM, List.of(cluster("a")))).contains("\"defaultValue\":\"a\"");
-        assertThat(lists.with(FORM, List.of(cluster("a"), cluster("b")))).doesNotContain("defaultValue");
+        assertThat(FormLists.with(FORM, List.of(cluster("a")))).contains("\"defaultValue\":\"a\"");
+        assertThat(FormLists.with(FORM, List.of(cluster("a"), cluster("b")))).doesNotContain("defaultValue");
     }
 
     @Test
     void offersTheNodesOfTheClusterThatIsChosen() throws Exception {
-        String filled = lists.with(NODES, List.of(cluster("a", "m1", "m2"), cluster("b", "n1")));
+        String filled = FormLists.with(NODES, List.of(cluster("a", "m1", "m2"), cluster("b", "n1")));
 
         assertThat(json.readTree(filled)
                         .path("components")
@@ -61,12 +59,12 @@ class FormListsTest {
     void leavesAFormWithoutSuchAFieldAsItIs() {
         String other = "{ \"components\": [] }";
 
-        assertThat(lists.with(other, List.of(cluster("a")))).isSameAs(other);
+        assertThat(FormLists.with(other, List.of(cluster("a")))).isSameAs(other);
     }
 
     @Test
-    void refusesAFormThatIsNotJson() {
-        assertThatThrownBy(() -> lists.with("<form/>", List.of(cluster("a")))).hasMessageContaining("not JSON");
+    void leaveAnUnreadableFormToTheRules() {
+        assertThat(FormLists.with("<form/>", List.of(cluster("a")))).isEqualTo("<form/>");
     }
 
     @Test
@@ -87,7 +85,7 @@ class FormListsTest {
                                 backend.ssh())),
                 List.of());
 
-        assertThat(lists.with(NODES, List.of(withBackend)))
+        assertThat(FormLists.with(NODES, List.of(withBackend)))
                 .contains("m1", "both")
                 .doesNotContain("b1");
     }

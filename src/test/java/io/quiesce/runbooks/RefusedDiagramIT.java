@@ -110,7 +110,7 @@ class RefusedDiagramIT {
     }
 
     @Test
-    void overRestADiagramIsDeployedUnderAnyNameAndTheServerThatItNamesIsNotAsked() throws IOException {
+    void aDiagramOfAnyNameIsDeployedWithoutLoadingItsSchema() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String hint =
                     "xmlns:i=\"http://www.w3.org/2001/XMLSchema-instance\" i:schemaLocation=\"%s http://127.0.0.1:%d/x\" "
@@ -167,7 +167,7 @@ class RefusedDiagramIT {
     }
 
     @Test
-    void overRestAWholeRunbookTakesEffectWithTheClustersOfTheInventoryInItsStartForm() throws IOException {
+    void overRestAStartFormGetsTheClustersOfTheInventory() throws IOException {
         Map<String, String> files = byFileName(Shipped.swapped(
                 Shipped.runbook("open-vstorage-shutdown"),
                 "processes/open-vstorage-shutdown.bpmn",
@@ -192,8 +192,8 @@ class RefusedDiagramIT {
     }
 
     @Test
-    void atTheStartARefusedRunbookKeepsItsLastVersionAndKeepsNoOtherFromBeingDeployed(
-            @TempDir Path folder, CapturedOutput log) throws IOException {
+    void atTheStartOnlyTheRefusedRunbookKeepsItsLastVersion(@TempDir Path folder, CapturedOutput log)
+            throws IOException {
         ProcessDefinition before = active();
         String rejoin = "processes/vxvm-rejoin.bpmn";
         write(folder, Shipped.swapped(Shipped.runbook(RUNBOOK), DIAGRAM, "${assessRecovery}", "${assesRecovery}"));

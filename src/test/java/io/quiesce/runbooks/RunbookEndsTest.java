@@ -56,7 +56,7 @@ class RunbookEndsTest {
     }
 
     @Test
-    void aServerStaysOnIfItsPlanIsRejectedOrItsQuorumWouldBeLostOrItsPowerOffIsSkipped() {
+    void aServerStaysOnUnlessEverythingAllowsItsPowerOff() {
         try (DryRun run = of("open-vstorage-stop-server")) {
             stop(run).answer("Task_ApprovePlan", "reject");
             keptOnline(run);

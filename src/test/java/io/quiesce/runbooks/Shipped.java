@@ -55,13 +55,12 @@ final class Shipped {
         Start ofNode = new Start(Set.of("cluster", "reason", "node"), Set.of("drainLimit", "serviceGroups", "vms"));
         Start ofAnyStack = new Start(Set.of("cluster", "reason"), Set.of("drainLimit", "leaveOut", "node"));
         Set<String> forOneNode = Set.of("open-vstorage-stop-server", "vxvm-clean-leave", "vxvm-rejoin");
-        return RUNBOOKS.stream()
-                .map(Runbook::id)
-                .collect(Collectors.toMap(
-                        id -> id,
-                        id -> id.matches("(ceph|hosts)-.*")
-                                ? ofAnyStack
-                                : forOneNode.contains(id) ? ofNode : ofCluster));
+        return RUNBOOKS.stream().map(Runbook::id).collect(Collectors.toMap(id -> id, id -> {
+            if (id.matches("(ceph|hosts)-.*")) {
+                return ofAnyStack;
+            }
+            return forOneNode.contains(id) ? ofNode : ofCluster;
+        }));
     }
 
     static Map<String, String> runbook(String id) {

@@ -33,7 +33,7 @@ class TaskFormTest {
 
     @Test
     void knowsWhichVariablesItShows() {
-        assertThat(FORM.names("drain")).isTrue();
-        assertThat(FORM.names("planView")).isFalse();
+        assertThat(FORM.mentions("drain")).isTrue();
+        assertThat(FORM.mentions("planView")).isFalse();
     }
 }

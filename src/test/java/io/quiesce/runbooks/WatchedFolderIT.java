@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.InEngine;
 import io.quiesce.Runs;
 import io.quiesce.inventory.Inventory;
@@ -105,7 +104,7 @@ class WatchedFolderIT {
     }
 
     @Test
-    void atTheStartARunbookThereIsDeployedInPlaceOfTheShippedOneWithWhatItNeedsFromElsewhere() {
+    void atTheStartARunbookThereReplacesTheShippedOne() {
         ProcessDefinition rejoin = active(REJOIN);
 
         assertThat(rejoin.getName()).isEqualTo("Bring it back");
@@ -116,8 +115,7 @@ class WatchedFolderIT {
     }
 
     @Test
-    void whileItRunsWhatIsRightIsDeployedAndWhatIsNotIsRefusedOnceUntilItIsMended(CapturedOutput log)
-            throws IOException {
+    void aFaultyRunbookIsRefusedOnceUntilItIsMended(CapturedOutput log) throws IOException {
         String good = ASSESS + "-good";
         String bad = ASSESS + "-bad";
 
@@ -186,7 +184,7 @@ class WatchedFolderIT {
     }
 
     @Test
-    void afterARestartAnUnchangedFolderDoesNotOverrideWhatWasDeployedSinceAndAChangedOneDoes() throws IOException {
+    void afterARestartOnlyAChangedFolderOverridesADeployment() throws IOException {
         String id = ASSESS + "-newer";
         write(folder, "x.bpmn", copy(ASSESS, id));
         started();
@@ -202,7 +200,7 @@ class WatchedFolderIT {
     }
 
     @Test
-    void afterARestartUnchangedShippedRunbooksDoNotOverrideWhatWasDeployedSince() throws IOException {
+    void afterARestartUnchangedShippedRunbooksOverrideNothing() throws IOException {
         byHand(STOP, named(text(STOP), "Stop it by hand"));
 
         deployer.deployAll();
@@ -217,7 +215,7 @@ class WatchedFolderIT {
                 .filter(runbook -> runbook.id().equals("open-vstorage-shutdown"))
                 .findFirst()
                 .orElseThrow();
-        StartForms otherLists = new StartForms(new Inventory(List.of()), new ObjectMapper());
+        StartForms otherLists = new StartForms(new Inventory(List.of()));
         RunbookDeployments withOtherInventory = new RunbookDeployments(repository, otherLists, memory, transactions);
 
         assertThat(deployed(deployments, shutdown)).isFalse();
@@ -229,7 +227,7 @@ class WatchedFolderIT {
 
     @Test
     void aFaultOfTheProgramIsToldOfTheRunbookThatMeetsIt() {
-        StartForms broken = new StartForms(null, new ObjectMapper());
+        StartForms broken = new StartForms(null);
 
         Outcome outcome = new RunbookDeployments(repository, broken, memory, transactions)
                 .deploy(Door.SHIPPED, Shipped.RUNBOOKS.get(0), Map.of());
@@ -261,7 +259,7 @@ class WatchedFolderIT {
 
     /** Otherwise both engines would deploy, if one deploys before the other has noticed. */
     @Test
-    void whoeverSawThatNothingWasDeployedIsToldThatAnotherEngineWasFaster() {
+    void theSlowerOfTwoEnginesIsToldThatTheOtherDeployed() {
         Digests digests = new Digests("files", "content");
 
         assertThatThrownBy(() -> new TransactionTemplate(transactions).executeWithoutResult(status -> {
@@ -274,7 +272,7 @@ class WatchedFolderIT {
     }
 
     @Test
-    void aRunbookThatCallsAnotherDoesNotHideTheVersionThatSomebodyDeployed() throws IOException {
+    void aCallerDoesNotHideTheVersionThatSomebodyDeployed() throws IOException {
         byHand(CHECK, named(text(CHECK), "Check by hand"));
         write(folder, "restart.bpmn", named(text(RESTART), "Restart from the folder"));
 
@@ -304,7 +302,7 @@ class WatchedFolderIT {
     }
 
     @Test
-    void whatVanishesFromTheFolderStaysDeployedAlsoWhenTheFolderVanishes() throws IOException {
+    void aRunbookStaysDeployedWhenItsFileOrFolderVanishes() throws IOException {
         String id = ASSESS + "-vanishing";
         Path moved = Files.createDirectory(folder.resolve("moved"));
         Path mount = Files.createDirectory(moved.resolve("mount"));

@@ -7,6 +7,7 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -62,8 +63,7 @@ record Encoding(String name, Optional<Charset> charset, int markLength) {
         Matcher declared =
                 DECLARED.matcher(new String(bytes, 0, Math.min(bytes.length, FIRST_LINE), StandardCharsets.ISO_8859_1));
         // a program that builds XML in a string may declare UTF-16, and then save it as UTF-8
-        return declared.find()
-                        && !declared.group(1).toUpperCase(java.util.Locale.ROOT).startsWith("UTF-")
+        return declared.find() && !declared.group(1).toUpperCase(Locale.ROOT).startsWith("UTF-")
                 ? named(declared.group(1))
                 : marked(StandardCharsets.UTF_8, 0);
     }

@@ -17,14 +17,16 @@ public enum FileKind {
 
     /** Decides by the extension, or else by the content. People save diagrams under many extensions. */
     public static FileKind of(String name, String text) {
+        FileKind kind = byName(name);
+        return kind == OTHER && DiagramText.isBpmn(text) ? DIAGRAM : kind;
+    }
+
+    public static FileKind byName(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         if (lower.endsWith("bpmn") || lower.endsWith("bpmn20.xml")) {
             return DIAGRAM;
         }
-        if (lower.endsWith("form")) {
-            return FORM;
-        }
-        return DiagramText.isBpmn(text) ? DIAGRAM : OTHER;
+        return lower.endsWith("form") ? FORM : OTHER;
     }
 
     /**

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record AskedForm(String title, List<Part> parts, List<Choice> choices, String comment, List<Field> fields) {
 
+    /** Stands in at a task that has no form. */
+    public static final AskedForm NONE = new AskedForm("", List.of(), List.of(), "", List.of());
+
     public AskedForm {
         parts = List.copyOf(parts);
         choices = List.copyOf(choices);

@@ -30,7 +30,11 @@ record Explained(Map<String, String> choices, String rest) {
         String bold = "\\*\\*(?:" + name + ")\\*\\*";
         Pattern lead =
                 Pattern.compile("(?:^|(?<=[.!?]) +)(" + bold + "(?:" + JOINT + bold + ")*)", Pattern.CASE_INSENSITIVE);
-        Pattern single = Pattern.compile("\\*\\*(" + name + ")\\*\\*", Pattern.CASE_INSENSITIVE);
+        return split(template, lead, Pattern.compile("\\*\\*(" + name + ")\\*\\*", Pattern.CASE_INSENSITIVE));
+    }
+
+    /** @param lead matches the bold names with which an explanation begins */
+    private static Explained split(String template, Pattern lead, Pattern boldName) {
         Map<String, String> choices = new TreeMap<>();
         List<String> rest = new ArrayList<>();
         for (String paragraph : template.split("\n{2,}", -1)) {
@@ -39,7 +43,7 @@ record Explained(Map<String, String> choices, String rest) {
             List<String> about = List.of();
             while (begins.find()) {
                 keep(paragraph.substring(from, begins.start()), about, choices, rest);
-                about = single.matcher(begins.group(1))
+                about = boldName.matcher(begins.group(1))
                         .results()
                         .map(found -> key(found.group(1)))
                         .toList();
@@ -58,8 +62,8 @@ record Explained(Map<String, String> choices, String rest) {
             return;
         }
         // drop the colon that joined the explanation to the name
-        String said = text.strip().replaceFirst("^: *", "");
-        about.forEach(choice -> choices.merge(choice, said, (one, other) -> one + " " + other));
+        String explanation = text.strip().replaceFirst("^: *", "");
+        about.forEach(choice -> choices.merge(choice, explanation, (one, other) -> one + " " + other));
     }
 
     static String key(String name) {

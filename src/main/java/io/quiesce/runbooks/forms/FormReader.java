@@ -1,8 +1,7 @@
 package io.quiesce.runbooks.forms;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import io.quiesce.runbooks.forms.AskedForm.Choice;
 import io.quiesce.runbooks.forms.AskedForm.Field;
 import io.quiesce.runbooks.forms.AskedForm.Kind;
@@ -14,6 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.camunda.bpm.dmn.feel.impl.FeelEngine;
 import org.camunda.bpm.dmn.feel.impl.scala.ScalaFeelEngineFactory;
 import org.jspecify.annotations.Nullable;
@@ -28,22 +29,18 @@ public final class FormReader {
     private static final String TEXT = "text";
 
     /** Components that only arrange or decorate. */
-    private static final Set<String> SILENT = Set.of("separator", "spacer", "button", "image", "iframe", "expression");
+    private static final Set<String> DECORATIONS =
+            Set.of("separator", "spacer", "button", "image", "iframe", "expression");
 
-    private final ObjectMapper json = new ObjectMapper();
     private final FeelEngine engine = new ScalaFeelEngineFactory().createInstance();
 
     /** Reads a form's JSON and fills in the variables, which are strings, numbers, lists and maps as in JSON. */
     public AskedForm read(String form, Map<String, @Nullable Object> values) {
-        try {
-            return new Reading(new Feel(engine, values)).of(json.readTree(form));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a deployed form cannot be read: " + e.getOriginalMessage(), e);
-        }
+        return new FormPass(new Feel(engine, values)).of(Json.readTree("a deployed form", form));
     }
 
     /** One form while it is read. */
-    private static final class Reading {
+    private static final class FormPass {
 
         private final Feel feel;
         private final List<Part> parts = new ArrayList<>();
@@ -54,7 +51,7 @@ public final class FormReader {
         private String title = "";
         private String comment = "";
 
-        Reading(Feel feel) {
+        FormPass(Feel feel) {
             this.feel = feel;
         }
 
@@ -96,7 +93,7 @@ public final class FormReader {
                 case "html" -> output(component.path("content").asText());
                 case "table" -> parts.add(table(component));
                 default -> {
-                    if (!SILENT.contains(type)) {
+                    if (!DECORATIONS.contains(type)) {
                         field(component, type);
                     }
                 }
@@ -167,7 +164,7 @@ public final class FormReader {
             if (value.isNumber()) {
                 return value.numberValue();
             }
-            return value.isBoolean() ? (Object) value.asBoolean() : value.isTextual() ? value.asText() : null;
+            return value.isBoolean() ? (Object) value.asBoolean() : value.textValue();
         }
 
         /** Reads a field's options from the form itself, from a variable, or from an expression. */
@@ -190,17 +187,15 @@ public final class FormReader {
 
         private Choice choice(Option option) {
             String name = name(option.label());
-            String[] costs = {
-                option.label().substring(name.length()).replaceFirst("^:", "").strip(),
-                explained.getOrDefault(Explained.key(name), "")
-            };
-            StringBuilder cost = new StringBuilder();
-            for (String sentence : costs) {
-                if (!sentence.isEmpty()) {
-                    cost.append(cost.isEmpty() ? "" : " ").append(sentence(sentence));
-                }
-            }
-            return new Choice(option.value(), name, cost.toString());
+            String inLabel = option.label()
+                    .substring(name.length())
+                    .replaceFirst("^:", "")
+                    .strip();
+            String cost = Stream.of(inLabel, explained.getOrDefault(Explained.key(name), ""))
+                    .filter(text -> !text.isEmpty())
+                    .map(FormPass::sentence)
+                    .collect(Collectors.joining(" "));
+            return new Choice(option.value(), name, cost);
         }
 
         private static String name(String label) {
@@ -209,8 +204,8 @@ public final class FormReader {
         }
 
         private static String sentence(String text) {
-            String begun = text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
-            return begun.matches("(?s).*[.!?:]") ? begun : begun + ".";
+            String capitalized = text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+            return capitalized.matches("(?s).*[.!?:]") ? capitalized : capitalized + ".";
         }
     }
 }

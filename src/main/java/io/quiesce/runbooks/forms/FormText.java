@@ -69,7 +69,11 @@ final class FormText {
         int place = from;
         while (tag.find(place)) {
             String expression = tag.group(1).strip();
-            open += expression.startsWith("#") ? 1 : expression.startsWith("/") ? -1 : 0;
+            if (expression.startsWith("#")) {
+                open++;
+            } else if (expression.startsWith("/")) {
+                open--;
+            }
             if (open == 0) {
                 return tag.start();
             }

@@ -1,9 +1,8 @@
 package io.quiesce.runbooks.rules;
 
-import io.quiesce.runbooks.rules.Contents.Call;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.Activity;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
@@ -27,49 +26,36 @@ final class Abandonment {
     static Stream<Breach> ignored(Contents contents) {
         return contents.all().filter(phase -> !phase.isStartable()).flatMap(phase -> contents.callsOf(phase).stream()
                 .filter(call -> goesOn(call) && !isAskedFor(call))
-                .flatMap(call -> phase
-                        .ends()
-                        .filter(end ->
-                                Outcomes.value(end).filter(ABANDONED::equals).isPresent())
-                        .filter(end -> !isCaught(contents, call, end))
-                        .findFirst()
-                        .stream()
-                        .map(end -> call.diagram()
-                                .breach(
-                                        Rule.ABANDONMENT_IGNORED,
-                                        call.activity(),
-                                        "The run would go on after somebody has abandoned '%s', at its end %s."
-                                                .formatted(phase.id(), end.getId()),
-                                        "Put the call into a sub-process with an escalation boundary event for"
-                                                + " 'Abandoned', which that end must raise. Or ask for the outcome"
-                                                + " at a gateway behind the call."))));
+                .flatMap(call -> firstUncaught(contents, call, phase).stream()));
+    }
+
+    private static Optional<Breach> firstUncaught(Contents contents, Call call, Diagram phase) {
+        return phase.ends()
+                .filter(end -> Outcomes.value(end).equals(Optional.of(ABANDONED)) && !isCaught(contents, call, end))
+                .findFirst()
+                .map(end -> call.breach(
+                        Rule.ABANDONMENT_IGNORED,
+                        "The run would go on after somebody has abandoned '%s', at its end %s."
+                                .formatted(phase.id(), end.getId()),
+                        "Put the call into a sub-process with an escalation boundary event for"
+                                + " 'Abandoned', which that end must raise. Or ask for the outcome"
+                                + " at a gateway behind the call."));
     }
 
     /** Whether any activity follows the call. The next iteration of the call's own loop counts too. */
     private static boolean goesOn(Call call) {
         return call.activity().getLoopCharacteristics() != null
-                || after(call).stream().anyMatch(Activity.class::isInstance);
-    }
-
-    /** Returns the elements reachable after a call, in its own scope and in the enclosing scopes. */
-    private static Set<FlowNode> after(Call call) {
-        Diagram diagram = call.diagram();
-        return Stream.concat(Stream.of(call.activity()), diagram.scopesAround(call.activity()).stream())
-                .filter(FlowNode.class::isInstance)
-                .flatMap(node -> diagram.reachableFrom((FlowNode) node).stream())
-                .collect(Collectors.toSet());
+                || call.diagram().laterThan(call.activity()).stream().anyMatch(Activity.class::isInstance);
     }
 
     private static boolean isAskedFor(Call call) {
         List<String> outcome = Outcomes.takenBack(call);
-        Set<FlowNode> after = after(call);
+        Set<FlowNode> after = call.diagram().laterThan(call.activity());
         return call.diagram()
                 .all(SequenceFlow.class)
                 .filter(flow -> after.contains(flow.getSource()))
-                .flatMap(Expressions::conditionsOf)
-                .anyMatch(
-                        condition -> Expressions.read(condition.getTextContent().strip()).variables().stream()
-                                .anyMatch(outcome::contains));
+                .flatMap(Expressions::variablesOf)
+                .anyMatch(outcome::contains);
     }
 
     private static boolean isCaught(Contents contents, Call call, EndEvent end) {
@@ -86,7 +72,7 @@ final class Abandonment {
 
     /** An event without a code catches every escalation. */
     private static boolean catches(FlowNode event, String code) {
-        return !Diagram.definitions(event, EscalationEventDefinition.class).isEmpty()
+        return Diagram.has(event, EscalationEventDefinition.class)
                 && codesOf(event).allMatch(code::equals);
     }
 

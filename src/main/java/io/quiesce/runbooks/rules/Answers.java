@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.rules;
 
-import io.quiesce.runbooks.rules.Contents.Call;
 import io.quiesce.work.StepDescription;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -11,18 +10,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
-import org.camunda.bpm.model.bpmn.instance.ServiceTask;
-import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /**
  * Checks where each answer at a user task leads. Two answers are told apart if the run does something different next,
  * or if a later condition distinguishes them.
  */
 final class Answers {
-
-    private static final String CLEAN_UP = "cleanUpRun";
 
     /** These answers may both lead back to the phase, because the steps leave out skipped work themselves. */
     private static final Set<String> LEFT_OUT = Set.of("retry", "skip");
@@ -32,74 +26,65 @@ final class Answers {
     private final Contents contents;
 
     /** The places that each answer leads to, by task and then by choice. */
-    private final Map<Asked, Map<String, Set<Place>>> ways = new LinkedHashMap<>();
+    private final Map<AskingTask, Map<String, Set<Destination>>> destinations = new LinkedHashMap<>();
 
     /** Questions that are not reported, because their path has another fault. */
-    private final Set<Asked> untold = new HashSet<>();
+    private final Set<AskingTask> unreported = new HashSet<>();
 
     Answers(Contents contents) {
         this.contents = contents;
     }
 
-    private record Asked(String process, String task) {}
-
-    private static Asked asked(Path path) {
-        String[] answer = path.answer().split("/", 3);
-        return new Asked(answer[0], answer[1]);
-    }
+    private record AskingTask(String process, String task) {}
 
     /**
      * The element where the run next does something after an answer.
      *
      * @param known the variable values that later conditions will read
      */
-    private record Place(Diagram diagram, FlowNode node, Map<String, String> known, String flows) {
+    private record Destination(Diagram diagram, FlowNode node, Map<String, String> known, String flows) {
 
         /** Identifies the place regardless of the flows that led there. */
-        List<Object> itself() {
+        List<Object> identity() {
             return List.of(diagram.id(), node, known);
         }
     }
 
     void ledTo(Diagram diagram, FlowNode node, Path path) {
-        if (path.answer().isEmpty()) {
+        if (path.answer() == null) {
             return;
         }
-        if (Deeds.isAnything(path)) {
-            untold.add(asked(path));
-        }
         String[] answer = path.answer().split("/", 3);
+        AskingTask asked = new AskingTask(answer[0], answer[1]);
+        if (Deeds.isAnything(path)) {
+            unreported.add(asked);
+        }
         String[] choice = answer[2].split(">", 2);
-        ways.computeIfAbsent(asked(path), any -> new LinkedHashMap<>())
+        destinations
+                .computeIfAbsent(asked, any -> new LinkedHashMap<>())
                 .computeIfAbsent(choice[0], any -> new HashSet<>())
-                .add(new Place(diagram, node, path.known(), choice.length > 1 ? choice[1] : ""));
+                .add(new Destination(diagram, node, path.known(), choice.length > 1 ? choice[1] : ""));
     }
 
     List<Breach> breaches() {
-        ways.keySet().removeAll(untold);
+        destinations.keySet().removeAll(unreported);
         List<Breach> alike = notToldApart();
         return Stream.concat(alike.stream(), goingOn().stream().filter(breach -> alike.stream()
-                        .noneMatch(one -> one.file().equals(breach.file())
-                                && one.element().equals(breach.element()))))
+                        .noneMatch(one -> one.isAt(breach.file(), breach.element()))))
                 .toList();
     }
 
     /** Reports answers that should stop the work, but lead to an act or back to the same question. */
     private List<Breach> goingOn() {
         List<Breach> breaches = new ArrayList<>();
-        ways.forEach((asked, byChoice) -> byChoice.forEach((choice, places) -> {
+        destinations.forEach((asked, byChoice) -> byChoice.forEach((choice, places) -> {
             if (STOPS.contains(choice)) {
                 places.stream()
                         .filter(place -> leadsBack(asked, place.diagram(), place.node())
                                 || isAct(place.diagram(), place.node()) && !settles(place.diagram(), place.node()))
                         .findFirst()
-                        .ifPresent(place -> breaches.add(new Breach(
-                                diagram(asked).file(),
-                                asked.task(),
-                                Rule.ANSWERS_NOT_TOLD_APART,
-                                "After '%s' the run goes on with %s."
-                                        .formatted(choice, place.node().getId()),
-                                "Lead '%s' to an end, or to a step that tidies up.".formatted(choice))));
+                        .ifPresent(place -> breaches.add(
+                                SafetySentences.goesOnAfterStop(file(asked), asked.task(), choice, place.node())));
             }
         }));
         return breaches;
@@ -113,14 +98,15 @@ final class Answers {
 
     private List<Breach> notToldApart() {
         List<Breach> breaches = new ArrayList<>();
-        ways.forEach((asked, byChoice) -> {
+        destinations.forEach((asked, byChoice) -> {
             List<String> choices = List.copyOf(byChoice.keySet());
             for (int i = 0; i < choices.size(); i++) {
                 for (String other : choices.subList(i + 1, choices.size())) {
-                    Set<Place> one = byChoice.getOrDefault(choices.get(i), Set.of());
+                    Set<Destination> one = byChoice.getOrDefault(choices.get(i), Set.of());
                     if (isSame(asked, one, byChoice.getOrDefault(other, Set.of()))
-                            && !(LEFT_OUT.equals(Set.of(choices.get(i), other)) && leadBack(asked, one))) {
-                        breaches.add(breach(asked, choices.get(i), other, one));
+                            && !(LEFT_OUT.equals(Set.of(choices.get(i), other)) && allLeadBack(asked, one))) {
+                        breaches.add(SafetySentences.answersAlike(
+                                file(asked), asked.task(), choices.get(i), other, nodes(one)));
                     }
                 }
             }
@@ -132,89 +118,57 @@ final class Answers {
      * Answers may share one path to an end if no act follows. If the diagram sends them along different flows, they
      * must reach different places. Telling them apart after the next act is too late.
      */
-    private boolean isSame(Asked asked, Set<Place> one, Set<Place> other) {
+    private boolean isSame(AskingTask asked, Set<Destination> one, Set<Destination> other) {
         if (nodes(one).equals(nodes(other)) && one.stream().anyMatch(place -> isAct(place.diagram(), place.node()))) {
             return true;
         }
         return places(one).equals(places(other))
                 && (!flows(one).equals(flows(other))
-                        || leadBack(asked, one)
+                        || allLeadBack(asked, one)
                         || one.stream().anyMatch(this::leadsToAnAct));
     }
 
-    private static Set<Object> nodes(Set<Place> places) {
-        return places.stream().map(Place::node).collect(Collectors.toSet());
+    private static Set<FlowNode> nodes(Set<Destination> places) {
+        return places.stream().map(Destination::node).collect(Collectors.toSet());
     }
 
-    private boolean leadBack(Asked asked, Set<Place> places) {
+    private boolean allLeadBack(AskingTask asked, Set<Destination> places) {
         return places.stream()
                 .allMatch(place -> place.diagram().id().equals(asked.process())
                         && leadsBack(asked, place.diagram(), place.node()));
     }
 
     /** Whether the run can get from this element back to the same question. */
-    private static boolean leadsBack(Asked asked, Diagram diagram, FlowNode node) {
+    private static boolean leadsBack(AskingTask asked, Diagram diagram, FlowNode node) {
         return Stream.concat(Stream.of(node), diagram.boundariesOf(node).stream())
                 .flatMap(from -> diagram.reachableFrom(from).stream())
                 .anyMatch(one -> one.getId().equals(asked.task()));
     }
 
-    private static Set<Object> places(Set<Place> places) {
-        return places.stream().map(Place::itself).collect(Collectors.toSet());
+    private static Set<Object> places(Set<Destination> places) {
+        return places.stream().map(Destination::identity).collect(Collectors.toSet());
     }
 
-    private static Set<String> flows(Set<Place> places) {
-        return places.stream().map(Place::flows).collect(Collectors.toSet());
+    private static Set<String> flows(Set<Destination> places) {
+        return places.stream().map(Destination::flows).collect(Collectors.toSet());
     }
 
-    private Diagram diagram(Asked asked) {
-        return Objects.requireNonNull(contents.diagrams().get(asked.process()));
+    private String file(AskingTask asked) {
+        return Objects.requireNonNull(contents.diagrams().get(asked.process())).file();
     }
 
-    private Breach breach(Asked asked, String one, String other, Set<Place> places) {
-        Diagram diagram = diagram(asked);
-        return new Breach(
-                diagram.file(),
-                asked.task(),
-                Rule.ANSWERS_NOT_TOLD_APART,
-                "After '%s' the run does the same as after '%s': it comes to %s."
-                        .formatted(
-                                one,
-                                other,
-                                places.stream()
-                                        .map(place -> place.node().getId())
-                                        .distinct()
-                                        .sorted()
-                                        .collect(Collectors.joining(", "))),
-                "Ask for the answer at a gateway behind the task, and lead each answer to a place of its own.");
+    private boolean leadsToAnAct(Destination place) {
+        return leadsToAnAct(place.diagram(), place.node(), new HashSet<>());
     }
 
-    private boolean leadsToAnAct(Place place) {
-        return acts(place.diagram(), place.node(), new HashSet<>());
-    }
-
-    private boolean acts(Diagram diagram, FlowNode node, Set<String> callers) {
-        Set<FlowNode> ahead = new HashSet<>(diagram.reachableFrom(node));
-        ahead.add(node);
-        for (ModelElementInstance scope : diagram.scopesAround(node)) {
-            if (scope instanceof FlowNode inner) {
-                ahead.addAll(diagram.reachableFrom(inner));
-            }
+    private boolean leadsToAnAct(Diagram diagram, FlowNode node, Set<String> visitedPhases) {
+        if (isAct(diagram, node) || diagram.laterThan(node).stream().anyMatch(later -> isAct(diagram, later))) {
+            return true;
         }
-        return diagram.all(FlowNode.class)
-                        .filter(one -> ahead.contains(one)
-                                || diagram.scopesAround(one).stream().anyMatch(ahead::contains))
-                        .anyMatch(one -> acts(one).findAny().isPresent())
-                || !diagram.isStartable() && callers.add(diagram.id()) && actsBehind(diagram, callers);
-    }
-
-    private boolean actsBehind(Diagram phase, Set<String> callers) {
-        for (Call call : contents.callsOf(phase)) {
-            if (acts(call.diagram(), call.activity(), callers)) {
-                return true;
-            }
-        }
-        return false;
+        return !diagram.isStartable()
+                && visitedPhases.add(diagram.id())
+                && contents.callsOf(diagram).stream()
+                        .anyMatch(call -> leadsToAnAct(call.diagram(), call.activity(), visitedPhases));
     }
 
     /** Whether the element, or any element within it, acts on hosts. */
@@ -223,18 +177,8 @@ final class Answers {
     }
 
     private Stream<StepDescription> acts(Diagram diagram, FlowNode node) {
-        return diagram.all(FlowNode.class)
-                .filter(one -> one.equals(node) || diagram.scopesAround(one).contains(node))
-                .flatMap(this::acts);
-    }
-
-    private Stream<StepDescription> acts(FlowNode node) {
-        Stream<StepDescription> steps = node instanceof CallActivity call
-                ? contents.called(call).stream()
-                        .flatMap(called -> contents.reachedFrom(called).stream())
-                        .flatMap(id -> Stream.ofNullable(contents.diagrams().get(id)))
-                        .flatMap(called -> contents.stepsOf(called).values().stream())
-                : node instanceof ServiceTask task ? contents.step(task).stream() : Stream.empty();
-        return steps.filter(step -> step.destructive() && !step.bean().equals(CLEAN_UP));
+        return contents.tasksWithin(diagram, node)
+                .flatMap(task -> contents.step(task).stream())
+                .filter(step -> step.destructive() && !step.bean().equals(Deeds.CLEAN_UP));
     }
 }

@@ -9,4 +9,14 @@ package io.quiesce.runbooks.rules;
  * @param problem a sentence that says what is wrong
  * @param remedy a sentence that says what to do
  */
-public record Breach(String file, String element, Rule rule, String problem, String remedy) {}
+public record Breach(String file, String element, Rule rule, String problem, String remedy) {
+
+    /** A breach by the file as a whole. */
+    Breach(String file, Rule rule, String problem, String remedy) {
+        this(file, "", rule, problem, remedy);
+    }
+
+    boolean isAt(String otherFile, String otherElement) {
+        return file.equals(otherFile) && element.equals(otherElement);
+    }
+}

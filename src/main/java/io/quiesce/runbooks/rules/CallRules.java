@@ -25,7 +25,6 @@ final class CallRules {
         }
         return Stream.of(new Breach(
                 contents.files().get(0),
-                "",
                 Rule.NO_RUNBOOK,
                 "There is no runbook in this deployment, and runbooks only use what is deployed with them: it would change"
                         + " nothing.",
@@ -49,36 +48,37 @@ final class CallRules {
     private static boolean mayBeCalled(Contents contents, Diagram diagram) {
         return contents.all()
                 .filter(caller -> contents.read().mayHold(caller.id()))
-                .anyMatch(caller -> contents.reachedFrom(caller).contains(diagram.id()));
+                .anyMatch(caller -> contents.reachedFrom(caller).contains(diagram));
     }
 
     static Stream<Breach> missingProcess(Contents contents) {
-        return contents.all().flatMap(diagram -> diagram.all(CallActivity.class)
-                .filter(call -> !contents.diagrams().containsKey(String.valueOf(call.getCalledElement())))
-                .filter(call ->
-                        call.getCalledElement() == null || !contents.read().mayHold(call.getCalledElement()))
-                .map(call -> missingProcess(contents, diagram, call)));
+        return contents.calls()
+                .filter(call -> isMissing(contents, call.activity()))
+                .map(call -> missingProcess(contents, call));
     }
 
-    private static Breach missingProcess(Contents contents, Diagram diagram, CallActivity call) {
+    private static boolean isMissing(Contents contents, CallActivity call) {
         String called = call.getCalledElement();
+        return contents.called(call).isEmpty()
+                && (called == null || !contents.read().mayHold(called));
+    }
+
+    private static Breach missingProcess(Contents contents, Call call) {
+        String called = call.activity().getCalledElement();
         if (called == null) {
-            return diagram.breach(
+            return call.breach(
                     Rule.MISSING_PROCESS,
-                    call,
                     "The call does not say which process it calls.",
                     "Set 'Called element' to the id of a process.");
         }
         if (contents.read().notExecutable().containsKey(called)) {
-            return diagram.breach(
+            return call.breach(
                     Rule.MISSING_PROCESS,
-                    call,
                     "The process '%s', which it calls, is not executable.".formatted(called),
                     "Set 'Executable' of that process, or of its pool.");
         }
-        return diagram.breach(
+        return call.breach(
                 Rule.MISSING_PROCESS,
-                call,
                 "The process '%s', which it calls, is not in this deployment.".formatted(called),
                 "Add the file %s.bpmn to the deployment, or correct the id.".formatted(called));
     }

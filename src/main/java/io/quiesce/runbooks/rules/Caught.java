@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.rules;
 
-import io.quiesce.runbooks.rules.Contents.Call;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,24 +23,20 @@ final class Caught {
     }
 
     private static boolean onTheWayUp(
-            Contents contents, Diagram diagram, FlowElement origin, Predicate<FlowNode> catches, Set<String> left) {
+            Contents contents, Diagram diagram, FlowElement origin, Predicate<FlowNode> catches, Set<String> visited) {
         if (within(diagram, origin, catches)) {
             return true;
         }
         if (diagram.isStartable()) {
             return false;
         }
-        if (!left.add(diagram.id())) {
+        if (!visited.add(diagram.id())) {
             // the callers of this process have been checked, or are being checked
             return true;
         }
         return contents.callsOf(diagram).stream()
                 .filter(call -> contents.reached().contains(call.diagram().id()))
-                .allMatch(call -> byCaller(contents, call, catches, left));
-    }
-
-    private static boolean byCaller(Contents contents, Call call, Predicate<FlowNode> catches, Set<String> left) {
-        return onTheWayUp(contents, call.diagram(), call.activity(), catches, left);
+                .allMatch(call -> onTheWayUp(contents, call.diagram(), call.activity(), catches, visited));
     }
 
     private static boolean within(Diagram diagram, FlowElement origin, Predicate<FlowNode> catches) {

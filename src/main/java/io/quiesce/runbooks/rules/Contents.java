@@ -2,20 +2,24 @@ package io.quiesce.runbooks.rules;
 
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.runbooks.files.FileText;
 import io.quiesce.work.InputKind;
 import io.quiesce.work.StepCatalogue;
 import io.quiesce.work.StepDescription;
 import io.quiesce.work.StepInput;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A parsed deployment, with the steps, the inventory and the original runbooks that the rules check it against.
@@ -40,6 +44,11 @@ record Contents(
         return new Contents(submission, read, reached(read.diagrams(), runbooks), steps, inventory, originals);
     }
 
+    /** For reading a deployed runbook, which needs neither the inventory nor the originals. */
+    static Contents of(Map<String, FileText> files, StepCatalogue steps) {
+        return of(new Submission(files, Optional.empty()), steps, new Inventory(List.of()), Map::of);
+    }
+
     /** The names of all its resources, in order. */
     List<String> files() {
         return List.copyOf(submission.files().keySet());
@@ -50,9 +59,18 @@ record Contents(
         return read.diagrams();
     }
 
-    /** The forms, by their own id. */
-    Map<String, Form> forms() {
-        return read.forms();
+    /** The forms, in the order of their ids. */
+    Collection<Form> forms() {
+        return read.forms().values();
+    }
+
+    Optional<Form> form(@Nullable String id) {
+        return Optional.ofNullable(read.forms().get(String.valueOf(id)));
+    }
+
+    /** Returns the variables that a form submits; none if the form is missing. */
+    Set<String> submittedBy(@Nullable String formId) {
+        return form(formId).map(Form::keys).orElse(Set.of());
     }
 
     /** Returns the ids of the given processes and of all that they call, directly or indirectly. */
@@ -64,16 +82,26 @@ record Contents(
             if (reached.add(diagram.id())) {
                 diagram.all(CallActivity.class)
                         .map(call -> diagrams.get(String.valueOf(call.getCalledElement())))
-                        .filter(called -> called != null)
+                        .filter(Objects::nonNull)
                         .forEach(open::add);
             }
         }
         return reached;
     }
 
-    /** Returns the ids of the caller and of all processes that it calls, directly or indirectly. */
-    Set<String> reachedFrom(Diagram caller) {
-        return reached(diagrams(), Stream.of(caller));
+    /** Returns the caller and all processes that it calls, directly or indirectly, in the order of their ids. */
+    List<Diagram> reachedFrom(Diagram caller) {
+        Set<String> ids = reached(diagrams(), Stream.of(caller));
+        return all().filter(diagram -> ids.contains(diagram.id())).toList();
+    }
+
+    /** Returns the service tasks in an element and in the processes that it calls. */
+    Stream<ServiceTask> tasksWithin(Diagram diagram, FlowNode node) {
+        Stream<ServiceTask> ofCalled = diagram.within(node, CallActivity.class)
+                .flatMap(call -> called(call).stream())
+                .flatMap(phase -> reachedFrom(phase).stream())
+                .flatMap(phase -> phase.all(ServiceTask.class));
+        return Stream.concat(diagram.within(node, ServiceTask.class), ofCalled);
     }
 
     static Stream<Breach> unreadable(Contents contents) {
@@ -84,7 +112,6 @@ record Contents(
         return contents.submission().tenant().stream()
                 .map(tenant -> new Breach(
                         "the deployment",
-                        "",
                         Rule.TENANT_GIVEN,
                         "It is for the tenant '%s', and nobody could start its runbooks.".formatted(tenant),
                         "Leave 'Tenant ID' empty."));
@@ -112,17 +139,19 @@ record Contents(
 
     private List<String> runbooksOf(Diagram diagram) {
         return all().filter(Diagram::isStartable)
-                .filter(runbook -> reachedFrom(runbook).contains(diagram.id()))
+                .filter(runbook -> reachedFrom(runbook).contains(diagram))
                 .map(Diagram::id)
                 .toList();
     }
 
     /** Returns the call activities in the deployment that call this process. */
     List<Call> callsOf(Diagram called) {
-        return all().flatMap(diagram -> diagram.all(CallActivity.class)
-                        .filter(call -> called.id().equals(call.getCalledElement()))
-                        .map(call -> new Call(diagram, call)))
+        return calls().filter(call -> called.id().equals(call.activity().getCalledElement()))
                 .toList();
+    }
+
+    Stream<Call> calls() {
+        return all().flatMap(diagram -> diagram.all(CallActivity.class).map(call -> new Call(diagram, call)));
     }
 
     /** The process that a call names, if it is in the deployment. */
@@ -140,8 +169,7 @@ record Contents(
     /** Whether each file could be read, and each process that is called is there. */
     boolean isWhole() {
         return read.breaches().isEmpty()
-                && all().flatMap(diagram -> diagram.all(CallActivity.class))
-                        .allMatch(call -> called(call).isPresent());
+                && calls().allMatch(call -> called(call.activity()).isPresent());
     }
 
     /** Returns the step that a service task names; empty if there is no such step. */
@@ -164,12 +192,15 @@ record Contents(
         return names;
     }
 
-    /** Returns the step of each service task in a diagram. Leaves out tasks with an unknown step. */
-    Map<ServiceTask, StepDescription> stepsOf(Diagram diagram) {
-        Map<ServiceTask, StepDescription> found = new LinkedHashMap<>();
-        diagram.all(ServiceTask.class).forEach(task -> step(task).ifPresent(step -> found.put(task, step)));
-        return found;
+    /** Returns the service tasks of a diagram. Leaves out those with an unknown step. */
+    List<StepTask> stepsOf(Diagram diagram) {
+        return diagram.all(ServiceTask.class)
+                .flatMap(task -> step(task).map(step -> new StepTask(diagram, task, step)).stream())
+                .toList();
     }
 
-    record Call(Diagram diagram, CallActivity activity) {}
+    /** Returns the service tasks of all diagrams. Leaves out those with an unknown step. */
+    Stream<StepTask> stepTasks() {
+        return all().flatMap(diagram -> stepsOf(diagram).stream());
+    }
 }

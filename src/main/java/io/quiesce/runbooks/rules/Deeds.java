@@ -12,8 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.Gateway;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
@@ -34,11 +32,11 @@ final class Deeds {
     /** Holds once there is a plan to approve. */
     static final String SURVEYED = "surveyed";
 
-    private static final String CLEAN_UP = "cleanUpRun";
-    private static final String FIXED_UNDER = "planHash";
+    static final String CLEAN_UP = "cleanUpRun";
+    private static final String PLAN_HASH = "planHash";
 
     /** The answers that do not skip the failed work. */
-    private static final Set<String> GOES_ON_WITHOUT_NOTHING = Set.of("retry", "wait", "abandon", "reject", "refuse");
+    private static final Set<String> SKIPS_NOTHING = Set.of("retry", "wait", "abandon", "reject", "refuse");
 
     private final Contents contents;
 
@@ -92,7 +90,7 @@ final class Deeds {
     }
 
     static boolean isSurvey(StepDescription step) {
-        return step.sets().containsKey(FIXED_UNDER);
+        return step.sets().containsKey(PLAN_HASH);
     }
 
     Path anything(Path path) {
@@ -101,10 +99,7 @@ final class Deeds {
 
     /** Marks the step's {@link Choice} as begun, even if the step fails. Marks all choices if it is unknown. */
     Path begun(ServiceTask task, Path path, Values values) {
-        List<String> choices = contents.step(task)
-                .flatMap(step -> step.input(step.order().inOrder()))
-                .map(StepInput::choices)
-                .orElse(List.of());
+        List<String> choices = orderedInput(task).map(StepInput::choices).orElse(List.of());
         if (choices.isEmpty()) {
             return path;
         }
@@ -135,12 +130,17 @@ final class Deeds {
 
     /** Returns the choice that a task runs for; empty if it has none, or if it is known only at run time. */
     Optional<Choice> choice(ServiceTask task, Path path, Values values) {
-        return contents.step(task)
-                .flatMap(step -> step.input(step.order().inOrder()))
-                .flatMap(input -> Optional.ofNullable(
-                                values.entered(task, path).known().get(input.name()))
-                        .filter(input.choices()::contains)
-                        .map(value -> new Choice(input.choices(), value)));
+        Optional<StepInput> input = orderedInput(task);
+        if (input.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> choices = input.get().choices();
+        String value = values.entered(task, path).known().get(input.get().name());
+        return value != null && choices.contains(value) ? Optional.of(new Choice(choices, value)) : Optional.empty();
+    }
+
+    private Optional<StepInput> orderedInput(ServiceTask task) {
+        return contents.step(task).flatMap(step -> step.input(step.order().inOrder()));
     }
 
     boolean mayFail(ServiceTask task) {
@@ -161,26 +161,26 @@ final class Deeds {
         }
         StepDescription step = known.get();
         Path after = path.forgetting(contents.setBy(task)).with(settledBy(step.bean()));
-        Set<String> gone = new HashSet<>(step.order().undoes());
-        gone.retainAll(needed);
+        Set<String> revoked = new HashSet<>(step.order().undoes());
+        revoked.retainAll(needed);
         if (isSurvey(step)) {
-            gone.add(Path.APPROVED);
+            revoked.add(Path.APPROVED);
         }
-        after = gone.isEmpty() ? after : after.without(gone);
+        after = revoked.isEmpty() ? after : after.without(revoked);
         after = isSurvey(step) ? after.with(Set.of(SURVEYED)) : after;
-        Path open = step.order().owes().isEmpty() ? after : after.without(Set.of(settled(step.bean())));
+        Path owing = step.order().owes().isEmpty() ? after : after.without(Set.of(settled(step.bean())));
         String flag = step.order().doneWhen();
         if (flag.isEmpty()) {
-            return List.of(needed.contains(step.bean()) ? open.with(Set.of(step.bean())) : open);
+            return List.of(needed.contains(step.bean()) ? owing.with(Set.of(step.bean())) : owing);
         }
         // a probe that reports its work as done owes no follow-up step
         return List.of(
-                after.with(seen(step)).knowing(step.order().done(true)),
-                open.without(Set.of(step.bean(), Path.NOT_SEEN + step.bean()))
+                after.with(factsOfFinishedProbe(step)).knowing(step.order().done(true)),
+                owing.without(Set.of(step.bean(), Path.NOT_SEEN + step.bean()))
                         .knowing(step.order().done(false)));
     }
 
-    private static Set<String> seen(StepDescription step) {
+    private static Set<String> factsOfFinishedProbe(StepDescription step) {
         Set<String> facts = new HashSet<>(Set.of(step.bean(), Path.NOT_SEEN + step.bean()));
         if (!step.order().owes().isEmpty()) {
             facts.add(settled(step.bean()));
@@ -207,26 +207,18 @@ final class Deeds {
     /** Returns the path after a user task, one for each choice. */
     List<Path> answers(Diagram diagram, UserTask task, Path path, Values values) {
         Question question = questions.computeIfAbsent(task, Question::of);
+        Path submitted = values.entered(task, path).forgetting(contents.submittedBy(task.getCamundaFormRef()));
         if (question.choices().isEmpty()) {
-            return List.of(values.left(task, path, values.entered(task, path).forgetting(formOf(task))));
+            return List.of(values.left(task, path, submitted));
         }
         List<Path> answers = new ArrayList<>();
         for (String choice : question.choices()) {
-            Path answered = values.left(
-                            task,
-                            path,
-                            values.entered(task, path).forgetting(formOf(task)).knowing(Map.of("decision", choice)))
+            Path answered = values.left(task, path, submitted.knowing(Map.of("decision", choice)))
                     .failing(Set.of())
                     .answered(diagram.id() + "/" + task.getId() + "/" + choice);
             answers.add(decided(question, choice, path, answered));
         }
         return answers;
-    }
-
-    private Set<String> formOf(UserTask task) {
-        return Optional.ofNullable(contents.forms().get(String.valueOf(task.getCamundaFormRef())))
-                .map(Form::keys)
-                .orElse(Set.of());
     }
 
     private Path decided(Question question, String choice, Path before, Path after) {
@@ -235,15 +227,15 @@ final class Deeds {
             return choice.equals(Question.APPROVE) && has(before, SURVEYED) ? after.with(Set.of(Path.APPROVED)) : after;
         }
         if (question.isConfirmation()) {
-            Path over = after.asking("");
-            return choice.equals(Question.CONFIRM) && !before.asked().isEmpty()
+            Path over = after.asking(null);
+            return choice.equals(Question.CONFIRM) && before.asked() != null
                     ? over.agreed().with(Set.of(StepOrder.FORCE + before.asked()))
                     : over;
         }
         if (question.forceful().contains(choice)) {
             return after.without(Set.of(StepOrder.FORCE + choice)).asking(choice);
         }
-        if (GOES_ON_WITHOUT_NOTHING.contains(choice)) {
+        if (SKIPS_NOTHING.contains(choice)) {
             return after;
         }
         Set<String> leftOut = new HashSet<>(before.failed());
@@ -262,7 +254,7 @@ final class Deeds {
     }
 
     private Set<String> stepsOf(Diagram diagram, FlowNode activity) {
-        return tasksOf(diagram, activity)
+        return contents.tasksWithin(diagram, activity)
                 .flatMap(task -> Diagram.bean(task).stream())
                 .filter(bean -> needed.contains(bean) || settledBy.containsKey(bean))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
@@ -270,23 +262,8 @@ final class Deeds {
 
     /** Whether an activity contains a step that must handle groups of nodes one after the other. */
     boolean isInOrder(Diagram diagram, FlowNode activity) {
-        return tasksOf(diagram, activity)
+        return contents.tasksWithin(diagram, activity)
                 .flatMap(task -> contents.step(task).stream())
                 .anyMatch(step -> !step.order().inOrder().isEmpty());
-    }
-
-    private Stream<ServiceTask> tasksOf(Diagram diagram, FlowNode activity) {
-        Stream<Diagram> called = Stream.concat(
-                        Stream.of(activity), diagram.all(FlowNode.class).filter(node -> diagram.scopesAround(node)
-                                .contains(activity)))
-                .filter(CallActivity.class::isInstance)
-                .flatMap(call -> contents.called((CallActivity) call).stream())
-                .flatMap(phase -> contents.reachedFrom(phase).stream())
-                .flatMap(id -> Stream.ofNullable(contents.diagrams().get(id)));
-        return Stream.concat(
-                diagram.all(ServiceTask.class)
-                        .filter(task -> task.equals(activity)
-                                || diagram.scopesAround(task).contains(activity)),
-                called.flatMap(phase -> phase.all(ServiceTask.class)));
     }
 }

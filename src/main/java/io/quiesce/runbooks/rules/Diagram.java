@@ -64,14 +64,18 @@ final class Diagram {
                 entries.merge(flow.getTarget().getId(), 1, Integer::sum);
             }
         });
-        all(IntermediateThrowEvent.class).forEach(link -> linkName(link)
-                .ifPresent(name -> in(link.getParentElement(), IntermediateCatchEvent.class)
-                        .filter(event -> linkName(event).filter(name::equals).isPresent())
-                        .forEach(event -> next.computeIfAbsent(link.getId(), id -> new ArrayList<>())
-                                .add(event))));
+        all(IntermediateThrowEvent.class).forEach(this::connectLink);
         all(BoundaryEvent.class).filter(event -> event.getAttachedTo() != null).forEach(event -> boundaries
                 .computeIfAbsent(event.getAttachedTo().getId(), id -> new ArrayList<>())
                 .add(event));
+    }
+
+    private void connectLink(IntermediateThrowEvent link) {
+        Optional<String> name = linkName(link);
+        in(link.getParentElement(), IntermediateCatchEvent.class)
+                .filter(event -> name.isPresent() && name.equals(linkName(event)))
+                .forEach(event -> next.computeIfAbsent(link.getId(), id -> new ArrayList<>())
+                        .add(event));
     }
 
     private static Optional<String> linkName(FlowNode event) {
@@ -126,6 +130,12 @@ final class Diagram {
         return all(type).filter(element -> element.getParentElement().equals(scope));
     }
 
+    /** Returns the elements of a type inside a node at any depth, and the node itself if it has that type. */
+    <T extends FlowNode> Stream<T> within(FlowNode node, Class<T> type) {
+        return all(type)
+                .filter(inner -> inner.equals(node) || scopesAround(inner).contains(node));
+    }
+
     /** Returns the targets of a node's outgoing flows, or of the link that it throws. */
     List<FlowNode> after(FlowNode node) {
         return next.getOrDefault(node.getId(), List.of());
@@ -153,6 +163,17 @@ final class Diagram {
             }
         }
         return reached;
+    }
+
+    /** Returns the nodes that are reachable from this node, in its own scope and in the enclosing scopes. */
+    Set<FlowNode> laterThan(FlowNode node) {
+        Set<FlowNode> later = reachableFrom(node);
+        for (ModelElementInstance scope : scopesAround(node)) {
+            if (scope instanceof SubProcess around) {
+                later.addAll(reachableFrom(around));
+            }
+        }
+        return later;
     }
 
     List<BoundaryEvent> boundariesOf(ModelElementInstance element) {
@@ -204,6 +225,10 @@ final class Diagram {
                 .toList();
     }
 
+    static String nameOf(FlowElement element) {
+        return element.getName() == null ? element.getId() : element.getName();
+    }
+
     /** An extension property of an element. */
     static Optional<String> property(BaseElement element, String name) {
         return ExtensionProperty.of(element, name);
@@ -217,6 +242,10 @@ final class Diagram {
 
     static <T extends EventDefinition> Collection<T> definitions(FlowNode event, Class<T> type) {
         return event.getChildElementsByType(type);
+    }
+
+    static boolean has(FlowNode event, Class<? extends EventDefinition> definition) {
+        return !definitions(event, definition).isEmpty();
     }
 
     Breach breach(Rule rule, BaseElement element, String problem, String remedy) {

@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.rules;
 
-import io.quiesce.inventory.Inventory;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.work.StepCatalogue;
 import io.quiesce.work.StepDescription;
@@ -8,6 +7,7 @@ import io.quiesce.work.StepInput;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -71,25 +71,24 @@ public record DrawnAct(
      * @param files all files of the runbook's deployment
      */
     public static List<DrawnAct> of(String runbook, Map<String, FileText> files, StepCatalogue steps) {
-        Contents contents =
-                Contents.of(new Submission(files, Optional.empty()), steps, new Inventory(List.of()), Map::of);
+        Contents contents = Contents.of(files, steps);
         List<DrawnAct> acts = new ArrayList<>();
-        Optional.ofNullable(contents.diagrams().get(runbook)).ifPresent(diagram -> new Gathering(contents, acts)
-                .in(diagram, diagram.process(), Way.ALWAYS, new Caller(runbook, Set.of(runbook), Map.of(), List.of())));
+        Diagram diagram = contents.diagrams().get(runbook);
+        if (diagram != null) {
+            Caller start = new Caller(runbook, Set.of(runbook), Map.of(), List.of());
+            new ActCollector(contents, acts).visitScope(diagram, diagram.process(), ReachConditions.ALWAYS, start);
+        }
         return List.copyOf(acts);
     }
 
-    private static String nameOf(FlowNode node) {
-        return Optional.ofNullable(node.getName()).orElse(node.getId());
-    }
-
     /** The conditions under which a run reaches an element. */
-    private record Way(List<String> when, boolean forceful) {
+    private record ReachConditions(List<String> when, boolean forceful) {
 
-        private static final Way ALWAYS = new Way(List.of(), false);
+        private static final ReachConditions ALWAYS = new ReachConditions(List.of(), false);
 
-        private Way and(@Nullable String more, boolean force) {
-            return new Way(Stream.concat(when.stream(), Stream.ofNullable(more)).toList(), forceful || force);
+        private ReachConditions and(@Nullable String more, boolean force) {
+            return new ReachConditions(
+                    Stream.concat(when.stream(), Stream.ofNullable(more)).toList(), forceful || force);
         }
     }
 
@@ -111,7 +110,7 @@ public record DrawnAct(
                 }
             });
             return new Caller(
-                    nameOf(call),
+                    Diagram.nameOf(call),
                     Stream.concat(processes.stream(), Stream.of(process)).collect(Collectors.toSet()),
                     given,
                     before);
@@ -119,42 +118,42 @@ public record DrawnAct(
     }
 
     /** Walks through a diagram scope by scope. */
-    private record Gathering(Contents contents, List<DrawnAct> acts) {
+    private record ActCollector(Contents contents, List<DrawnAct> acts) {
 
-        private void in(Diagram diagram, ModelElementInstance scope, Way way, Caller caller) {
+        private void visitScope(Diagram diagram, ModelElementInstance scope, ReachConditions way, Caller caller) {
             Set<FlowNode> all = reached(diagram, scope, null);
-            Map<SequenceFlow, Set<FlowNode>> without = new LinkedHashMap<>();
+            Map<SequenceFlow, Set<FlowNode>> reachedWithout = new LinkedHashMap<>();
             all.stream()
                     .filter(ExclusiveGateway.class::isInstance)
                     .flatMap(gateway -> diagram.flowsFrom(gateway).stream())
                     .filter(flow -> diagram.flowsFrom(flow.getSource()).size() > 1)
                     // approval precedes all acts, so it is not listed as a condition
-                    .filter(flow -> !leadsOn(flow, Set.of(Question.APPROVE)))
-                    .forEach(flow -> without.put(flow, reached(diagram, scope, flow)));
+                    .filter(flow -> !isTakenFor(flow, Set.of(Question.APPROVE)))
+                    .forEach(flow -> reachedWithout.put(flow, reached(diagram, scope, flow)));
             Set<String> force = diagram.all(UserTask.class)
                     .flatMap(task -> Question.of(task).forceful().stream())
                     .collect(Collectors.toSet());
             force.add(Question.CONFIRM);
             for (FlowNode node : all) {
-                Way here = way;
-                for (SequenceFlow flow : without.keySet()) {
-                    if (!without.getOrDefault(flow, all).contains(node)) {
-                        here = here.and(words(flow), leadsOn(flow, force));
+                ReachConditions here = way;
+                for (SequenceFlow flow : reachedWithout.keySet()) {
+                    if (!reachedWithout.getOrDefault(flow, all).contains(node)) {
+                        here = here.and(conditionLabel(flow), isTakenFor(flow, force));
                     }
                 }
-                at(diagram, node, here, caller);
+                visit(diagram, node, here, caller);
             }
             diagram.handlersOf(scope)
-                    .forEach(handler -> in(diagram, handler, way.and(handler.getName(), false), caller));
+                    .forEach(handler -> visitScope(diagram, handler, way.and(handler.getName(), false), caller));
         }
 
-        private void at(Diagram diagram, FlowNode node, Way way, Caller caller) {
+        private void visit(Diagram diagram, FlowNode node, ReachConditions way, Caller caller) {
             if (node instanceof SubProcess inner) {
-                in(diagram, inner, way, caller);
+                visitScope(diagram, inner, way, caller);
             } else if (node instanceof CallActivity call) {
                 contents.called(call)
                         .filter(called -> !caller.processes().contains(called.id()))
-                        .ifPresent(called -> in(
+                        .ifPresent(called -> visitScope(
                                 called,
                                 called.process(),
                                 way,
@@ -165,16 +164,16 @@ public record DrawnAct(
                         .ifPresent(step -> acts.add(new DrawnAct(
                                 diagram.id(),
                                 task.getId(),
-                                isToldBy(caller, step) ? caller.name() : nameOf(task),
+                                hasInputsFrom(caller, step) ? caller.name() : Diagram.nameOf(task),
                                 step.bean(),
-                                given(task, step, caller),
+                                inputsOf(task, step, caller),
                                 way.when(),
                                 way.forceful(),
                                 before(diagram, task, caller))));
             }
         }
 
-        private static boolean isToldBy(Caller caller, StepDescription step) {
+        private static boolean hasInputsFrom(Caller caller, StepDescription step) {
             return step.inputs().stream()
                     .anyMatch(input -> input.ofCall() && caller.given().containsKey(input.name()));
         }
@@ -182,36 +181,39 @@ public record DrawnAct(
         /** Returns the nearest named activity on each path to a node. At a phase's start, looks before its call. */
         private static List<String> before(Diagram diagram, FlowNode node, Caller caller) {
             Set<String> names = new LinkedHashSet<>();
-            Set<FlowNode> seen = new LinkedHashSet<>();
+            Set<FlowNode> visited = new HashSet<>();
             Deque<FlowNode> open = new ArrayDeque<>(List.of(node));
             while (!open.isEmpty()) {
-                FlowNode one = open.remove();
-                if (!seen.add(one)) {
+                FlowNode earlier = open.remove();
+                if (!visited.add(earlier)) {
                     continue;
                 }
-                if (one instanceof BoundaryEvent event) {
-                    Stream.ofNullable(event.getAttachedTo())
-                            .flatMap(activity -> Stream.ofNullable(activity.getName()))
-                            .forEach(names::add);
-                } else if (one instanceof StartEvent && one.getParentElement() instanceof SubProcess scope) {
+                boolean holdsNode =
+                        earlier.equals(node) || diagram.scopesAround(node).contains(earlier);
+                if (earlier instanceof BoundaryEvent event) {
+                    Optional.ofNullable(event.getAttachedTo())
+                            .map(Activity::getName)
+                            .ifPresent(names::add);
+                } else if (earlier instanceof StartEvent && earlier.getParentElement() instanceof SubProcess scope) {
                     open.add(scope);
-                } else if (one instanceof StartEvent) {
+                } else if (earlier instanceof StartEvent) {
                     names.addAll(caller.after());
-                } else if (one instanceof Activity
-                        && one.getName() != null
-                        && !scopes(node).contains(one)) {
-                    names.add(one.getName());
+                } else if (earlier instanceof Activity && earlier.getName() != null && !holdsNode) {
+                    names.add(earlier.getName());
                 } else {
-                    diagram.all(SequenceFlow.class)
-                            .filter(flow -> one.equals(flow.getTarget()))
-                            .map(SequenceFlow::getSource)
-                            .forEach(open::add);
-                    diagram.all(FlowNode.class)
-                            .filter(link -> linkedFrom(diagram, link).contains(one))
-                            .forEach(open::add);
+                    predecessors(diagram, earlier).forEach(open::add);
                 }
             }
             return List.copyOf(names);
+        }
+
+        private static Stream<FlowNode> predecessors(Diagram diagram, FlowNode node) {
+            return Stream.concat(
+                    diagram.all(SequenceFlow.class)
+                            .filter(flow -> node.equals(flow.getTarget()))
+                            .map(SequenceFlow::getSource),
+                    diagram.all(FlowNode.class)
+                            .filter(link -> linkedFrom(diagram, link).contains(node)));
         }
 
         /** Returns the events that catch the link which a node throws. */
@@ -219,16 +221,7 @@ public record DrawnAct(
             return diagram.flowsFrom(node).isEmpty() ? diagram.after(node) : List.of();
         }
 
-        /** Returns the node itself and its enclosing sub-processes. */
-        private static List<ModelElementInstance> scopes(FlowNode node) {
-            return Stream.iterate(
-                            (ModelElementInstance) node,
-                            FlowNode.class::isInstance,
-                            ModelElementInstance::getParentElement)
-                    .toList();
-        }
-
-        private static Map<String, String> given(ServiceTask task, StepDescription step, Caller caller) {
+        private static Map<String, String> inputsOf(ServiceTask task, StepDescription step, Caller caller) {
             Map<String, String> given = new LinkedHashMap<>();
             step.inputs().stream()
                     .filter(StepInput::ofCall)
@@ -243,16 +236,15 @@ public record DrawnAct(
             return given;
         }
 
-        private static boolean leadsOn(SequenceFlow flow, Set<String> choices) {
-            return Expressions.conditionsOf(flow)
-                    .anyMatch(condition ->
-                            Condition.of(condition.getTextContent().strip()).asksFor(choices));
+        private static boolean isTakenFor(SequenceFlow flow, Set<String> choices) {
+            return Expressions.conditionTexts(flow)
+                    .anyMatch(text -> Condition.of(text).asksFor(choices));
         }
 
-        private static String words(SequenceFlow flow) {
+        private static String conditionLabel(SequenceFlow flow) {
             return "%s %s"
                     .formatted(
-                            nameOf(flow.getSource()),
+                            Diagram.nameOf(flow.getSource()),
                             Optional.ofNullable(flow.getName()).orElse("otherwise"))
                     .strip();
         }

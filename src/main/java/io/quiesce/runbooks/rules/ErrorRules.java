@@ -2,9 +2,9 @@ package io.quiesce.runbooks.rules;
 
 import io.quiesce.work.Failure;
 import io.quiesce.work.StepDescription;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
@@ -45,7 +45,7 @@ final class ErrorRules {
                         : Set.of());
         contents.all()
                 .flatMap(diagram -> diagram.all(EndEvent.class))
-                .flatMap(end -> codesOf(end))
+                .flatMap(ErrorRules::codesOf)
                 .forEach(raised::add);
         return contents.all().flatMap(diagram -> diagram.all(Event.class)
                 .filter(event -> event instanceof BoundaryEvent || event instanceof StartEvent)
@@ -55,7 +55,7 @@ final class ErrorRules {
                                 Rule.UNKNOWN_ERROR,
                                 event,
                                 "It waits for the error '%s', which nothing raises.".formatted(code),
-                                "Wait for one of %s.".formatted(raised.stream().collect(Collectors.joining(", ")))))));
+                                "Wait for one of %s.".formatted(String.join(", ", raised))))));
     }
 
     private static Stream<String> raisedBy(Contents contents, FlowNode node) {
@@ -75,8 +75,7 @@ final class ErrorRules {
     }
 
     private static boolean catches(FlowNode event, String code) {
-        return Diagram.definitions(event, ErrorEventDefinition.class).stream()
-                .anyMatch(definition ->
-                        codesOf(event).findAny().isEmpty() || codesOf(event).anyMatch(code::equals));
+        List<String> codes = codesOf(event).toList();
+        return Diagram.has(event, ErrorEventDefinition.class) && (codes.isEmpty() || codes.contains(code));
     }
 }

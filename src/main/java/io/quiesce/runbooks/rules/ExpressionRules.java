@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.camunda.feel.api.FeelEngineApi;
 import org.camunda.feel.api.FeelEngineBuilder;
-import org.camunda.feel.api.ParseResult;
 
 /** Checks that expressions parse: in diagrams with the engine's parser, in forms with its FEEL parser. */
 final class ExpressionRules {
@@ -20,27 +19,30 @@ final class ExpressionRules {
     static Stream<Breach> brokenExpression(Contents contents) {
         return Stream.concat(
                 contents.all().flatMap(diagram -> Stream.concat(ofDiagram(diagram), ofConditions(diagram))),
-                contents.forms().values().stream().flatMap(ExpressionRules::ofForm));
+                contents.forms().stream().flatMap(ExpressionRules::ofForm));
     }
 
     private static Stream<Breach> ofDiagram(Diagram diagram) {
         return diagram.all(FlowElement.class).flatMap(element -> Stream.concat(
                         Expressions.of(diagram, element).stream(), Expressions.ofMappings(element))
-                .flatMap(text -> {
-                    Expressions.Read read = Expressions.read(text);
-                    return read.callsMethod()
-                            ? Stream.of(diagram.breach(
-                                    Rule.FOREIGN_CODE,
-                                    element,
-                                    "The expression %s calls a method.".formatted(text),
-                                    "Compare variables only; what has to be computed is a step's work."))
-                            : read.fault().stream()
-                                    .map(fault -> diagram.breach(
-                                            Rule.BROKEN_EXPRESSION,
-                                            element,
-                                            "The expression %s cannot be read: %s.".formatted(text, fault),
-                                            "Write it as ${variable} or ${variable == 'value'}."));
-                }));
+                .flatMap(text -> ofExpression(diagram, element, text)));
+    }
+
+    private static Stream<Breach> ofExpression(Diagram diagram, FlowElement element, String text) {
+        Expressions.Read read = Expressions.read(text);
+        if (read.callsMethod()) {
+            return Stream.of(diagram.breach(
+                    Rule.FOREIGN_CODE,
+                    element,
+                    "The expression %s calls a method.".formatted(text),
+                    "Compare variables only; what has to be computed is a step's work."));
+        }
+        return read.fault().stream()
+                .map(fault -> diagram.breach(
+                        Rule.BROKEN_EXPRESSION,
+                        element,
+                        "The expression %s cannot be read: %s.".formatted(text, fault),
+                        "Write it as ${variable} or ${variable == 'value'}."));
     }
 
     /** A condition must be exactly one expression. Anything else yields a string, and the engine needs a boolean. */
@@ -57,17 +59,13 @@ final class ExpressionRules {
     }
 
     private static Stream<Breach> ofForm(Form form) {
-        return form.fields().stream()
-                .flatMap(field -> expressions(field).stream().flatMap(text -> {
-                    ParseResult read = FEEL.parseExpression(text.substring(1));
-                    return read.isSuccess()
-                            ? Stream.empty()
-                            : Stream.of(form.breach(
-                                    Rule.BROKEN_EXPRESSION,
-                                    field,
-                                    "The FEEL expression '%s' cannot be read.".formatted(text),
-                                    "Correct it; FEEL compares by a single '='."));
-                }));
+        return form.fields().stream().flatMap(field -> expressions(field).stream()
+                .filter(text -> !FEEL.parseExpression(text.substring(1)).isSuccess())
+                .map(text -> form.breach(
+                        Rule.BROKEN_EXPRESSION,
+                        field,
+                        "The FEEL expression '%s' cannot be read.".formatted(text),
+                        "Correct it; FEEL compares by a single '='.")));
     }
 
     /** Returns the field's strings that begin with an equals sign, which form-js treats as expressions. */

@@ -137,6 +137,14 @@ final class Expressions {
                         .flatMap(event -> Stream.ofNullable(event.getCondition()));
     }
 
+    static Stream<String> conditionTexts(SequenceFlow flow) {
+        return conditionsOf(flow).map(condition -> condition.getTextContent().strip());
+    }
+
+    static Stream<String> variablesOf(SequenceFlow flow) {
+        return conditionTexts(flow).flatMap(text -> read(text).variables().stream());
+    }
+
     /** Whether a condition is a script, inline or in a resource, rather than an expression. */
     static boolean isScript(Expression condition) {
         return condition.getAttributeValue("language") != null;

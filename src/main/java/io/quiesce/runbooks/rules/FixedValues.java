@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.rules;
 
-import io.quiesce.runbooks.rules.Contents.Call;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +39,7 @@ final class FixedValues {
 
     /** Returns the constants that a variable of a process may hold. */
     Stream<Given> of(Diagram diagram, String variable) {
-        return in(diagram, variable, new HashSet<>()).distinct();
+        return trace(diagram, variable, new HashSet<>()).distinct();
     }
 
     /** Returns the variable's name if the expression is just one variable; otherwise empty. */
@@ -49,8 +48,8 @@ final class FixedValues {
         return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
     }
 
-    private Stream<Given> in(Diagram diagram, String variable, Set<String> seen) {
-        if (!seen.add(diagram.id() + " " + variable)) {
+    private Stream<Given> trace(Diagram diagram, String variable, Set<String> visited) {
+        if (!visited.add(diagram.id() + " " + variable)) {
             return Stream.empty();
         }
         return Stream.concat(
@@ -58,7 +57,7 @@ final class FixedValues {
                         .computeIfAbsent(diagram.id(), any -> ofProcess(diagram))
                         .getOrDefault(variable, List.of())
                         .stream(),
-                contents.callsOf(diagram).stream().flatMap(call -> ofCall(call, variable, seen)));
+                contents.callsOf(diagram).stream().flatMap(call -> ofCall(call, variable, visited)));
     }
 
     private static Map<String, List<Given>> ofProcess(Diagram diagram) {
@@ -78,29 +77,33 @@ final class FixedValues {
 
     private static void add(
             Map<String, List<Given>> given, String name, String text, Diagram diagram, FlowElement element) {
-        text(text).filter(value -> !value.isBlank()).ifPresent(value -> given.computeIfAbsent(
+        constant(text).filter(value -> !value.isBlank()).ifPresent(value -> given.computeIfAbsent(
                         name, any -> new ArrayList<>())
                 .add(new Given(diagram, element, value)));
     }
 
-    private Stream<Given> ofCall(Call call, String variable, Set<String> seen) {
+    private Stream<Given> ofCall(Call call, String variable, Set<String> visited) {
         return Diagram.extensions(call.activity(), CamundaIn.class).flatMap(in -> {
             if (in.getCamundaVariables() != null) {
-                return in(call.diagram(), variable, seen);
+                return trace(call.diagram(), variable, visited);
             }
             if (!variable.equals(in.getCamundaTarget())) {
                 return Stream.empty();
             }
             String expression = in.getCamundaSourceExpression();
-            return expression == null
-                    ? Stream.ofNullable(in.getCamundaSource()).flatMap(name -> in(call.diagram(), name, seen))
-                    : Stream.concat(
-                            text(expression).stream().map(text -> new Given(call.diagram(), call.activity(), text)),
-                            variable(expression).stream().flatMap(name -> in(call.diagram(), name, seen)));
+            if (expression == null) {
+                return in.getCamundaSource() == null
+                        ? Stream.empty()
+                        : trace(call.diagram(), in.getCamundaSource(), visited);
+            }
+            Optional<String> source = variable(expression);
+            return source.isPresent()
+                    ? trace(call.diagram(), source.get(), visited)
+                    : constant(expression).stream().map(text -> new Given(call.diagram(), call.activity(), text));
         });
     }
 
-    private static Optional<String> text(String expression) {
+    private static Optional<String> constant(String expression) {
         Matcher matcher = TEXT.matcher(expression.strip());
         if (matcher.matches()) {
             return Optional.of(matcher.group(1));

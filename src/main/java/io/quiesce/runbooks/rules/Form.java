@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,27 +31,22 @@ record Form(String file, String id, JsonNode schema) {
 
     /** Tasklist leaves disabled fields out. */
     List<Answer> answers() {
-        return answersOf(schema, "").toList();
+        List<Answer> answers = new ArrayList<>();
+        collectAnswers(schema, "", answers);
+        return answers;
     }
 
-    private static Stream<Answer> answersOf(JsonNode node, String path) {
-        return StreamSupport.stream(node.path("components").spliterator(), false)
-                .flatMap(field -> {
-                    String within = joined(path, field.path("path").asText());
-                    return Stream.concat(answer(field, path), answersOf(field, within));
-                });
-    }
-
-    private static Stream<Answer> answer(JsonNode field, String path) {
-        String key = field.path("key").asText();
-        // old buttons have a key too
-        if (key.isEmpty()
-                || field.path("type").asText().equals("button")
-                || field.path("disabled").asBoolean()) {
-            return Stream.empty();
+    private static void collectAnswers(JsonNode group, String path, List<Answer> answers) {
+        for (JsonNode field : group.path("components")) {
+            String key = field.path("key").asText();
+            // old buttons have a key too
+            boolean isButton = field.path("type").asText().equals("button");
+            if (!key.isEmpty() && !isButton && !field.path("disabled").asBoolean()) {
+                String[] steps = joined(path, key).split("\\.", 2);
+                answers.add(new Answer(steps[0], steps.length > 1, field));
+            }
+            collectAnswers(field, joined(path, field.path("path").asText()), answers);
         }
-        String[] steps = joined(path, key).split("\\.", 2);
-        return Stream.of(new Answer(steps[0], steps.length > 1, field));
     }
 
     private static String joined(String path, String name) {

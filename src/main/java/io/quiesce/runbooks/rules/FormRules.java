@@ -2,23 +2,22 @@ package io.quiesce.runbooks.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.inventory.Names;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
-import org.jspecify.annotations.Nullable;
 
 /** Checks that people get a form wherever they need one, and that it works in this engine's Tasklist. */
 final class FormRules {
 
     /** The field types of form-js 1.8.7, except the dynamic list. Once used, that list blocks completing the task. */
-    private static final Set<String> SHOWN = Set.of(
+    private static final Set<String> FIELD_TYPES = Set.of(
             "button",
             "checkbox",
             "checklist",
@@ -46,52 +45,24 @@ final class FormRules {
 
     private FormRules() {}
 
-    /** A place where a person is shown a form. */
-    private record Shown(
-            Diagram diagram, FlowNode node, @Nullable String ref, @Nullable String binding, @Nullable String key) {}
+    private static Stream<FormUse> uses(Contents contents) {
+        return contents.all().flatMap(diagram -> Stream.concat(diagram.all(UserTask.class), startsByPeople(diagram))
+                .map(node -> FormUse.at(diagram, node)));
+    }
 
-    private static Stream<Shown> shown(Contents contents) {
-        return contents.all()
-                .flatMap(diagram -> Stream.concat(
-                        diagram.all(UserTask.class)
-                                .map(task -> new Shown(
-                                        diagram,
-                                        task,
-                                        task.getCamundaFormRef(),
-                                        task.getCamundaFormRefBinding(),
-                                        task.getCamundaFormKey())),
-                        diagram.in(diagram.process(), StartEvent.class)
-                                .filter(start -> diagram.isStartable()
-                                        && ProcessRules.takesLease(diagram)
-                                        && start.getEventDefinitions().isEmpty())
-                                .map(start -> new Shown(
-                                        diagram,
-                                        start,
-                                        start.getCamundaFormRef(),
-                                        start.getCamundaFormRefBinding(),
-                                        start.getCamundaFormKey()))));
+    private static Stream<StartEvent> startsByPeople(Diagram diagram) {
+        boolean isRunbook = diagram.isStartable() && ProcessRules.takesLease(diagram);
+        return diagram.in(diagram.process(), StartEvent.class)
+                .filter(start -> isRunbook && start.getEventDefinitions().isEmpty());
     }
 
     static Stream<Breach> missingForm(Contents contents) {
-        return shown(contents)
-                .filter(shown -> shown.key() == null)
-                .filter(shown -> shown.ref() != null || needsForm(shown.node()))
-                .filter(shown -> !contents.forms().containsKey(String.valueOf(shown.ref())))
-                .filter(shown -> shown.ref() == null || !contents.read().mayHold(shown.ref()))
-                .map(shown -> shown.ref() == null
-                        ? shown.diagram()
-                                .breach(
-                                        Rule.MISSING_FORM,
-                                        shown.node(),
-                                        "A person is shown no form here.",
-                                        "Choose 'Camunda Form' and the id of a form in the Modeler's group Forms.")
-                        : shown.diagram()
-                                .breach(
-                                        Rule.MISSING_FORM,
-                                        shown.node(),
-                                        "The form '%s' is not in this deployment.".formatted(shown.ref()),
-                                        "Add the file %s.form to the deployment, or correct the id."
-                                                .formatted(shown.ref())));
+        return uses(contents)
+                .filter(use -> use.key() == null)
+                .filter(use -> use.ref() != null || needsForm(use.node()))
+                .filter(use -> contents.form(use.ref()).isEmpty())
+                .filter(use -> use.ref() == null || !contents.read().mayHold(use.ref()))
+                .map(use -> use.ref() == null ? FormSentences.noForm(use) : FormSentences.formNotDeployed(use));
     }
 
     /** A task without choices needs no form, because Tasklist offers a button to complete it. */
@@ -102,100 +73,67 @@ final class FormRules {
 
     /** Reports start forms that submit a misspelled or reserved variable, or lack a required one. */
     static Stream<Breach> startFormMisfit(Contents contents) {
-        return shown(contents)
-                .filter(shown -> shown.node() instanceof StartEvent)
-                .flatMap(shown -> contents.originals().startOf(shown.diagram().id()).stream()
-                        .flatMap(
-                                start -> Optional.ofNullable(contents.forms().get(String.valueOf(shown.ref()))).stream()
-                                        .flatMap(form -> misfits(contents, form, start)))
-                        .map(problem -> shown.diagram()
-                                .breach(
-                                        Rule.START_FORM_MISFIT,
-                                        shown.node(),
-                                        problem + ".",
-                                        "Correct the keys of its fields, or choose the start form of the original.")));
+        return uses(contents).filter(use -> use.node() instanceof StartEvent).flatMap(use -> misfits(contents, use)
+                .map(problem -> FormSentences.startMisfit(use, problem)));
     }
 
     /** An editor may add fields, as long as no step uses the same name for something else. */
-    private static Stream<String> misfits(Contents contents, Form form, Originals.Start start) {
-        Set<String> known = new TreeSet<>(start.required());
-        known.addAll(start.optional());
-        Set<String> given = new TreeSet<>(form.keys());
-        Set<String> notGiven = new TreeSet<>(known);
-        notGiven.removeAll(given);
+    private static Stream<String> misfits(Contents contents, FormUse use) {
+        Originals.Start start = contents.originals().startOf(use.diagram().id()).orElse(null);
+        Form form = contents.form(use.ref()).orElse(null);
+        if (start == null || form == null) {
+            return Stream.empty();
+        }
+        Set<String> notGiven = new TreeSet<>(start.required());
+        notGiven.addAll(start.optional());
+        notGiven.removeAll(form.keys());
         return Stream.concat(
-                given.stream()
-                        .filter(key -> !known.contains(key))
+                form.keys().stream()
+                        .sorted()
+                        .filter(key -> !start.takes(key))
                         .flatMap(key -> ofEditor(contents, form, key, notGiven)),
-                start.required().stream().filter(notGiven::contains).sorted().map(key -> missing(form, key)));
+                notGiven.stream().filter(start.required()::contains).map(key -> FormSentences.missingKey(form, key)));
     }
 
     private static Stream<String> ofEditor(Contents contents, Form form, String key, Set<String> notGiven) {
         Optional<String> meant = Names.surelyMeant(key, notGiven);
         if (meant.isPresent()) {
-            return Stream.of(
-                    "The form '%s' hands over '%s', and perhaps '%s' is meant".formatted(form.id(), key, meant.get()));
+            return Stream.of(FormSentences.misspelledKey(form, key, meant.get()));
         }
-        return contents.isOfSteps(key)
-                ? Stream.of("The form '%s' hands over '%s', which steps use for themselves".formatted(form.id(), key))
-                : Stream.empty();
-    }
-
-    private static String missing(Form form, String key) {
-        return form.shows(key)
-                ? "The form '%s' does not hand over '%s', since the field is disabled or in a group with a path"
-                        .formatted(form.id(), key)
-                : "The form '%s' does not ask for '%s', which the runbook needs".formatted(form.id(), key);
+        return contents.isOfSteps(key) ? Stream.of(FormSentences.reservedKey(form, key)) : Stream.empty();
     }
 
     static Stream<Breach> formReference(Contents contents) {
-        return shown(contents)
-                .filter(shown -> shown.key() != null || shown.ref() != null && !"deployment".equals(shown.binding()))
-                .map(shown -> shown.diagram()
-                        .breach(
-                                Rule.FORM_REFERENCE,
-                                shown.node(),
-                                shown.key() != null
-                                        ? "The form is named by the key '%s', which depends on where its file lies."
-                                                .formatted(shown.key())
-                                        : "The form '%s' may be another version than the one deployed with the diagram."
-                                                .formatted(shown.ref()),
-                                "Choose 'Camunda Form', the form's id, and the binding 'deployment'."));
+        return uses(contents)
+                .filter(use -> use.key() != null || use.ref() != null && !"deployment".equals(use.binding()))
+                .map(FormSentences::looseReference);
     }
 
     static Stream<Breach> choicesNotOffered(Contents contents) {
-        return contents.all().flatMap(diagram -> diagram.all(UserTask.class)
-                .flatMap(task -> Diagram.property(task, "choices").stream()
-                        .map(FormRules::words)
-                        .flatMap(choices -> Stream.concat(
-                                amongThemselves(task, choices),
-                                Optional.ofNullable(contents.forms().get(String.valueOf(task.getCamundaFormRef())))
-                                        .flatMap(form -> inForm(form, choices))
-                                        .stream()))
-                        .map(misfit ->
-                                diagram.breach(Rule.CHOICES_NOT_OFFERED, task, misfit.problem(), misfit.remedy()))));
+        return uses(contents)
+                .filter(use -> use.node() instanceof UserTask && needsForm(use.node()))
+                .flatMap(use -> choiceMisfits(contents, use).stream());
     }
 
-    private record Misfit(String problem, String remedy) {}
-
-    private static Stream<Misfit> amongThemselves(UserTask task, Set<String> choices) {
+    private static List<Breach> choiceMisfits(Contents contents, FormUse use) {
+        List<String> choices = Question.listProperty(use.node(), "choices");
         if (choices.isEmpty()) {
-            return Stream.of(new Misfit(
-                    "The property 'choices' is empty, and no answer would be taken.",
-                    "List the answers in it, separated by commas."));
+            return List.of(FormSentences.noChoices(use));
         }
-        return Stream.of("commentFor", "forceful")
-                .flatMap(property -> Diagram.property(task, property).map(FormRules::words).stream()
-                        .flatMap(Set::stream)
-                        .filter(word -> !choices.contains(word))
-                        .map(word -> new Misfit(
-                                "The property '%s' names '%s', which is none of the choices %s."
-                                        .formatted(property, word, String.join(", ", choices)),
-                                "Correct the word, or add it to 'choices'.")));
+        List<Breach> breaches = new ArrayList<>();
+        for (String property : List.of("commentFor", "forceful")) {
+            Question.listProperty(use.node(), property).stream()
+                    .filter(word -> !choices.contains(word))
+                    .forEach(word -> breaches.add(FormSentences.unknownChoice(use, property, word, choices)));
+        }
+        contents.form(use.ref())
+                .flatMap(form -> optionMisfit(use, form, choices))
+                .ifPresent(breaches::add);
+        return breaches;
     }
 
     /** Skips a form whose options come from a variable or an expression. They are known only at run time. */
-    private static Optional<Misfit> inForm(Form form, Set<String> choices) {
+    private static Optional<Breach> optionMisfit(FormUse use, Form form, List<String> choices) {
         List<JsonNode> decisions = form.answers().stream()
                 .filter(answer -> answer.variable().equals("decision") && !answer.isPart())
                 .map(Form.Answer::field)
@@ -205,65 +143,34 @@ final class FormRules {
         }
         Set<String> offered = new LinkedHashSet<>();
         decisions.forEach(field -> offered.addAll(field.path("values").findValuesAsText("value")));
-        if (choices.isEmpty() || offered.equals(choices)) {
+        if (offered.equals(Set.copyOf(choices))) {
             return Optional.empty();
         }
-        return Optional.of(new Misfit(
-                offered.isEmpty()
-                        ? "The form '%s' has no options for 'decision'; the task takes %s."
-                                .formatted(form.id(), String.join(", ", choices))
-                        : "The form '%s' offers %s as 'decision'; the task takes %s."
-                                .formatted(form.id(), String.join(", ", offered), String.join(", ", choices)),
-                "Give the field with the key 'decision' the same options as the task's property 'choices'."));
-    }
-
-    private static Set<String> words(String list) {
-        return Stream.of(list.split(","))
-                .map(String::strip)
-                .filter(word -> !word.isEmpty())
-                .collect(Collectors.toCollection(LinkedHashSet::new));
+        return Optional.of(FormSentences.otherOptions(use, form, offered, choices));
     }
 
     static Stream<Breach> fieldNotShown(Contents contents) {
-        return contents.forms().values().stream().flatMap(form -> form.fields().stream()
+        return contents.forms().stream().flatMap(form -> form.fields().stream()
                 .filter(field -> !isShown(field))
-                .map(field -> form.breach(
-                        Rule.FIELD_NOT_SHOWN,
-                        field,
-                        "Tasklist cannot show a field of the type '%s'%s."
-                                .formatted(
-                                        type(field), type(field).equals("iframe") ? " from '" + url(field) + "'" : ""),
-                        type(field).equals("iframe")
-                                ? "Give it an https:// address."
-                                : "Use one of %s."
-                                        .formatted(String.join(
-                                                ", ", SHOWN.stream().sorted().toList())))));
+                .map(field -> FormSentences.fieldNotShown(form, field, FIELD_TYPES)));
     }
 
     private static boolean isShown(JsonNode field) {
-        return SHOWN.contains(type(field))
-                && (!type(field).equals("iframe") || url(field).startsWith("https://"));
+        return FIELD_TYPES.contains(type(field))
+                && (!type(field).equals("iframe") || field.path("url").asText().startsWith("https://"));
     }
 
     private static String type(JsonNode field) {
         return field.path("type").asText();
     }
 
-    private static String url(JsonNode field) {
-        return field.path("url").asText();
-    }
-
     static Stream<Breach> textWithoutLimit(Contents contents) {
-        return contents.forms().values().stream().flatMap(form -> form.fields().stream()
+        return contents.forms().stream().flatMap(form -> form.fields().stream()
                 .filter(field -> TYPED.contains(type(field)))
                 .filter(field -> {
                     int longest = field.path("validate").path("maxLength").asInt(Integer.MAX_VALUE);
                     return longest < 1 || longest > LONGEST;
                 })
-                .map(field -> form.breach(
-                        Rule.TEXT_WITHOUT_LIMIT,
-                        field,
-                        "A text of more than 4000 characters cannot be kept, and this field takes one.",
-                        "Set its 'Maximum length' to %d at the most.".formatted(LONGEST))));
+                .map(field -> FormSentences.textWithoutLimit(form, field, LONGEST)));
     }
 }

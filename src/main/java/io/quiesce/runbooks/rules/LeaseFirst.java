@@ -28,7 +28,7 @@ final class LeaseFirst {
                             start.stream().flatMap(node -> tooEarly(diagram, node)),
                             start.stream()
                                     .filter(LeaseFirst::isTakeLease)
-                                    .flatMap(lease -> again(diagram, lease))
+                                    .flatMap(lease -> secondLeases(diagram, lease))
                                     .distinct());
                 });
     }
@@ -55,7 +55,7 @@ final class LeaseFirst {
     private static boolean onlyLeadsOn(FlowNode node) {
         return node instanceof StartEvent
                 || node instanceof Gateway && !(node instanceof EventBasedGateway)
-                || !Diagram.definitions(node, LinkEventDefinition.class).isEmpty();
+                || Diagram.has(node, LinkEventDefinition.class);
     }
 
     private static boolean isTakeLease(FlowNode node) {
@@ -84,13 +84,8 @@ final class LeaseFirst {
     }
 
     /** Reports each task where a run would take the lease a second time. */
-    private static Stream<Breach> again(Diagram diagram, FlowNode lease) {
-        Set<FlowNode> later = new LinkedHashSet<>(diagram.reachableFrom(lease));
-        diagram.scopesAround(lease).forEach(scope -> {
-            if (scope instanceof SubProcess around) {
-                later.addAll(diagram.reachableFrom(around));
-            }
-        });
+    private static Stream<Breach> secondLeases(Diagram diagram, FlowNode lease) {
+        Set<FlowNode> later = diagram.laterThan(lease);
         return diagram.all(ServiceTask.class)
                 .filter(ProcessRules::isTakeLease)
                 .filter(task -> later.contains(task)

@@ -1,17 +1,14 @@
 package io.quiesce.runbooks.rules;
 
-import io.quiesce.runbooks.rules.Contents.Call;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.camunda.bpm.model.bpmn.instance.Activity;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
@@ -23,6 +20,7 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Liveness analysis: a variable is live if a later condition may read it before the run sets it again. Two paths that
@@ -109,31 +107,22 @@ final class LiveVariables {
     }
 
     private Set<String> read(SequenceFlow flow) {
-        return read.computeIfAbsent(flow, any -> Expressions.conditionsOf(flow)
-                .flatMap(
-                        condition -> Expressions.read(condition.getTextContent().strip()).variables().stream())
-                .collect(Collectors.toSet()));
+        return read.computeIfAbsent(flow, any -> Expressions.variablesOf(flow).collect(Collectors.toSet()));
     }
 
-    private static Set<String> source(
-            @org.jspecify.annotations.Nullable String variable, @org.jspecify.annotations.Nullable String expression) {
-        return variable != null
-                ? Set.of(variable)
-                : Optional.ofNullable(expression)
-                        .map(text -> Expressions.read(text).variables())
-                        .orElse(Set.of());
+    private static Set<String> source(@Nullable String variable, @Nullable String expression) {
+        if (variable != null) {
+            return Set.of(variable);
+        }
+        return expression == null ? Set.of() : Expressions.read(expression).variables();
     }
 
     /** Returns the variables that are live inside an activity when it begins. */
     private Set<String> within(Diagram diagram, FlowNode node) {
-        if (!(node instanceof Activity)) {
-            return Set.of();
-        }
         Set<String> live = new HashSet<>();
         if (node instanceof ServiceTask task) {
             contents.step(task)
-                    .flatMap(step -> Optional.ofNullable(
-                            Diagram.inputs(task).get(step.order().inOrder())))
+                    .map(step -> Diagram.inputs(task).get(step.order().inOrder()))
                     .ifPresent(choice -> live.addAll(
                             Expressions.read(choice.getTextContent().strip()).variables()));
         } else if (node instanceof SubProcess inner) {
@@ -165,8 +154,7 @@ final class LiveVariables {
         if (node instanceof ServiceTask task) {
             set.addAll(contents.setBy(task));
         } else if (node instanceof UserTask task) {
-            Stream.ofNullable(contents.forms().get(String.valueOf(task.getCamundaFormRef())))
-                    .forEach(form -> set.addAll(form.keys()));
+            set.addAll(contents.submittedBy(task.getCamundaFormRef()));
         } else if (node instanceof CallActivity call) {
             Diagram.extensions(call, CamundaOut.class)
                     .map(CamundaOut::getCamundaTarget)

@@ -29,7 +29,11 @@ public interface Originals {
 
         /** Whether a run can be about one node, and not only about a whole cluster. */
         public boolean isForOneNode() {
-            return required.contains(NodeSelector.NODE) || optional.contains(NodeSelector.NODE);
+            return takes(NodeSelector.NODE);
+        }
+
+        public boolean takes(String variable) {
+            return required.contains(variable) || optional.contains(variable);
         }
     }
 

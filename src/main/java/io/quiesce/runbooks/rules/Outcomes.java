@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.rules;
 
-import io.quiesce.runbooks.rules.Contents.Call;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,23 +26,23 @@ final class Outcomes {
         return contents.all()
                 // the outcome of a runbook is simply the id of its end event
                 .filter(diagram -> !diagram.isStartable())
-                .flatMap(diagram -> {
-                    boolean tells = diagram.ends().anyMatch(end -> isUnderstood(value(end), List.of()));
-                    List<List<String>> readers = contents.callsOf(diagram).stream()
-                            .map(Outcomes::readers)
-                            .filter(texts -> tells || !texts.isEmpty())
-                            .toList();
-                    return diagram.ends()
-                            .filter(end -> Diagram.definitions(end, ErrorEventDefinition.class)
-                                    .isEmpty())
-                            .filter(end -> !readers.stream().allMatch(texts -> isUnderstood(value(end), texts)))
-                            .map(end -> diagram.breach(
-                                    Rule.UNKNOWN_OUTCOME,
-                                    end,
-                                    problem(value(end)),
-                                    "Give it the property 'sets' with outcome=done, outcome=skipped or"
-                                            + " outcome=abandoned."));
-                });
+                .flatMap(phase -> unknownOutcomes(contents, phase));
+    }
+
+    private static Stream<Breach> unknownOutcomes(Contents contents, Diagram diagram) {
+        boolean setsUsual = diagram.ends().anyMatch(end -> isUnderstood(value(end), List.of()));
+        List<List<String>> readers = contents.callsOf(diagram).stream()
+                .map(Outcomes::readers)
+                .filter(texts -> setsUsual || !texts.isEmpty())
+                .toList();
+        return diagram.ends()
+                .filter(end -> !Diagram.has(end, ErrorEventDefinition.class))
+                .filter(end -> !readers.stream().allMatch(texts -> isUnderstood(value(end), texts)))
+                .map(end -> diagram.breach(
+                        Rule.UNKNOWN_OUTCOME,
+                        end,
+                        problem(value(end)),
+                        "Give it the property 'sets' with outcome=done, outcome=skipped or" + " outcome=abandoned."));
     }
 
     private static String problem(Optional<String> outcome) {
@@ -86,10 +85,11 @@ final class Outcomes {
 
     /** The outcome that an end of a process sets, if it sets one. */
     static Optional<String> value(EndEvent end) {
-        return variable(end).equals(OUTCOME)
-                ? Diagram.property(end, "sets")
-                        .map(sets -> sets.substring(sets.indexOf('=') + 1).strip())
-                        .or(() -> Optional.of(end.getId()))
-                : Optional.empty();
+        return variable(end).equals(OUTCOME) ? Optional.of(assignedValue(end).orElse(end.getId())) : Optional.empty();
+    }
+
+    static Optional<String> assignedValue(EndEvent end) {
+        return Diagram.property(end, "sets")
+                .map(sets -> sets.substring(sets.indexOf('=') + 1).strip());
     }
 }

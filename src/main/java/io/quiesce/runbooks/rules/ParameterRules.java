@@ -8,10 +8,13 @@ import io.quiesce.work.StepDescription;
 import io.quiesce.work.StepInput;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
@@ -26,30 +29,28 @@ final class ParameterRules {
     private ParameterRules() {}
 
     static Stream<Breach> unknownParameter(Contents contents) {
-        return contents.all().flatMap(diagram -> contents.stepsOf(diagram).entrySet().stream()
-                .flatMap(entry -> Diagram.inputs(entry.getKey()).keySet().stream()
-                        .filter(name -> entry.getValue().input(name).isEmpty())
-                        .map(name -> diagram.breach(
-                                Rule.UNKNOWN_PARAMETER,
-                                entry.getKey(),
-                                "The step '%s' knows no parameter '%s'; it knows %s."
-                                        .formatted(entry.getValue().name(), name, names(entry.getValue())),
-                                "Remove it or correct its name."))));
+        return contents.stepTasks().flatMap(use -> Diagram.inputs(use.task()).keySet().stream()
+                .filter(name -> use.step().input(name).isEmpty())
+                .map(name -> use.breach(
+                        Rule.UNKNOWN_PARAMETER,
+                        "The step '%s' knows no parameter '%s'; it knows %s."
+                                .formatted(use.step().name(), name, inputNames(use.step())),
+                        "Remove it or correct its name.")));
     }
 
-    private static String names(StepDescription step) {
-        List<String> names = step.inputs().stream().map(StepInput::name).toList();
-        return names.isEmpty() ? "none" : String.join(", ", names);
+    private static String inputNames(StepDescription step) {
+        List<String> inputNames = step.inputs().stream().map(StepInput::name).toList();
+        return inputNames.isEmpty() ? "none" : String.join(", ", inputNames);
     }
 
     static Stream<Breach> refusedValue(Contents contents) {
         return Stream.of(
-                        given(contents, (diagram, input, value) -> input.refusal(value)
+                        refusedInputs(contents, (diagram, input, value) -> input.refusal(value)
                                 .or(() -> takenName(contents, input, value.strip()))),
-                        together(contents),
-                        actsAsReads(contents),
+                        refusedTogether(contents, use -> use.step().check().refusal(constants(use))),
+                        refusedTogether(contents, ParameterRules::actAsRead),
                         drainLimits(contents))
-                .flatMap(given -> given)
+                .flatMap(Function.identity())
                 .map(given -> given.breach(
                         Rule.REFUSED_VALUE, given.why() + ".", "Give it a value of the form that it needs."));
     }
@@ -66,26 +67,21 @@ final class ParameterRules {
     }
 
     /** Finds acts declared as reads. A read may run before the approval, and is resent when its answer is lost. */
-    private static Stream<Given> actsAsReads(Contents contents) {
-        return contents.all().flatMap(diagram -> contents.stepsOf(diagram).entrySet().stream()
-                .filter(step -> step.getValue().input("acts").isPresent())
-                .map(step -> Map.entry(step.getKey(), fixed(step.getKey(), step.getValue())))
-                .filter(step -> !step.getValue().getOrDefault("acts", "no").equals("yes"))
-                .flatMap(step -> ShellWords.act(step.getValue().getOrDefault("command", "")).stream()
-                        .map(program -> new Given(
-                                diagram,
-                                step.getKey(),
-                                "'%s' changes something, and the task says that its command only reads"
-                                        .formatted(program)))));
+    private static Optional<String> actAsRead(StepTask use) {
+        if (use.step().input("acts").isEmpty() || "yes".equals(constants(use).get("acts"))) {
+            return Optional.empty();
+        }
+        return ShellWords.act(constants(use).getOrDefault("command", ""))
+                .map("'%s' changes something, and the task says that its command only reads"::formatted);
     }
 
     /** Finds drain limits outside the range that the start of a run also enforces. */
-    private static Stream<Given> drainLimits(Contents contents) {
+    private static Stream<RefusedInput> drainLimits(Contents contents) {
         FixedValues values = new FixedValues(contents);
         return contents.all()
                 .flatMap(diagram -> values.of(diagram, DRAIN_LIMIT))
                 .filter(given -> isOutOfRange(given.value()))
-                .map(given -> new Given(
+                .map(given -> new RefusedInput(
                         given.diagram(),
                         given.where(),
                         "'%s' is '%s', expected more than nothing and %d days at the most"
@@ -103,38 +99,38 @@ final class ParameterRules {
         }
     }
 
-    /** Finds values that are valid individually, but that the step refuses in combination. */
-    private static Stream<Given> together(Contents contents) {
-        return contents.all().flatMap(diagram -> contents.stepsOf(diagram).entrySet().stream()
-                .flatMap(step -> step.getValue().check().refusal(fixed(step.getKey(), step.getValue())).stream()
-                        .map(why -> new Given(diagram, step.getKey(), why))));
+    /** Finds values that are valid individually, but refused in combination. */
+    private static Stream<RefusedInput> refusedTogether(
+            Contents contents, Function<StepTask, Optional<String>> refusal) {
+        return contents.stepTasks()
+                .flatMap(use ->
+                        refusal.apply(use).map(why -> new RefusedInput(use.diagram(), use.task(), why)).stream());
     }
 
-    private static Map<String, String> fixed(ServiceTask task, StepDescription step) {
-        Map<String, String> fixed = new TreeMap<>();
-        step.inputs().forEach(input -> Optional.ofNullable(Diagram.inputs(task).get(input.name()))
-                .flatMap(ParameterRules::text)
-                .map(String::strip)
-                .filter(value -> !value.isEmpty() && Expressions.isPlain(value))
-                .filter(value -> input.refusal(value).isEmpty())
-                .ifPresent(value -> fixed.put(input.name(), value)));
-        return fixed;
+    /** Returns the task's inputs that are constants and valid. */
+    private static Map<String, String> constants(StepTask use) {
+        Map<String, String> constants = new TreeMap<>();
+        use.filledInputs().forEach((input, text) -> {
+            if (Expressions.isPlain(text) && input.refusal(text.strip()).isEmpty()) {
+                constants.put(input.name(), text.strip());
+            }
+        });
+        return constants;
     }
 
     /** The run's cluster is not known yet, so it is enough that one possible cluster has the selected nodes. */
     static Stream<Breach> unknownNodes(Contents contents) {
-        return given(
-                        contents,
-                        (diagram, input, value) -> input.kind() == InputKind.NODES
-                                        && Expressions.isPlain(value)
-                                        && input.refusal(value).isEmpty()
-                                ? selectsNothing(contents, diagram, value)
-                                : Optional.empty())
+        return refusedInputs(contents, (diagram, input, value) -> selectsNothing(contents, diagram, input, value))
                 .map(given -> given.breach(Rule.UNKNOWN_NODES, given.why(), "Select nodes that the inventory has."));
     }
 
     /** Skips the inventory check if no cluster has the runbook's stack. That runbook cannot be started anyway. */
-    private static Optional<String> selectsNothing(Contents contents, Diagram diagram, String nodes) {
+    private static Optional<String> selectsNothing(Contents contents, Diagram diagram, StepInput input, String nodes) {
+        if (input.kind() != InputKind.NODES
+                || !Expressions.isPlain(nodes)
+                || input.refusal(nodes).isPresent()) {
+            return Optional.empty();
+        }
         if (nodes.strip().equals(NodeSelector.NODE)) {
             return contents.isAboutNoNode(diagram)
                     ? Optional.of("Its runs are about a whole cluster, so there is no node that '%s' stands for."
@@ -147,36 +143,28 @@ final class ParameterRules {
 
     /** Returns why a step refuses a value; empty if the step accepts it. */
     @FunctionalInterface
-    private interface Refusal {
+    private interface InputRule {
         Optional<String> of(Diagram diagram, StepInput input, String value);
     }
 
     /** A refused value: the element that supplies it, and the reason. */
-    private record Given(Diagram diagram, BaseElement where, String why) {
+    private record RefusedInput(Diagram diagram, BaseElement where, String why) {
         Breach breach(Rule rule, String problem, String remedy) {
             return diagram.breach(rule, where, problem, remedy);
         }
     }
 
-    private static Stream<Given> given(Contents contents, Refusal refusal) {
+    private static Stream<RefusedInput> refusedInputs(Contents contents, InputRule refusal) {
         FixedValues values = new FixedValues(contents);
-        return contents.all()
-                .flatMap(diagram -> contents.stepsOf(diagram).entrySet().stream()
-                        .flatMap(step -> Stream.concat(
-                                byTask(diagram, step.getKey(), step.getValue(), refusal),
-                                step.getValue().inputs().stream()
-                                        .flatMap(input -> byVariable(values, diagram, step.getKey(), input, refusal)))))
-                .distinct();
-    }
-
-    private static Stream<Given> byTask(Diagram diagram, ServiceTask task, StepDescription step, Refusal refusal) {
-        return Diagram.inputs(task).entrySet().stream()
-                .flatMap(entry -> step.input(entry.getKey()).stream()
-                        .flatMap(input -> text(entry.getValue())
-                                .filter(value -> !value.isBlank())
-                                .flatMap(value -> refusal.of(diagram, input, value))
-                                .stream()))
-                .map(why -> new Given(diagram, task, why));
+        Set<RefusedInput> refused = new LinkedHashSet<>();
+        for (StepTask use : contents.stepTasks().toList()) {
+            use.filledInputs().forEach((input, text) -> refusal.of(use.diagram(), input, text)
+                    .ifPresent(why -> refused.add(new RefusedInput(use.diagram(), use.task(), why))));
+            for (StepInput input : use.step().inputs()) {
+                byVariable(values, use.diagram(), use.task(), input, refusal).forEach(refused::add);
+            }
+        }
+        return refused.stream();
     }
 
     /** The text of a parameter; none if it is a script, a list or a map. */
@@ -187,12 +175,12 @@ final class ParameterRules {
     }
 
     /** Checks the fixed values that reach a step's input through a variable. */
-    private static Stream<Given> byVariable(
-            FixedValues values, Diagram diagram, ServiceTask task, StepInput input, Refusal refusal) {
+    private static Stream<RefusedInput> byVariable(
+            FixedValues values, Diagram diagram, ServiceTask task, StepInput input, InputRule refusal) {
         return hasOwn(task, input.name())
                 ? Stream.empty()
                 : values.of(diagram, input.name()).flatMap(given -> refusal.of(diagram, input, given.value()).stream()
-                        .map(why -> new Given(given.diagram(), given.where(), why)));
+                        .map(why -> new RefusedInput(given.diagram(), given.where(), why)));
     }
 
     /** Whether the task sets the input itself, rather than passing on the variable of the same name. */

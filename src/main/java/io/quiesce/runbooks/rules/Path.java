@@ -3,9 +3,10 @@ package io.quiesce.runbooks.rules;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a run that has reached an element along one path. Immutable.
@@ -15,8 +16,8 @@ import java.util.Set;
  * @param known the values of variables that a later condition may read
  * @param branches the parallel branches that the run is on, as {@code gateway>flow}
  * @param failed the steps of the activity in which a step has just failed
- * @param asked the forceful choice that awaits confirmation; empty if none
- * @param answer the answer that a person has just given; empty once the run has done anything since
+ * @param asked the forceful choice that awaits confirmation; null if none
+ * @param answer the answer just given, as {@code process/task/choice>flow>flow}; null once the run has acted on it
  */
 record Path(
         Set<String> done,
@@ -24,8 +25,8 @@ record Path(
         Map<String, String> known,
         Set<String> branches,
         Set<String> failed,
-        String asked,
-        String answer) {
+        @Nullable String asked,
+        @Nullable String answer) {
 
     /** Holds when a person has approved the latest plan. */
     static final String APPROVED = "a plan that a person has approved";
@@ -33,7 +34,7 @@ record Path(
     /** Prefix for the bean name of a probe. In {@code undone}, it marks that the probe found the work unfinished. */
     static final String NOT_SEEN = "not seen by ";
 
-    static final Path START = new Path(Set.of(), Set.of(), Map.of(), Set.of(), Set.of(), "", "");
+    static final Path START = new Path(Set.of(), Set.of(), Map.of(), Set.of(), Set.of(), null, null);
 
     Path {
         done = Set.copyOf(done);
@@ -48,25 +49,16 @@ record Path(
     }
 
     Path with(Collection<String> facts) {
-        Set<String> more = new HashSet<>(done);
-        more.addAll(facts);
-        Set<String> left = new HashSet<>(undone);
-        left.removeAll(facts);
-        return new Path(more, left, known, branches, failed, asked, answer);
+        return new Path(union(done, facts), difference(undone, facts), known, branches, failed, asked, answer);
     }
 
     Path without(Collection<String> facts) {
-        Set<String> less = new HashSet<>(done);
-        less.removeAll(facts);
-        Set<String> gone = new HashSet<>(undone);
-        gone.addAll(facts);
-        return new Path(less, gone, known, branches, failed, asked, answer);
+        return new Path(difference(done, facts), union(undone, facts), known, branches, failed, asked, answer);
     }
 
     /** Returns the path after a scope. Facts undone before the scope stay undone, unless the scope restored them. */
     Path behind(Path before) {
-        Set<String> still = new HashSet<>(before.undone);
-        still.removeAll(done);
+        Set<String> still = difference(before.undone, done);
         still.removeIf(fact -> fact.startsWith(NOT_SEEN));
         if (undone.containsAll(still)) {
             return this;
@@ -115,12 +107,16 @@ record Path(
         return new Path(done, undone, known, branches, steps, asked, answer);
     }
 
-    Path asking(String choice) {
+    Path asking(@Nullable String choice) {
         return new Path(done, undone, known, branches, failed, choice, answer);
     }
 
     Path answered(String answer) {
-        return answer.equals(this.answer) ? this : new Path(done, undone, known, branches, failed, asked, answer);
+        return new Path(done, undone, known, branches, failed, asked, answer);
+    }
+
+    Path withoutAnswer() {
+        return answer == null ? this : new Path(done, undone, known, branches, failed, asked, null);
     }
 
     /**
@@ -143,8 +139,8 @@ record Path(
     /** Whether this path makes the other redundant: it has all the other's faults, and both continue alike. */
     boolean covers(Path other) {
         return known.equals(other.known)
-                && answer.equals(other.answer)
-                && asked.equals(other.asked)
+                && Objects.equals(answer, other.answer)
+                && Objects.equals(asked, other.asked)
                 && branches.equals(other.branches)
                 && other.done.containsAll(done)
                 && undone.containsAll(other.undone)
@@ -153,38 +149,45 @@ record Path(
 
     /** Returns the state that holds on all of the paths. */
     static Path common(Collection<Path> paths) {
-        Iterator<Path> each = paths.iterator();
-        Path common = each.next();
-        while (each.hasNext()) {
-            common = common.common(each.next());
-        }
-        return common;
+        return paths.stream().reduce(Path::commonWith).orElseThrow();
     }
 
-    private Path common(Path other) {
-        Set<String> both = new HashSet<>(done);
-        both.retainAll(other.done);
-        Set<String> either = new HashSet<>(other.undone);
-        either.addAll(undone);
+    private Path commonWith(Path other) {
+        Set<String> both = intersection(done, other.done);
+        Set<String> either = union(other.undone, undone);
         Map<String, String> same = new HashMap<>(known);
         same.entrySet().retainAll(other.known.entrySet());
-        Set<String> branch = new HashSet<>(branches);
-        branch.retainAll(other.branches);
-        return new Path(both, either, same, branch, Set.of(), asked.equals(other.asked) ? asked : "", "");
+        Set<String> branch = intersection(branches, other.branches);
+        return new Path(both, either, same, branch, Set.of(), Objects.equals(asked, other.asked) ? asked : null, null);
     }
 
     /** Merges two branches at a join. A fact from either branch holds, unless the other branch undid it. */
     Path joined(Path other) {
-        Set<String> either = new HashSet<>(done);
-        either.addAll(other.done);
-        Set<String> gone = new HashSet<>(other.undone);
-        gone.addAll(undone);
+        Set<String> either = union(done, other.done);
+        Set<String> gone = union(other.undone, undone);
         either.removeAll(gone);
         gone.removeIf(fact -> fact.startsWith(NOT_SEEN) && either.contains(fact.substring(NOT_SEEN.length())));
         Map<String, String> values = new HashMap<>(other.known);
         values.putAll(known);
-        Set<String> shared = new HashSet<>(branches);
-        shared.retainAll(other.branches);
+        Set<String> shared = intersection(branches, other.branches);
         return new Path(either, gone, values, shared, failed, asked, answer);
+    }
+
+    private static Set<String> union(Set<String> one, Collection<String> other) {
+        Set<String> result = new HashSet<>(one);
+        result.addAll(other);
+        return result;
+    }
+
+    private static Set<String> difference(Set<String> one, Collection<String> other) {
+        Set<String> result = new HashSet<>(one);
+        result.removeAll(other);
+        return result;
+    }
+
+    private static Set<String> intersection(Set<String> one, Collection<String> other) {
+        Set<String> result = new HashSet<>(one);
+        result.retainAll(other);
+        return result;
     }
 }

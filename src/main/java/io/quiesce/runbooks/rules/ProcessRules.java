@@ -4,6 +4,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the id and settings of a process, and that its user tasks keep their answers in local variables. */
 final class ProcessRules {
@@ -70,7 +71,7 @@ final class ProcessRules {
                                 "Give it an empty input parameter '%s'.".formatted(variable)))));
     }
 
-    private static boolean isBlank(@org.jspecify.annotations.Nullable String text) {
+    private static boolean isBlank(@Nullable String text) {
         return text == null || text.isBlank();
     }
 }

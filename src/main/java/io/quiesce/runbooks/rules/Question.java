@@ -3,6 +3,7 @@ package io.quiesce.runbooks.rules;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
 /** The choices of a user task, and which of them are forceful. */
@@ -12,12 +13,12 @@ record Question(List<String> choices, Set<String> forceful) {
     static final String CONFIRM = "confirm";
 
     static Question of(UserTask task) {
-        return new Question(words(task, "choices"), Set.copyOf(words(task, "forceful")));
+        return new Question(listProperty(task, "choices"), Set.copyOf(listProperty(task, "forceful")));
     }
 
-    private static List<String> words(UserTask task, String property) {
-        return Diagram.property(task, property).stream()
-                .flatMap(list -> Stream.of(list.split(",")))
+    /** Returns the distinct words of a property, which commas separate. */
+    static List<String> listProperty(FlowNode task, String property) {
+        return Stream.of(Diagram.property(task, property).orElse("").split(","))
                 .map(String::strip)
                 .filter(word -> !word.isEmpty())
                 .distinct()

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class ReadFiles {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String SAVE_IT = "Open and save it in Camunda Modeler.";
 
     private final Map<String, Diagram> diagrams = new TreeMap<>();
     private final Map<String, Form> forms = new TreeMap<>();
@@ -34,7 +33,12 @@ final class ReadFiles {
     private final List<Breach> breaches = new ArrayList<>();
 
     ReadFiles(Submission submission) {
-        submission.files().forEach(this::read);
+        submission.files().forEach((file, content) -> {
+            read(file, content);
+            if (breaches.stream().anyMatch(breach -> breach.file().equals(file))) {
+                unread.put(file, content.text());
+            }
+        });
     }
 
     /** The executable processes, by id. */
@@ -75,7 +79,7 @@ final class ReadFiles {
         }
         if (content.fault().isPresent()) {
             FileText.Fault fault = content.fault().get();
-            unreadable(file, "", content.text(), fault.problem(), fault.remedy());
+            breaches.add(new Breach(file, Rule.UNREADABLE_FILE, fault.problem(), fault.remedy()));
         } else if (kind == FileKind.DIAGRAM) {
             readDiagram(file, content.text());
         } else {
@@ -86,66 +90,43 @@ final class ReadFiles {
     private void readDiagram(String file, String text) {
         Optional<String> engine = ForeignEngine.of(text);
         if (engine.isPresent()) {
-            unreadable(
-                    file,
-                    "",
-                    text,
-                    "The diagram is made for %s, and this engine reads nothing of its steps, forms and settings."
-                            .formatted(engine.get()),
-                    "Draw it in Camunda Modeler as a diagram for Camunda 7.");
+            breaches.add(FileSentences.foreignEngine(file, engine.get()));
             return;
         }
         if (DiagramText.hasDocumentType(text)) {
-            unreadable(
-                    file,
-                    "",
-                    text,
-                    "It has a document type (<!DOCTYPE …>), which could make Quiesce load other files.",
-                    "Delete the document type.");
+            breaches.add(FileSentences.documentType(file));
             return;
         }
         BpmnModelInstance model;
         try {
             model = DiagramText.read(text);
         } catch (RuntimeException broken) {
-            unreadable(file, "", text, "This is no BPMN diagram: " + causeOf(broken) + ".", SAVE_IT);
+            breaches.add(FileSentences.noDiagram(file, broken));
             return;
         }
-        model.getModelElementsByType(Process.class).forEach(process -> readProcess(file, text, process));
+        model.getModelElementsByType(Process.class).forEach(process -> readProcess(file, process));
     }
 
-    private void readProcess(String file, String text, Process process) {
+    private void readProcess(String file, Process process) {
         @Nullable String id = process.getId();
         @Nullable String executable = process.getAttributeValue("isExecutable");
         if ("false".equals(executable)) {
             notExecutable.put(String.valueOf(id), file);
         } else if (id == null) {
-            unreadable(file, "", text, "There is a process without an id.", "Give it an id in Camunda Modeler.");
+            breaches.add(FileSentences.processWithoutId(file));
         } else if (executable == null) {
-            unreadable(
-                    file,
-                    id,
-                    text,
-                    "The process does not say whether it is executable: the engine leaves it out today and"
-                            + " reads it after its next start.",
-                    "Set 'Executable' of the process, or of its pool; if it is only drawn to be read,"
-                            + " clear it again.");
+            breaches.add(FileSentences.executableUnsaid(file, id));
         } else if (diagrams.containsKey(id)) {
-            unreadable(
-                    file,
-                    id,
-                    text,
-                    "The file %s holds a process of this id too."
-                            .formatted(diagrams.get(id).file()),
-                    "Leave one of them out, or give one another id.");
+            breaches.add(
+                    FileSentences.duplicateProcess(file, id, diagrams.get(id).file()));
         } else {
-            keep(file, text, new Diagram(file, process));
+            keep(file, new Diagram(file, process));
         }
     }
 
-    private void keep(String file, String text, Diagram diagram) {
+    private void keep(String file, Diagram diagram) {
         if (diagram.all(FlowElement.class).anyMatch(element -> element.getId() == null)) {
-            unreadable(file, diagram.id(), text, "There are elements without an id in this process.", SAVE_IT);
+            breaches.add(FileSentences.elementsWithoutId(file, diagram.id()));
         } else {
             diagrams.put(diagram.id(), diagram);
         }
@@ -156,31 +137,12 @@ final class ReadFiles {
             JsonNode schema = JSON.readTree(text);
             String id = schema.path("id").asText();
             if (id.isEmpty()) {
-                unreadable(file, "", text, "This is no form with an id.", "Create it with Camunda Modeler as a form.");
+                breaches.add(FileSentences.formWithoutId(file));
             } else {
                 forms.put(id, new Form(file, id, schema));
             }
         } catch (JsonProcessingException broken) {
-            unreadable(
-                    file,
-                    "",
-                    text,
-                    "This is no form, by its line %d: %s."
-                            .formatted(broken.getLocation().getLineNr(), broken.getOriginalMessage()),
-                    SAVE_IT);
+            breaches.add(FileSentences.noForm(file, broken));
         }
-    }
-
-    private void unreadable(String file, String element, String text, String problem, String remedy) {
-        unread.put(file, text);
-        breaches.add(new Breach(file, element, Rule.UNREADABLE_FILE, problem, remedy));
-    }
-
-    private static String causeOf(Throwable broken) {
-        Throwable cause = broken;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return String.valueOf(cause.getMessage());
     }
 }

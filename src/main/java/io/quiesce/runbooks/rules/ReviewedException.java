@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.rules;
 
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -41,12 +40,12 @@ public record ReviewedException(String file, String element, String name, Rule r
 
     /** Returns the exceptions of a deployment, in the order of its diagrams. */
     public static List<ReviewedException> in(Submission submission) {
-        return submission.files().values().stream().anyMatch(file -> isOne(file.text()))
+        return submission.files().values().stream().anyMatch(file -> mentionsException(file.text()))
                 ? in(new ReadFiles(submission).diagrams().values().stream())
                 : List.of();
     }
 
-    private static boolean isOne(String text) {
+    private static boolean mentionsException(String text) {
         return text.toLowerCase(Locale.ROOT).contains(BEGINNING.toLowerCase(Locale.ROOT));
     }
 
@@ -57,7 +56,7 @@ public record ReviewedException(String file, String element, String name, Rule r
 
     private static Stream<TextAnnotation> annotations(Diagram diagram) {
         return diagram.process().getModelInstance().getModelElementsByType(TextAnnotation.class).stream()
-                .filter(annotation -> isOne(text(annotation)));
+                .filter(annotation -> mentionsException(text(annotation)));
     }
 
     private static String text(TextAnnotation annotation) {
@@ -67,19 +66,16 @@ public record ReviewedException(String file, String element, String name, Rule r
     }
 
     private static List<ReviewedException> of(Diagram diagram, TextAnnotation annotation) {
-        List<ReviewedException> found = new ArrayList<>();
         Matcher matcher = TEXT.matcher(text(annotation));
-        if (matcher.matches() && !matcher.group(2).isBlank()) {
-            rule(matcher.group(1)).ifPresent(rule -> connected(diagram, annotation)
-                    .map(element -> new ReviewedException(
-                            diagram.file(),
-                            element.getId(),
-                            Optional.ofNullable(element.getName()).orElse(element.getId()),
-                            rule,
-                            matcher.group(2).strip()))
-                    .forEach(found::add));
+        Optional<Rule> rule = matcher.matches() ? rule(matcher.group(1)) : Optional.empty();
+        if (rule.isEmpty() || matcher.group(2).isBlank()) {
+            return List.of();
         }
-        return found;
+        String reason = matcher.group(2).strip();
+        return connected(diagram, annotation)
+                .map(element -> new ReviewedException(
+                        diagram.file(), element.getId(), Diagram.nameOf(element), rule.get(), reason))
+                .toList();
     }
 
     private static Optional<Rule> rule(String id) {
@@ -95,9 +91,7 @@ public record ReviewedException(String file, String element, String name, Rule r
     }
 
     boolean allows(Breach breach) {
-        return breach.rule() == rule
-                && breach.file().equals(file)
-                && breach.element().equals(element);
+        return breach.rule() == rule && breach.isAt(file, element);
     }
 
     /** Reports annotations that look like an exception but are not a valid one. */

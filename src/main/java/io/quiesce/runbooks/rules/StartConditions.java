@@ -1,11 +1,12 @@
 package io.quiesce.runbooks.rules;
 
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.work.InputKind;
 import io.quiesce.work.StepCatalogue;
+import io.quiesce.work.StepInput;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,8 +33,7 @@ public record StartConditions(Set<String> fields, List<FixedNodes> nodes) {
 
     /** Reads the conditions from all files of the runbook's deployment. */
     public static StartConditions of(String runbook, Map<String, FileText> files, StepCatalogue steps) {
-        Contents contents =
-                Contents.of(new Submission(files, Optional.empty()), steps, new Inventory(List.of()), Map::of);
+        Contents contents = Contents.of(files, steps);
         return Optional.ofNullable(contents.diagrams().get(runbook))
                 .map(diagram -> new StartConditions(fields(contents, diagram), nodes(contents, diagram)))
                 .orElseGet(() -> new StartConditions(Set.of(), List.of()));
@@ -42,28 +42,24 @@ public record StartConditions(Set<String> fields, List<FixedNodes> nodes) {
     private static Set<String> fields(Contents contents, Diagram runbook) {
         return runbook.in(runbook.process(), StartEvent.class)
                 .flatMap(start -> Stream.ofNullable(start.getCamundaFormRef()))
-                .flatMap(form -> Stream.ofNullable(contents.forms().get(form)))
-                .flatMap(form -> form.keys().stream())
+                .flatMap(form -> contents.submittedBy(form).stream())
                 .collect(Collectors.toSet());
     }
 
     private static List<FixedNodes> nodes(Contents contents, Diagram runbook) {
-        return contents.reachedFrom(runbook).stream()
-                .sorted()
-                .flatMap(process -> Stream.ofNullable(contents.diagrams().get(process)))
-                .flatMap(diagram -> contents.stepsOf(diagram).entrySet().stream()
-                        .flatMap(step -> Diagram.inputs(step.getKey()).entrySet().stream()
-                                .filter(given -> step.getValue()
-                                        .input(given.getKey())
-                                        .filter(input -> input.kind() == InputKind.NODES)
-                                        .isPresent())
-                                .filter(given ->
-                                        !given.getValue().getTextContent().isBlank())
-                                .map(given -> new FixedNodes(
-                                        diagram.id(),
-                                        step.getKey().getId(),
-                                        given.getValue().getTextContent()))))
-                .toList();
+        List<FixedNodes> nodes = new ArrayList<>();
+        for (Diagram diagram : contents.reachedFrom(runbook)) {
+            for (StepTask use : contents.stepsOf(diagram)) {
+                Diagram.inputs(use.task()).forEach((name, parameter) -> {
+                    Optional<InputKind> kind = use.step().input(name).map(StepInput::kind);
+                    String text = parameter.getTextContent();
+                    if (kind.equals(Optional.of(InputKind.NODES)) && !text.isBlank()) {
+                        nodes.add(new FixedNodes(diagram.id(), use.task().getId(), text));
+                    }
+                });
+            }
+        }
+        return nodes;
     }
 
     /** Returns a refusal if a step names a node that the cluster does not have. */

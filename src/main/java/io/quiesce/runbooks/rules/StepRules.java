@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.rules;
 
-import java.util.List;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
@@ -40,30 +39,29 @@ final class StepRules {
     }
 
     static Stream<Breach> asyncBefore(Contents contents) {
-        return contents.all().flatMap(diagram -> contents.stepsOf(diagram).entrySet().stream()
-                .filter(step -> step.getKey().isCamundaAsyncBefore()
-                        == step.getValue().bean().equals(Contents.TAKE_LEASE))
-                .map(step -> step.getKey().isCamundaAsyncBefore()
-                        ? diagram.breach(
+        return contents.stepTasks()
+                .filter(use ->
+                        use.task().isCamundaAsyncBefore() == use.step().bean().equals(Contents.TAKE_LEASE))
+                .map(use -> use.task().isCamundaAsyncBefore()
+                        ? use.breach(
                                 Rule.ASYNC_BEFORE,
-                                step.getKey(),
                                 "Take lease is asynchronous, so that whoever starts a run is not told that it is"
                                         + " refused.",
                                 "Clear 'Asynchronous before'.")
-                        : diagram.breach(
+                        : use.breach(
                                 Rule.ASYNC_BEFORE,
-                                step.getKey(),
                                 "The step runs in the transaction of what is before it, which is undone and done again"
                                         + " when the step cannot begin.",
-                                "Set 'Asynchronous before'.")));
+                                "Set 'Asynchronous before'."));
     }
 
     static Stream<Breach> foreignCode(Contents contents) {
         return contents.all()
                 .flatMap(diagram -> Stream.concat(
                         diagram.all(FlowElement.class)
-                                .flatMap(element -> foreign(element).map(what -> foreignCode(diagram, element, what))),
-                        extended(diagram.process()).map(what -> foreignCode(diagram, diagram.process(), what))));
+                                .flatMap(element -> codeIn(element).map(what -> foreignCode(diagram, element, what))),
+                        codeInExtensions(diagram.process())
+                                .map(what -> foreignCode(diagram, diagram.process(), what))));
     }
 
     private static Breach foreignCode(Diagram diagram, BaseElement element, String what) {
@@ -74,7 +72,7 @@ final class StepRules {
                 "Use the step that does this, or ask for one.");
     }
 
-    private static Stream<String> foreign(FlowElement element) {
+    private static Stream<String> codeIn(FlowElement element) {
         Stream<String> own = Stream.empty();
         if (element instanceof ScriptTask) {
             own = Stream.of("a script");
@@ -92,16 +90,16 @@ final class StepRules {
         }
         Stream<String> conditions =
                 Expressions.conditionsOf(element).filter(Expressions::isScript).map(condition -> "a script");
-        return Stream.of(own, conditions, extended(element))
+        return Stream.of(own, conditions, codeInExtensions(element))
                 .flatMap(found -> found)
                 .distinct();
     }
 
-    private static Stream<String> extended(BaseElement element) {
+    private static Stream<String> codeInExtensions(BaseElement element) {
         return Stream.of(
-                        found(element, CamundaExecutionListener.class, "a listener"),
-                        found(element, CamundaTaskListener.class, "a listener"),
-                        found(element, CamundaConnector.class, "a connector"),
+                        ifExtended(element, CamundaExecutionListener.class, "a listener"),
+                        ifExtended(element, CamundaTaskListener.class, "a listener"),
+                        ifExtended(element, CamundaConnector.class, "a connector"),
                         Stream.concat(Diagram.inputs(element).values().stream(), Diagram.outputs(element).stream())
                                 .filter(parameter -> !parameter
                                         .getChildElementsByType(CamundaScript.class)
@@ -110,9 +108,8 @@ final class StepRules {
                 .flatMap(found -> found);
     }
 
-    private static <T extends ModelElementInstance> Stream<String> found(
-            BaseElement element, Class<T> type, String what) {
-        List<T> found = Diagram.extensions(element, type).toList();
-        return found.isEmpty() ? Stream.empty() : Stream.of(what);
+    private static Stream<String> ifExtended(
+            BaseElement element, Class<? extends ModelElementInstance> type, String what) {
+        return Diagram.extensions(element, type).limit(1).map(extension -> what);
     }
 }

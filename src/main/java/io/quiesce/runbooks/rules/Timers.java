@@ -26,18 +26,16 @@ final class Timers {
         return contents.all().flatMap(diagram -> diagram.all(Event.class)
                 .flatMap(event -> Diagram.definitions(event, TimerEventDefinition.class).stream()
                         .flatMap(Timers::timesOf)
-                        .flatMap(time -> Stream.concat(
-                                time.isUnread(time.text())
-                                        ? Stream.of(
-                                                diagram.breach(Rule.BROKEN_TIMER, event, time.problem(), time.remedy()))
-                                        : Stream.empty(),
-                                givenElsewhere(values, diagram, time)))));
+                        .flatMap(time -> unreadable(values, diagram, event, time))));
     }
 
     /** The time may be a variable, which has its value from a parameter or a call. */
-    private static Stream<Breach> givenElsewhere(FixedValues values, Diagram diagram, Time time) {
+    private static Stream<Breach> unreadable(FixedValues values, Diagram diagram, Event event, Time time) {
+        if (time.isUnreadable(time.text())) {
+            return Stream.of(diagram.breach(Rule.BROKEN_TIMER, event, time.problem(), time.remedy()));
+        }
         return FixedValues.variable(time.text()).stream().flatMap(variable -> values.of(diagram, variable)
-                .filter(given -> time.isUnread(given.value()))
+                .filter(given -> time.isUnreadable(given.value()))
                 .map(given -> given.diagram()
                         .breach(
                                 Rule.BROKEN_TIMER,
@@ -66,7 +64,7 @@ final class Timers {
     private record Time(BusinessCalendar calendar, String text, String kind, String example) {
 
         /** Whether the value is neither an expression nor a time that the calendar can parse. */
-        boolean isUnread(String value) {
+        boolean isUnreadable(String value) {
             if (!Expressions.isPlain(value)) {
                 return false;
             }

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.camunda.bpm.model.bpmn.instance.Activity;
-import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
@@ -48,9 +47,8 @@ final class Values {
 
     /** The condition of a flow; empty if the flow has none. */
     Optional<Condition> condition(SequenceFlow flow) {
-        return ofFlows.computeIfAbsent(flow, any -> Expressions.conditionsOf(flow)
-                .findFirst()
-                .map(condition -> read(condition.getTextContent().strip())));
+        return ofFlows.computeIfAbsent(
+                flow, any -> Expressions.conditionTexts(flow).findFirst().map(this::read));
     }
 
     private Condition read(String text) {
@@ -150,13 +148,9 @@ final class Values {
 
     /** Returns the path after an end event, with the variable that the event sets. */
     Path ended(EndEvent end, boolean isOfProcess, Path path) {
-        Optional<String> value = isOfProcess ? Outcomes.value(end).or(() -> written(end)) : written(end);
+        Optional<String> value =
+                isOfProcess ? Outcomes.value(end).or(() -> Outcomes.assignedValue(end)) : Outcomes.assignedValue(end);
         return value.map(text -> path.knowing(Map.of(Outcomes.variable(end), text)))
                 .orElse(path);
-    }
-
-    private static Optional<String> written(BaseElement end) {
-        return Diagram.property(end, "sets")
-                .map(sets -> sets.substring(sets.indexOf('=') + 1).strip());
     }
 }

@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.rules;
 
-import io.quiesce.runbooks.rules.Contents.Call;
 import io.quiesce.runbooks.rules.Variables.Use;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,9 +14,8 @@ final class VariableRules {
     static Stream<Breach> undefinedVariable(Contents contents) {
         return Stream.concat(
                 broken(contents, Rule.UNDEFINED_VARIABLE),
-                contents.all().flatMap(diagram -> diagram.all(CallActivity.class)
-                        .flatMap(call -> contents.called(call).stream()
-                                .flatMap(called -> neverSet(contents, diagram, call, called)))));
+                contents.calls().flatMap(call -> contents.called(call.activity()).stream()
+                        .flatMap(called -> neverSet(contents, call.diagram(), call.activity(), called))));
     }
 
     private static Stream<Breach> neverSet(Contents contents, Diagram diagram, CallActivity call, Diagram called) {
@@ -49,40 +47,36 @@ final class VariableRules {
     }
 
     private static Stream<Breach> broken(Diagram diagram, Variables variables, List<Call> calls, Use use) {
-        List<Call> without =
-                calls.stream().filter(call -> !handsOver(call, use.variable())).toList();
-        if (Variables.isHidden(use)
-                || diagram.isStartable() && !variables.isKnownAtStart(use.variable())
-                || !diagram.isStartable() && without.size() == calls.size()) {
-            return Stream.of(
-                    use.rule() == Rule.MISSING_PARAMETER
-                            ? diagram.breach(
-                                    use.rule(),
-                                    use.element(),
-                                    "The step needs '%s', and nothing gives it.".formatted(use.variable()),
-                                    "Give it as an input parameter, or hand the variable over.")
-                            : diagram.breach(
-                                    use.rule(),
-                                    use.element(),
-                                    "The variable '%s' is read, and nothing sets it.".formatted(use.variable()),
-                                    "Correct its name, or have a step, an output parameter, a call or the start form"
-                                            + " set it."));
+        List<Call> without = calls.stream()
+                .filter(call -> !Variables.handsOver(call.activity(), use.variable()))
+                .toList();
+        boolean isGiven =
+                diagram.isStartable() ? variables.isKnownAtStart(use.variable()) : without.size() < calls.size();
+        if (Variables.isHidden(use) || !isGiven) {
+            return Stream.of(setByNothing(diagram, use));
         }
         if (use.element() instanceof ServiceTask task && ProcessRules.isTakeLease(task)) {
             // a called runbook works under the lease of the calling run
             return Stream.empty();
         }
-        return without.stream().map(call -> call.diagram()
-                .breach(
+        return without.stream()
+                .map(call -> call.breach(
                         use.rule(),
-                        call.activity(),
                         "The call does not hand over '%s', which %s reads.".formatted(use.variable(), diagram.id()),
                         "Add an 'In mapping' to '%s'.".formatted(use.variable())));
     }
 
-    private static boolean handsOver(Call call, String name) {
-        return Variables.handedOver(call.activity())
-                .map(names -> names.contains(name))
-                .orElse(true);
+    private static Breach setByNothing(Diagram diagram, Use use) {
+        return use.rule() == Rule.MISSING_PARAMETER
+                ? diagram.breach(
+                        use.rule(),
+                        use.element(),
+                        "The step needs '%s', and nothing gives it.".formatted(use.variable()),
+                        "Give it as an input parameter, or hand the variable over.")
+                : diagram.breach(
+                        use.rule(),
+                        use.element(),
+                        "The variable '%s' is read, and nothing sets it.".formatted(use.variable()),
+                        "Correct its name, or have a step, an output parameter, a call or the start form" + " set it.");
     }
 }

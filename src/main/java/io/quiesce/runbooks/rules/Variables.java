@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.Activity;
-import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.ErrorEventDefinition;
@@ -50,7 +49,7 @@ final class Variables {
     private final Set<String> ofProcess = new HashSet<>();
     private final Set<String> ofStart = new HashSet<>();
     private final Set<String> ofEnds = new HashSet<>();
-    private boolean takesAny;
+    private boolean maySetAny;
     private boolean startsWithAny;
 
     Variables(Contents contents, Diagram diagram) {
@@ -78,35 +77,33 @@ final class Variables {
 
     private void assign(FlowElement element) {
         Diagram.outputs(element)
-                .forEach(output -> set(around(element, false), String.valueOf(output.getCamundaName())));
+                .forEach(output -> set(diagram.scopesAround(element), String.valueOf(output.getCamundaName())));
         if (element instanceof ServiceTask task) {
             // an unknown step might set any variable
-            takesAny |= contents.step(task).isEmpty();
-            contents.setBy(task).forEach(name -> set(around(task, true), name));
+            maySetAny |= contents.step(task).isEmpty();
+            contents.setBy(task).forEach(name -> set(selfAndScopes(task), name));
         } else if (element instanceof UserTask task) {
             // a missing form might set any variable
-            takesAny |= task.getCamundaFormRef() != null
-                    && formOf(task.getCamundaFormRef()).isEmpty();
-            formOf(task.getCamundaFormRef())
-                    .ifPresent(form -> form.keys().forEach(name -> set(around(task, true), name)));
+            maySetAny |= task.getCamundaFormRef() != null
+                    && contents.form(task.getCamundaFormRef()).isEmpty();
+            contents.submittedBy(task.getCamundaFormRef()).forEach(name -> set(selfAndScopes(task), name));
         } else if (element instanceof CallActivity call) {
             Diagram.extensions(call, CamundaOut.class).forEach(out -> {
-                takesAny |= out.getCamundaVariables() != null;
-                Optional.ofNullable(out.getCamundaTarget()).ifPresent(name -> set(around(call, true), name));
+                maySetAny |= out.getCamundaVariables() != null;
+                Optional.ofNullable(out.getCamundaTarget()).ifPresent(name -> set(selfAndScopes(call), name));
             });
         } else if (element instanceof EndEvent end && diagram.ends().noneMatch(end::equals)) {
-            Diagram.property(end, "sets").ifPresent(sets -> set(around(end, false), Outcomes.variable(end)));
+            Diagram.property(end, "sets").ifPresent(sets -> set(diagram.scopesAround(end), Outcomes.variable(end)));
         }
         element.getChildElementsByType(ErrorEventDefinition.class)
                 .forEach(error -> Stream.of(error.getCamundaErrorCodeVariable(), error.getCamundaErrorMessageVariable())
                         .filter(name -> name != null)
-                        .forEach(name -> set(around(element, false), name)));
+                        .forEach(name -> set(diagram.scopesAround(element), name)));
     }
 
     /** A variable is set in the nearest scope that declares it, or else in the process. */
     private void set(List<ModelElementInstance> scopes, String name) {
-        if (scopes.stream()
-                .noneMatch(scope -> local.getOrDefault(scope, Set.of()).contains(name))) {
+        if (!isLocal(scopes, name)) {
             ofProcess.add(name);
         }
     }
@@ -115,29 +112,23 @@ final class Variables {
         if (!start.getEventDefinitions().isEmpty()) {
             return;
         }
-        formOf(start.getCamundaFormRef())
+        contents.form(start.getCamundaFormRef())
                 .ifPresentOrElse(form -> ofStart.addAll(form.keys()), () -> startsWithAny = true);
     }
 
-    private Optional<Form> formOf(@org.jspecify.annotations.Nullable String form) {
-        return Optional.ofNullable(contents.forms().get(String.valueOf(form)));
-    }
-
-    private List<ModelElementInstance> around(FlowElement element, boolean withItself) {
-        List<ModelElementInstance> scopes = new ArrayList<>();
-        if (withItself) {
-            scopes.add(element);
-        }
-        scopes.addAll(diagram.scopesAround(element));
+    private List<ModelElementInstance> selfAndScopes(FlowElement element) {
+        List<ModelElementInstance> scopes = diagram.scopesAround(element);
+        scopes.add(0, element);
         return scopes;
     }
 
+    private boolean isLocal(List<ModelElementInstance> scopes, String name) {
+        return scopes.stream()
+                .anyMatch(scope -> local.getOrDefault(scope, Set.of()).contains(name));
+    }
+
     private boolean isKnown(List<ModelElementInstance> scopes, String name) {
-        return takesAny
-                || ALWAYS.contains(name)
-                || ofProcess.contains(name)
-                || scopes.stream()
-                        .anyMatch(scope -> local.getOrDefault(scope, Set.of()).contains(name));
+        return maySetAny || ALWAYS.contains(name) || ofProcess.contains(name) || isLocal(scopes, name);
     }
 
     /** Whether the variable is set when a person starts the process. */
@@ -147,9 +138,7 @@ final class Variables {
 
     /** Whether the variable is available to the call's out mappings when the process ends. */
     boolean isKnownAtEnd(String name, CallActivity call) {
-        return isKnown(List.of(), name)
-                || ofEnds.contains(name)
-                || handedOver(call).map(names -> names.contains(name)).orElse(true);
+        return isKnown(List.of(), name) || ofEnds.contains(name) || handsOver(call, name);
     }
 
     /** The variables of the called process that a call takes back. */
@@ -170,7 +159,7 @@ final class Variables {
                         Expressions.of(diagram, element).stream()
                                 .flatMap(text -> Expressions.read(text).variables().stream()),
                         element instanceof Activity activity ? plainNames(activity) : Stream.empty())
-                .filter(name -> !isKnown(around(element, true), name))
+                .filter(name -> !isKnown(selfAndScopes(element), name))
                 .map(name -> new Use(Rule.UNDEFINED_VARIABLE, element, name));
         return Stream.of(
                         own,
@@ -201,12 +190,12 @@ final class Variables {
             boolean handedOn =
                     element instanceof ServiceTask task && needs(task, input.getKey()) && handsOn(task, input.getKey());
             (handedOn ? Stream.<String>empty() : names(input.getValue().getTextContent()))
-                    .filter(name -> !before.contains(name) && !isKnown(around(element, false), name))
+                    .filter(name -> !before.contains(name) && !isKnown(diagram.scopesAround(element), name))
                     .forEach(name -> uses.add(new Use(Rule.UNDEFINED_VARIABLE, element, name)));
             before.add(input.getKey());
         }
         Diagram.outputs(element).forEach(output -> names(output.getTextContent())
-                .filter(name -> !isKnown(around(element, true), name))
+                .filter(name -> !isKnown(selfAndScopes(element), name))
                 .forEach(name -> uses.add(new Use(Rule.UNDEFINED_VARIABLE, element, name))));
         return uses.stream();
     }
@@ -221,7 +210,7 @@ final class Variables {
                 .filter(name -> needs(task, name))
                 .filter(name -> isEmptyInput(task, name)
                         || (!Diagram.inputs(task).containsKey(name) || handsOn(task, name))
-                                && !isKnown(around(task, false), name))
+                                && !isKnown(diagram.scopesAround(task), name))
                 .map(name -> new Use(Rule.MISSING_PARAMETER, task, name));
     }
 
@@ -251,17 +240,9 @@ final class Variables {
         return use.element() instanceof ServiceTask task && isEmptyInput(task, use.variable());
     }
 
-    /** Returns the variables that a call passes in; an empty Optional if it passes all variables. */
-    static Optional<Set<String>> handedOver(BaseElement call) {
-        List<CamundaIn> mappings = Diagram.extensions(call, CamundaIn.class).toList();
-        if (mappings.stream().anyMatch(in -> in.getCamundaVariables() != null)) {
-            return Optional.empty();
-        }
-        Set<String> names = new HashSet<>();
-        mappings.stream()
-                .map(CamundaIn::getCamundaTarget)
-                .filter(name -> name != null)
-                .forEach(names::add);
-        return Optional.of(names);
+    /** Whether a call passes the variable in, by its name or with all others. */
+    static boolean handsOver(CallActivity call, String name) {
+        return Diagram.extensions(call, CamundaIn.class)
+                .anyMatch(in -> in.getCamundaVariables() != null || name.equals(in.getCamundaTarget()));
     }
 }

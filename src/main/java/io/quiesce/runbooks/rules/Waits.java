@@ -1,5 +1,7 @@
 package io.quiesce.runbooks.rules;
 
+import static io.quiesce.runbooks.rules.Diagram.has;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -13,7 +15,6 @@ import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
 import org.camunda.bpm.model.bpmn.instance.ConditionalEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.EventBasedGateway;
 import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
-import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.IntermediateCatchEvent;
 import org.camunda.bpm.model.bpmn.instance.MessageEventDefinition;
@@ -36,31 +37,30 @@ final class Waits {
     private static final Pattern WORTH_IT =
             Pattern.compile("[$#]\\{\\s*(worthWaiting|repairable|rabbitStartable|nodesLeft)\\s*}?");
 
+    private static final String ENDLESS_EVENT =
+            "It waits for something that may never happen, and nothing ends the wait.";
+    private static final String ENDLESS_LOOP =
+            "It waits again and again as long as nothing says otherwise, and nothing ends that.";
+
     private Waits() {}
 
     static Stream<Breach> endlessWait(Contents contents) {
-        return contents.all().flatMap(diagram -> {
-            List<FlowNode> events = diagram.all(FlowNode.class)
-                    .filter(node -> waitsForAnEvent(node) && !hasLimit(diagram, node))
-                    .toList();
-            List<ModelElementInstance> told = events.stream()
-                    .map(FlowElement::getParentElement)
-                    .map(ModelElementInstance.class::cast)
-                    .toList();
-            return Stream.concat(
-                    events.stream()
-                            .map(node -> breach(
-                                    diagram,
-                                    node,
-                                    "It waits for something that may never happen, and nothing ends the wait.")),
-                    loops(diagram)
-                            .filter(timer -> !told.contains(timer.getParentElement()))
-                            .map(timer -> breach(
-                                    diagram,
-                                    timer,
-                                    "It waits again and again as long as nothing says otherwise, and nothing"
-                                            + " ends that.")));
-        });
+        return contents.all().flatMap(diagram -> endlessWaits(diagram).stream());
+    }
+
+    private static List<Breach> endlessWaits(Diagram diagram) {
+        List<Breach> breaches = new ArrayList<>();
+        Set<ModelElementInstance> reportedScopes = new HashSet<>();
+        for (FlowNode node : diagram.all(FlowNode.class).toList()) {
+            if (waitsForAnEvent(node) && !hasLimit(diagram, node)) {
+                breaches.add(breach(diagram, node, ENDLESS_EVENT));
+                reportedScopes.add(node.getParentElement());
+            }
+        }
+        loops(diagram)
+                .filter(timer -> !reportedScopes.contains(timer.getParentElement()))
+                .forEach(timer -> breaches.add(breach(diagram, timer, ENDLESS_LOOP)));
+        return breaches;
     }
 
     private static Breach breach(Diagram diagram, FlowNode node, String problem) {
@@ -80,9 +80,8 @@ final class Waits {
                                 || has(node, ConditionalEventDefinition.class));
     }
 
-    private static <T extends org.camunda.bpm.model.bpmn.instance.EventDefinition> boolean has(
-            FlowNode node, Class<T> definition) {
-        return !Diagram.definitions(node, definition).isEmpty();
+    private static boolean isTimer(FlowNode node) {
+        return has(node, TimerEventDefinition.class);
     }
 
     private static boolean hasLimit(Diagram diagram, FlowNode node) {
@@ -93,12 +92,12 @@ final class Waits {
         return diagram.all(EventBasedGateway.class)
                 .map(diagram::after)
                 .filter(raced -> raced.contains(node))
-                .anyMatch(raced -> raced.stream().anyMatch(one -> has(one, TimerEventDefinition.class)));
+                .anyMatch(raced -> raced.stream().anyMatch(Waits::isTimer));
     }
 
     private static boolean isLimitedAtBorder(Diagram diagram, ModelElementInstance node) {
         return diagram.boundariesOf(node).stream()
-                .filter(event -> has(event, TimerEventDefinition.class))
+                .filter(Waits::isTimer)
                 .anyMatch(event -> event.cancelActivity() || leadsToAnEnd(diagram, event));
     }
 
@@ -111,7 +110,7 @@ final class Waits {
                                 .filter(handler -> !around.contains(handler))
                                 .filter(handler -> diagram.interrupts(handler) || asks(diagram, handler))
                                 .flatMap(handler -> diagram.in(handler, StartEvent.class))
-                                .anyMatch(start -> has(start, TimerEventDefinition.class)));
+                                .anyMatch(Waits::isTimer));
     }
 
     /** Whether a non-interrupting timer leads to a user task or to a terminate end event. */
@@ -121,28 +120,24 @@ final class Waits {
     }
 
     private static boolean asks(Diagram diagram, FlowNode node) {
-        return isOrHolds(diagram, node, diagram.all(UserTask.class));
-    }
-
-    private static boolean isOrHolds(Diagram diagram, FlowNode node, Stream<? extends FlowNode> sought) {
-        return sought.anyMatch(
-                one -> one.equals(node) || diagram.scopesAround(one).contains(node));
+        return diagram.within(node, UserTask.class).findAny().isPresent();
     }
 
     /** Returns the timers, and the sub-processes with a timer, that are in an unlimited loop. */
     private static Stream<FlowNode> loops(Diagram diagram) {
         return diagram.all(FlowNode.class)
-                .filter(node -> isTimerAtBorder(node) || isOrHolds(diagram, node, timers(diagram)))
+                .filter(node -> isTimerAtBorder(node)
+                        || diagram.within(node, IntermediateCatchEvent.class).anyMatch(Waits::isTimer))
                 .filter(node ->
                         comesBack(diagram, node) && !isLimitedAround(diagram, node) && !isLimitedBeside(diagram, node));
     }
 
     private static boolean isTimerAtBorder(FlowNode node) {
-        return node instanceof BoundaryEvent && has(node, TimerEventDefinition.class);
+        return node instanceof BoundaryEvent && isTimer(node);
     }
 
     private static Stream<IntermediateCatchEvent> timers(Diagram diagram) {
-        return diagram.all(IntermediateCatchEvent.class).filter(event -> has(event, TimerEventDefinition.class));
+        return diagram.all(IntermediateCatchEvent.class).filter(Waits::isTimer);
     }
 
     /** Whether another branch of the scope has a user task or timer that leads on to a person or terminates it. */
@@ -187,9 +182,7 @@ final class Waits {
 
     /** Whether the flow is taken only while a step requests another round. */
     private static boolean isWorthIt(SequenceFlow flow) {
-        return Expressions.conditionsOf(flow).anyMatch(condition -> WORTH_IT.matcher(
-                                condition.getTextContent().strip())
-                        .matches())
+        return Expressions.conditionTexts(flow).anyMatch(WORTH_IT.asMatchPredicate())
                 && !(flow.getSource() instanceof ExclusiveGateway gateway && flow.equals(gateway.getDefault()));
     }
 }

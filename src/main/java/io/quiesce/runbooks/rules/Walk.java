@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
@@ -47,22 +48,22 @@ final class Walk {
     private final LiveVariables live;
     private final Deeds deeds;
     private final Values values;
-    private final Seen watcher;
-    private final Set<Safety.Place> broken;
+    private final PathWatcher watcher;
+    private final List<Breach> broken;
     private final Map<FlowNode, Optional<Raised>> raised = new HashMap<>();
-    private final Map<Object, Ways> known = new HashMap<>();
+    private final Map<Object, ScopeExits> walkedScopes = new HashMap<>();
     private final Map<FlowNode, Diagram> standstills = new LinkedHashMap<>();
     private int steps;
     private boolean callsItself;
 
     /** A callback for each element where a run does something, called for each path that reaches it. */
     @FunctionalInterface
-    interface Seen {
+    interface PathWatcher {
         void at(Diagram diagram, FlowNode node, Path path);
     }
 
-    /** @param broken the elements after which the state of a run is unknown */
-    Walk(Contents contents, Deeds deeds, Seen watcher, Set<Safety.Place> broken) {
+    /** @param broken the breaches after whose elements the state of a run is unknown */
+    Walk(Contents contents, Deeds deeds, PathWatcher watcher, List<Breach> broken) {
         this.broken = broken;
         this.contents = contents;
         this.deeds = deeds;
@@ -103,8 +104,8 @@ final class Walk {
      *
      * @param anytime the state common to all waits in the scope; empty if the run never waits there
      */
-    private record Ways(List<Path> ended, List<Thrown> thrown, Optional<Path> anytime) {
-        static final Ways NONE = new Ways(List.of(), List.of(), Optional.empty());
+    private record ScopeExits(List<Path> ended, List<Thrown> thrown, Optional<Path> anytime) {
+        static final ScopeExits NONE = new ScopeExits(List.of(), List.of(), Optional.empty());
     }
 
     /**
@@ -115,21 +116,21 @@ final class Walk {
      */
     private record Around(boolean isCalled, Set<Raised> caught) {}
 
-    private record Entry(String process, ModelElementInstance scope, Path path, Around around) {}
+    private record ScopeEntry(String process, ModelElementInstance scope, Path path, Around around) {}
 
-    private Ways through(Diagram diagram, ModelElementInstance scope, Path path, Around around) {
-        Path entry = path.keeping(live.atStart(diagram, scope)).on(Set.of()).answered("");
-        Entry key = new Entry(diagram.id(), scope, entry, around);
-        Ways ways = known.get(key);
-        if (ways == Ways.NONE) {
+    private ScopeExits through(Diagram diagram, ModelElementInstance scope, Path path, Around around) {
+        Path entry = path.keeping(live.atStart(diagram, scope)).on(Set.of()).withoutAnswer();
+        ScopeEntry key = new ScopeEntry(diagram.id(), scope, entry, around);
+        ScopeExits exits = walkedScopes.get(key);
+        if (exits == ScopeExits.NONE) {
             callsItself = true;
-        } else if (ways == null) {
+        } else if (exits == null) {
             // a process that calls itself adds nothing to what its first call does
-            known.put(key, Ways.NONE);
-            ways = new Scope(diagram, scope, around).walked(entry);
-            known.put(key, ways);
+            walkedScopes.put(key, ScopeExits.NONE);
+            exits = new Scope(diagram, scope, around).walk(entry);
+            walkedScopes.put(key, exits);
         }
-        return ways;
+        return exits;
     }
 
     /** The walk through one process or sub-process, from one entry state. */
@@ -139,9 +140,9 @@ final class Walk {
         private final ModelElementInstance scope;
         private final Around around;
         private final List<SubProcess> handlers;
-        private final Map<FlowNode, List<Path>> seen = new HashMap<>();
+        private final Map<FlowNode, List<Path>> arrivals = new HashMap<>();
         private final Map<FlowNode, Map<String, List<Path>>> joins = new LinkedHashMap<>();
-        private final Map<FlowNode, Integer> joined = new HashMap<>();
+        private final Map<FlowNode, Integer> joinedHashes = new HashMap<>();
         private final Deque<Map.Entry<FlowNode, Path>> open = new ArrayDeque<>();
         private final Map<String, Set<String>> forks = new HashMap<>();
         private boolean mayFork;
@@ -157,11 +158,11 @@ final class Walk {
             this.handlers = diagram.handlersOf(scope).toList();
         }
 
-        Ways walked(Path entry) {
+        ScopeExits walk(Path entry) {
             boolean isHandler = scope instanceof SubProcess inner && inner.triggeredByEvent();
             diagram.in(scope, StartEvent.class)
                     .filter(start -> isHandler || start.getEventDefinitions().isEmpty())
-                    .forEach(start -> arrive(start, entry, ""));
+                    .forEach(start -> arrive(start, entry));
             do {
                 while (!open.isEmpty() && isWhole()) {
                     steps++;
@@ -169,6 +170,11 @@ final class Walk {
                     pass(next.getKey(), next.getValue());
                 }
             } while (isWhole() && join());
+            noteStandstills();
+            return exits();
+        }
+
+        private void noteStandstills() {
             if (isWhole() && !mayFork) {
                 joins.forEach((join, arrived) -> {
                     if (arrived.size() < diagram.flowsTo(join) || !Branches.meet(arrived.values())) {
@@ -176,21 +182,22 @@ final class Walk {
                     }
                 });
             }
+        }
+
+        private ScopeExits exits() {
             Optional<Path> anytime = waits.isEmpty() ? Optional.empty() : Optional.of(Path.common(waits));
             List<Path> ends = new ArrayList<>(terminated);
             ends.addAll(Branches.over(ended, forks));
             anytime.ifPresent(path -> handlers.stream()
                     .filter(handler -> mayBeginAnytime(startOf(handler)))
                     .forEach(handler -> handle(handler, path.without(Set.of(Deeds.NOTHING_IN_FLIGHT)), ends)));
-            return new Ways(
+            return new ScopeExits(
                     ends.stream().map(path -> path.on(Set.of())).distinct().toList(), List.copyOf(thrown), anytime);
         }
 
         private boolean mayBeginAnytime(FlowNode start) {
             return raisedAt(start).isEmpty()
-                    && !(around.isCalled()
-                            && !Diagram.definitions(start, MessageEventDefinition.class)
-                                    .isEmpty());
+                    && !(around.isCalled() && Diagram.has(start, MessageEventDefinition.class));
         }
 
         private FlowNode startOf(SubProcess handler) {
@@ -198,27 +205,31 @@ final class Walk {
         }
 
         private void handle(SubProcess handler, Path path, List<Path> ends) {
-            Ways ways = through(diagram, handler, path, around);
-            thrown.addAll(ways.thrown());
+            ScopeExits exits = through(diagram, handler, path, around);
+            thrown.addAll(exits.thrown());
             if (diagram.interrupts(handler)) {
-                ends.addAll(ways.ended());
+                ends.addAll(exits.ended());
             }
         }
 
-        /** @param flow the id of the incoming flow; empty if the run arrives without one */
+        /** Arrives without a flow, as at a start event. */
+        private void arrive(FlowNode node, Path path) {
+            arrive(node, path, "");
+        }
+
         private void arrive(FlowNode node, Path path, String flow) {
             Path here = path.keeping(live.at(diagram, node));
             if (node instanceof ParallelGateway && diagram.flowsTo(node) > 1) {
-                add(
+                addUnlessCovered(
                         joins.computeIfAbsent(node, any -> new LinkedHashMap<>())
                                 .computeIfAbsent(flow, any -> new ArrayList<>()),
                         here);
-            } else if (add(seen.computeIfAbsent(node, any -> new ArrayList<>()), here)) {
+            } else if (addUnlessCovered(arrivals.computeIfAbsent(node, any -> new ArrayList<>()), here)) {
                 open.push(Map.entry(node, here));
             }
         }
 
-        private boolean add(List<Path> paths, Path path) {
+        private boolean addUnlessCovered(List<Path> paths, Path path) {
             if (paths.stream().anyMatch(one -> one.covers(path))) {
                 return false;
             }
@@ -231,9 +242,9 @@ final class Walk {
             boolean any = false;
             for (Map.Entry<FlowNode, Map<String, List<Path>>> join : joins.entrySet()) {
                 Map<String, List<Path>> arrived = join.getValue();
-                int count = arrived.hashCode();
+                int hash = arrived.hashCode();
                 if (arrived.size() == diagram.flowsTo(join.getKey())
-                        && !Integer.valueOf(count).equals(joined.put(join.getKey(), count))) {
+                        && !Integer.valueOf(hash).equals(joinedHashes.put(join.getKey(), hash))) {
                     any = true;
                     joined(List.copyOf(arrived.values())).forEach(path -> fork(join.getKey(), path));
                 }
@@ -242,7 +253,7 @@ final class Walk {
         }
 
         private boolean isBroken(FlowElement element) {
-            return !broken.isEmpty() && broken.contains(new Safety.Place(diagram.file(), element.getId()));
+            return broken.stream().anyMatch(breach -> breach.isAt(diagram.file(), element.getId()));
         }
 
         /** Every path of one branch may meet every path of another. */
@@ -271,7 +282,7 @@ final class Walk {
                 fork(node, path);
             } else {
                 watcher.at(diagram, node, path);
-                act(node, (isBroken(node) ? deeds.anything(path) : path).answered(""));
+                act(node, (isBroken(node) ? deeds.anything(path) : path).withoutAnswer());
             }
         }
 
@@ -281,18 +292,16 @@ final class Walk {
                         inner,
                         path,
                         one -> through(diagram, inner, values.entered(inner, one), around(inner)),
-                        (activity, before, after) -> values.leftScope(diagram, inner, before, after));
+                        (before, after) -> values.leftScope(diagram, inner, before, after));
             } else if (node instanceof CallActivity call) {
                 call(call, path);
             } else if (node instanceof UserTask task) {
-                interrupted(node, Optional.of(path));
-                waits.add(path);
+                waitAt(node, path);
                 deeds.answers(diagram, task, path, values).forEach(answer -> fork(node, answer));
             } else if (node instanceof ServiceTask task) {
                 step(task, path);
             } else {
-                interrupted(node, Optional.of(path));
-                waits.add(path);
+                waitAt(node, path);
                 fork(node, path);
             }
         }
@@ -300,8 +309,7 @@ final class Walk {
         private void step(ServiceTask task, Path before) {
             Path path = deeds.begun(task, before, values);
             if (!ProcessRules.isTakeLease(task)) {
-                waits.add(path);
-                interrupted(task, Optional.of(path));
+                waitAt(task, path);
             }
             if (deeds.mayFail(task)) {
                 raise(task, new Thrown(Raised.STEP_FAILED, deeds.failed(task, path)));
@@ -319,28 +327,23 @@ final class Walk {
                     call,
                     path,
                     one -> through(called.get(), called.get().process(), values.handedOver(call, one), around(call)),
-                    (activity, before, after) -> values.takenBack(call, before, after));
+                    (before, after) -> values.takenBack(call, before, after));
         }
 
-        /** Joins the path that led to an activity with the path inside the activity. */
-        interface Leaving {
-            Path left(FlowNode activity, Path before, Path after);
-        }
-
-        private void repeat(FlowNode activity, Path path, Function<Path, Ways> inner, Leaving leaving) {
+        /** @param leaving joins the path that led to the activity with a path inside it */
+        private void repeat(
+                FlowNode activity, Path path, Function<Path, ScopeExits> inner, BinaryOperator<Path> leaving) {
             boolean repeats = activity.getChildElementsByType(MultiInstanceLoopCharacteristics.class).stream()
                     .anyMatch(MultiInstanceLoopCharacteristics::isSequential);
             List<Path> begun = new ArrayList<>(List.of(path));
             for (int round = 0; round < begun.size(); round++) {
                 Path before = begun.get(round);
-                Ways ways = inner.apply(before);
-                interrupted(activity, ways.anytime().map(any -> leaving.left(activity, before, any)));
-                ways.anytime().ifPresent(any -> waits.add(leaving.left(activity, before, any)));
-                ways.thrown()
-                        .forEach(one ->
-                                raise(activity, new Thrown(one.what(), leaving.left(activity, before, one.path()))));
-                for (Path ended : ways.ended()) {
-                    Path after = leaving.left(activity, before, ended);
+                ScopeExits exits = inner.apply(before);
+                exits.anytime().ifPresent(inside -> waitAt(activity, leaving.apply(before, inside)));
+                exits.thrown()
+                        .forEach(one -> raise(activity, new Thrown(one.what(), leaving.apply(before, one.path()))));
+                for (Path ended : exits.ended()) {
+                    Path after = leaving.apply(before, ended);
                     fork(activity, after);
                     if (repeats && begun.stream().noneMatch(one -> one.covers(after))) {
                         begun.add(after);
@@ -349,14 +352,15 @@ final class Walk {
             }
         }
 
-        /** Follows the boundary events that can fire at any time: all except errors and escalations. */
-        private void interrupted(FlowNode activity, Optional<Path> anytime) {
-            anytime.ifPresent(path -> diagram.boundariesOf(activity).stream()
+        /** Notes the wait, and follows the boundary events that can fire during it: all but errors and escalations. */
+        private void waitAt(FlowNode activity, Path path) {
+            waits.add(path);
+            diagram.boundariesOf(activity).stream()
                     .filter(event -> raisedAt(event).isEmpty())
-                    .forEach(event -> arrive(event, besides(event, path), "")));
+                    .forEach(event -> arrive(event, pathAt(event, path)));
         }
 
-        private Path besides(BoundaryEvent event, Path path) {
+        private Path pathAt(BoundaryEvent event, Path path) {
             return event.cancelActivity() ? path : path.forked(Branches.BESIDE + event.getId());
         }
 
@@ -383,7 +387,7 @@ final class Walk {
                     .findFirst();
             if (event.isPresent()) {
                 Path path = one.what().isError() ? one.path().failing(deeds.within(diagram, activity)) : one.path();
-                arrive(event.get(), besides(event.get(), path), "");
+                arrive(event.get(), pathAt(event.get(), path));
             } else {
                 raise(one);
             }
@@ -407,7 +411,7 @@ final class Walk {
             if (isOfProcess) {
                 watcher.at(diagram, end, path.keeping(live.after(diagram, end)));
             }
-            Path after = values.ended(end, isOfProcess, isOfProcess ? path.answered("") : path)
+            Path after = values.ended(end, isOfProcess, isOfProcess ? path.withoutAnswer() : path)
                     .keeping(live.after(diagram, end));
             Optional<Raised> raised = raisedAt(end);
             if (raised.isPresent()
@@ -415,7 +419,7 @@ final class Walk {
                             || Stream.concat(around.caught().stream(), ownHandlers())
                                     .anyMatch(raised.get()::isCaughtBy))) {
                 raise(new Thrown(raised.get(), after));
-            } else if (Diagram.definitions(end, TerminateEventDefinition.class).isEmpty()) {
+            } else if (!Diagram.has(end, TerminateEventDefinition.class)) {
                 ended.add(after);
             } else {
                 terminated.add(after);
@@ -424,35 +428,35 @@ final class Walk {
 
         /** Takes the first flow whose condition is true, or else the default. An unknown condition goes both ways. */
         private void choose(FlowNode gateway, Path path) {
-            Path left = path;
+            Path remaining = path;
             SequenceFlow otherwise = gateway instanceof ExclusiveGateway exclusive ? exclusive.getDefault() : null;
             for (SequenceFlow flow : diagram.flowsFrom(gateway)) {
                 if (flow.equals(otherwise)) {
                     continue;
                 }
-                left = isBroken(flow) ? deeds.anything(left) : left;
+                remaining = isBroken(flow) ? deeds.anything(remaining) : remaining;
                 Optional<Condition> condition = values.condition(flow);
                 Optional<String> value = condition.isEmpty()
                         ? Optional.of("true")
-                        : condition.get().value(left.known());
+                        : condition.get().value(remaining.known());
                 if (value.isEmpty()) {
-                    take(flow, left.knowing(condition.orElseThrow().learned(true)));
-                    left = left.knowing(condition.orElseThrow().learned(false));
+                    take(flow, remaining.knowing(condition.orElseThrow().learned(true)));
+                    remaining = remaining.knowing(condition.orElseThrow().learned(false));
                 } else if (value.get().equals("true")) {
-                    take(flow, left);
+                    take(flow, remaining);
                     return;
                 }
             }
             if (otherwise != null) {
-                take(otherwise, left);
+                take(otherwise, remaining);
             }
         }
 
         private void take(SequenceFlow flow, Path path) {
-            Path asked = path.answer().isEmpty()
-                            || diagram.flowsFrom(flow.getSource()).size() == 1
-                    ? path
-                    : path.answered(path.answer() + ">" + flow.getId());
+            Path asked =
+                    path.answer() == null || diagram.flowsFrom(flow.getSource()).size() == 1
+                            ? path
+                            : path.answered(path.answer() + ">" + flow.getId());
             arrive(flow.getTarget(), asked, flow.getId());
         }
 
@@ -474,7 +478,7 @@ final class Walk {
             if (flows.isEmpty()) {
                 // a link continues without a flow, and an element without a successor acts as an end
                 List<FlowNode> next = diagram.after(node);
-                next.forEach(one -> arrive(one, path, ""));
+                next.forEach(one -> arrive(one, path));
                 if (next.isEmpty()) {
                     ended.add(path);
                 }

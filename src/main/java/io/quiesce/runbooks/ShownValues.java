@@ -1,0 +1,102 @@
+package io.quiesce.runbooks;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.json.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.camunda.bpm.engine.delegate.VariableScope;
+import org.camunda.bpm.engine.variable.value.PrimitiveValue;
+import org.camunda.bpm.engine.variable.value.TypedValue;
+import org.camunda.spin.json.SpinJsonNode;
+import org.camunda.spin.plugin.variable.value.JsonValue;
+
+/**
+ * Collects the values that a task showed, for the record of its decision. Auditors read all of it. So of an editor's
+ * variables only the parts that the form is sure to print are recorded: the rest may be secret.
+ */
+final class ShownValues {
+
+    /** Recorded whole if the form mentions them, or if there is no form. Steps read some back to limit a consent. */
+    private static final List<String> OF_STEPS = List.of(
+            "drain",
+            "failure",
+            "force",
+            "planHash",
+            "planView",
+            "services",
+            "rabbit",
+            "nodes",
+            "controlsSaid",
+            "differences",
+            "taken");
+
+    /** The key of the form's columns in the record. The run pages reduce the recorded rows to these. */
+    static final String TABLES = "tables";
+
+    private static final Set<String> RECORDED_ELSEWHERE = Set.of("decision", "comment", "cluster", TABLES);
+
+    private ShownValues() {}
+
+    static ObjectNode of(Optional<TaskForm> form, VariableScope task) {
+        ObjectNode shown = Json.object();
+        for (String name : OF_STEPS) {
+            if (task.getVariable(name) != null && (form.isEmpty() || form.get().mentions(name))) {
+                shown.set(name, variable(task, name));
+            }
+        }
+        form.ifPresent(present -> addPrinted(present, task, shown));
+        return shown;
+    }
+
+    static JsonNode variable(VariableScope task, String name) {
+        Object value = task.getVariable(name);
+        return value instanceof SpinJsonNode json ? Json.readTree(name, json.toString()) : Json.treeOf(value);
+    }
+
+    private static void addPrinted(TaskForm form, VariableScope task, ObjectNode shown) {
+        Map<String, JsonNode> printed = new TreeMap<>();
+        form.printedColumns().forEach((path, columns) -> printed.put(path, cells(valueAt(task, path), columns)));
+        form.printedPaths().forEach(path -> printed.put(path, valueAt(task, path)));
+        Set<String> leftOut = new TreeSet<>(form.fields());
+        leftOut.addAll(OF_STEPS);
+        leftOut.addAll(RECORDED_ELSEWHERE);
+        printed.forEach((path, value) -> {
+            if (!value.isMissingNode() && !leftOut.contains(TaskForm.variableOf(path))) {
+                shown.withObject(pointer(path).head()).set(pointer(path).last().getMatchingProperty(), value);
+            }
+        });
+    }
+
+    /** Treats a serialized object as missing. Deserializing it would run code of its class. */
+    private static JsonNode valueAt(VariableScope task, String path) {
+        TypedValue value = task.getVariableTyped(TaskForm.variableOf(path), false);
+        JsonNode tree = MissingNode.getInstance();
+        if (value instanceof JsonValue json && json.getValueSerialized() != null) {
+            tree = Json.parse(json.getValueSerialized()).orElse(tree);
+        } else if (value instanceof PrimitiveValue<?> && value.getValue() != null) {
+            tree = Json.treeOf(value.getValue());
+        }
+        return tree.at(pointer(path).tail());
+    }
+
+    private static JsonNode cells(JsonNode rows, Set<String> columns) {
+        if (!rows.isArray()) {
+            return MissingNode.getInstance();
+        }
+        ArrayNode cells = Json.array();
+        rows.forEach(row -> cells.add(row instanceof ObjectNode object ? object.retain(columns) : Json.object()));
+        return cells;
+    }
+
+    private static JsonPointer pointer(String path) {
+        return JsonPointer.compile("/" + path.replace('.', '/'));
+    }
+}

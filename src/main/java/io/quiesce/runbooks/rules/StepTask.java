@@ -1,0 +1,27 @@
+package io.quiesce.runbooks.rules;
+
+import io.quiesce.work.StepDescription;
+import io.quiesce.work.StepInput;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+
+/** A service task, with the diagram that holds it and the step that it runs. */
+record StepTask(Diagram diagram, ServiceTask task, StepDescription step) {
+
+    Breach breach(Rule rule, String problem, String remedy) {
+        return diagram.breach(rule, task, problem, remedy);
+    }
+    /** Returns the text that the task gives to each input of its step, in the file's order. Leaves out blank ones. */
+    Map<StepInput, String> filledInputs() {
+        Map<StepInput, String> filled = new LinkedHashMap<>();
+        Diagram.inputs(task).forEach((name, parameter) -> {
+            Optional<String> text = ParameterRules.text(parameter).filter(value -> !value.isBlank());
+            if (text.isPresent()) {
+                step.input(name).ifPresent(input -> filled.put(input, text.get()));
+            }
+        });
+        return filled;
+    }
+}

@@ -1,0 +1,116 @@
+package io.quiesce.runbooks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.InEngine;
+import io.quiesce.Runs;
+import io.quiesce.transcript.Transcript;
+import java.util.List;
+import java.util.Map;
+import org.camunda.bpm.engine.ProcessEngine;
+import org.camunda.bpm.engine.repository.DeploymentBuilder;
+import org.camunda.bpm.model.bpmn.Bpmn;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.camunda.spin.plugin.variable.SpinValues;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+
+@InEngine
+class ShownValuesIT {
+
+    @Autowired
+    Runs runs;
+
+    @Autowired
+    ProcessEngine engine;
+
+    @Autowired
+    Transcript transcript;
+
+    private String run = "";
+
+    @AfterEach
+    void close() {
+        engine.getRuntimeService().deleteProcessInstance(run, "the test is over");
+    }
+
+    @Test
+    void holdOnlyThePartOfAVariableThatIsPrinted() {
+        assertThat(recordedWith("{'text': '{{rack}}: {{ ticket.number }} {{unset}} {{rack.x}}'}"))
+                .isEqualTo("{'rack':'r9','ticket':{'number':7}}");
+    }
+
+    @Test
+    void holdOnlyTheColumnsOfATable() {
+        assertThat(recordedWith("{'type': 'table', 'dataSource': '=logins', 'columns': [{'key': 'user'}]}"))
+                .isEqualTo("{'logins':[{'user':'olga'}],'tables':[{'rows':'logins','columns':[{'key':'user'}]}]}");
+    }
+
+    @Test
+    void holdNothingThatTheFormMayHide() {
+        assertThat(recordedWith(
+                        "{'text': 'rack {{#if false}}{{rack}}{{/if}} {{count(logins)}}'}",
+                        "{'conditional': {'hide': '=true'}, 'components': [{'text': '{{ticket.pin}}'}]}"))
+                .isEqualTo("{}");
+    }
+
+    @Test
+    void holdAValueThatHasAFallback() {
+        assertThat(recordedWith("{'text': '{{if rack = null then \\'none\\' else rack}}'}"))
+                .isEqualTo("{'rack':'r9'}");
+    }
+
+    @Test
+    void holdNoAnswer() {
+        assertThat(recordedWith("{'text': '{{decision}} {{rack}}'}", "{'type': 'textfield', 'key': 'rack'}"))
+                .isEqualTo("{}");
+    }
+
+    @Test
+    void holdAllOfADrainThatTheFormMentions() {
+        assertThat(recordedWith("{'text': '{{drain.left}}'}")).isEqualTo("{'drain':{'left':1,'rows':[]}}");
+    }
+
+    @Test
+    void holdTheEvidenceOfStepsIfTheFormIsMissing() {
+        assertThat(recordedWith()).isEqualTo("{'drain':{'left':1,'rows':[]},'failure':{},'force':{}}");
+    }
+
+    /** Answers a task and returns the record. Without components, the task's form is not deployed. */
+    private String recordedWith(String... components) {
+        BpmnModelInstance diagram =
+                Bpmn.readModelFromStream(getClass().getResourceAsStream("/engine/decide.bpmn20.xml"));
+        UserTask task = diagram.getModelElementById("Task_Decide");
+        task.setCamundaFormRef("own");
+        task.setCamundaFormRefBinding("deployment");
+        DeploymentBuilder deployment =
+                engine.getRepositoryService().createDeployment().addModelInstance("test.bpmn", diagram);
+        if (components.length > 0) {
+            deployment.addString(
+                    "own.form", ("{'id': 'own', 'components': " + List.of(components) + "}").replace('\'', '"'));
+        }
+        String process = deployment
+                .deployWithResult()
+                .getDeployedProcessDefinitions()
+                .get(0)
+                .getId();
+        Map<String, Object> variables = Map.of(
+                "rack", "r9",
+                "ticket", json("{'number': 7, 'pin': 'secret'}"),
+                "logins", json("[{'user': 'olga', 'password': 'secret'}]"),
+                "drain", json("{'left': 1, 'rows': []}"),
+                "failure", json("{}"),
+                "force", json("{}"));
+        run = engine.getRuntimeService()
+                .startProcessInstanceById(process, variables)
+                .getId();
+        engine.getTaskService().complete(runs.awaitTask(run, "Task_Decide").getId(), Map.of("decision", "wait"));
+        return transcript.lastShown(run).orElseThrow().replace('"', '\'');
+    }
+
+    private static Object json(String text) {
+        return SpinValues.jsonValue(text.replace('\'', '"')).create();
+    }
+}
