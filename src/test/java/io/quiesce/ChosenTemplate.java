@@ -92,31 +92,32 @@ public final class ChosenTemplate {
                 }
             }
             case "camunda:inputParameter" -> {
-                CamundaInputParameter input = added(extension(CamundaInputOutput.class), CamundaInputParameter.class);
+                CamundaInputParameter input =
+                        addChild(extension(CamundaInputOutput.class), CamundaInputParameter.class);
                 input.setCamundaName(name);
                 input.setTextContent(value);
             }
             case "camunda:outputParameter" -> {
                 CamundaOutputParameter output =
-                        added(extension(CamundaInputOutput.class), CamundaOutputParameter.class);
+                        addChild(extension(CamundaInputOutput.class), CamundaOutputParameter.class);
                 output.setCamundaName(value);
                 output.setTextContent(binding.path("source").asText());
             }
             case "camunda:property" -> {
-                CamundaProperty property = added(extension(CamundaProperties.class), CamundaProperty.class);
+                CamundaProperty property = addChild(extension(CamundaProperties.class), CamundaProperty.class);
                 property.setCamundaName(name);
                 property.setCamundaValue(value);
             }
             case "camunda:in:businessKey" ->
-                added(extensions(), CamundaIn.class).setCamundaBusinessKey(value);
+                addChild(extensions(), CamundaIn.class).setCamundaBusinessKey(value);
             case "camunda:in" -> {
-                CamundaIn in = added(extensions(), CamundaIn.class);
+                CamundaIn in = addChild(extensions(), CamundaIn.class);
                 assertThat(binding.path("expression").asBoolean()).isTrue();
                 in.setCamundaSourceExpression(value);
                 in.setCamundaTarget(binding.path("target").asText());
             }
             case "camunda:out" -> {
-                CamundaOut out = added(extensions(), CamundaOut.class);
+                CamundaOut out = addChild(extensions(), CamundaOut.class);
                 out.setCamundaSource(binding.path("source").asText());
                 out.setCamundaTarget(value);
             }
@@ -134,10 +135,10 @@ public final class ChosenTemplate {
     private <T extends ModelElementInstance> T extension(Class<T> type) {
         return extensions().getChildElementsByType(type).stream()
                 .findFirst()
-                .orElseGet(() -> added(extensions(), type));
+                .orElseGet(() -> addChild(extensions(), type));
     }
 
-    private static <T extends ModelElementInstance> T added(ModelElementInstance parent, Class<T> type) {
+    private static <T extends ModelElementInstance> T addChild(ModelElementInstance parent, Class<T> type) {
         T child = parent.getModelInstance().newInstance(type);
         parent.addChildElement(child);
         return child;

@@ -174,11 +174,12 @@ class ProcessModelTest {
         // the guide to writing runbooks calls this phase
         phases.remove("run-command");
 
-        assertThat(called()).containsAll(phases);
-        assertThat(called().stream().filter(startable::contains)).containsExactly("open-vstorage-health-check");
+        assertThat(calledProcesses()).containsAll(phases);
+        assertThat(calledProcesses().stream().filter(startable::contains))
+                .containsExactly("open-vstorage-health-check");
     }
 
-    private static Set<String> called() {
+    private static Set<String> calledProcesses() {
         return all(CallActivity.class).stream()
                 .map(CallActivity::getCalledElement)
                 .collect(Collectors.toSet());
@@ -540,7 +541,7 @@ class ProcessModelTest {
     @Test
     void everyFlowLeadsToTheRightUnlessItDropsOrClosesALoop() {
         MODELS.forEach((file, model) -> {
-            Map<FlowNode, Bounds> drawn = drawn(model);
+            Map<FlowNode, Bounds> drawn = boundsByNode(model);
             Collection<SequenceFlow> flows = model.getModelElementsByType(SequenceFlow.class);
 
             assertThat(flows).as(file).isNotEmpty().allSatisfy(flow -> {
@@ -559,7 +560,7 @@ class ProcessModelTest {
     @Test
     void noFlowLeavesOnTheLeftOrEntersOnTheRight() {
         MODELS.forEach((file, model) -> {
-            Map<FlowNode, Bounds> drawn = drawn(model);
+            Map<FlowNode, Bounds> drawn = boundsByNode(model);
 
             assertThat(model.getModelElementsByType(BpmnEdge.class))
                     .as(file)
@@ -583,7 +584,7 @@ class ProcessModelTest {
         List<StartEvent> starts = all(StartEvent.class);
 
         assertThat(starts).isNotEmpty().allSatisfy(start -> {
-            Map<FlowNode, Bounds> drawn = drawn((BpmnModelInstance) start.getModelInstance());
+            Map<FlowNode, Bounds> drawn = boundsByNode((BpmnModelInstance) start.getModelInstance());
             assertThat(start.getParentElement().getChildElementsByType(EndEvent.class))
                     .as(start.getId())
                     .anySatisfy(end -> assertThat(centreY(drawn.get(end))).isEqualTo(centreY(drawn.get(start))));
@@ -592,7 +593,7 @@ class ProcessModelTest {
 
     @Test
     void shapesHaveTheirDefaultSizeAndSitOnTheGrid() {
-        MODELS.values().forEach(model -> drawn(model).forEach((node, bounds) -> {
+        MODELS.values().forEach(model -> boundsByNode(model).forEach((node, bounds) -> {
             if (node instanceof SubProcess) {
                 return;
             }
@@ -827,7 +828,7 @@ class ProcessModelTest {
         return found.get(0);
     }
 
-    private static Map<FlowNode, Bounds> drawn(BpmnModelInstance model) {
+    private static Map<FlowNode, Bounds> boundsByNode(BpmnModelInstance model) {
         Map<FlowNode, Bounds> drawn = new HashMap<>();
         model.getModelElementsByType(BpmnShape.class)
                 .forEach(shape -> drawn.put((FlowNode) shape.getBpmnElement(), shape.getBounds()));

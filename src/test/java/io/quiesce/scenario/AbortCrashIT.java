@@ -23,8 +23,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The engine dies before it kills the processes of a stopped run. The next engine kills them within seconds. */
 @Tag("matrix")
@@ -124,7 +122,7 @@ class AbortCrashIT {
     }
 
     private List<String> notes(Run run) {
-        return JdbcClient.create(new DriverManagerDataSource(Forked.database(directory), "sa", ""))
+        return Forked.jdbc(directory)
                 .sql("select text from note where root_id = ? order by no")
                 .param(run.id())
                 .query(String.class)

@@ -120,15 +120,15 @@ class AbortOnHostsIT extends ScenarioIT {
     @ParameterizedTest
     @EnumSource(names = "MESSAGE", mode = EnumSource.Mode.EXCLUDE)
     void whatRunsOnHostsIsGoneWithinSecondsOfTheClick(Door door) {
-        isGone(door);
+        assertGoneAfter(door);
     }
 
     @Test
     void soItIsWhenAnAdministratorSendsTheMessageByHand() {
-        isGone(Door.MESSAGE);
+        assertGoneAfter(Door.MESSAGE);
     }
 
-    private void isGone(Door door) {
+    private void assertGoneAfter(Door door) {
         Run run = door.reach(this);
         Stubborn stubborn = Stubborn.of(run, wire, cluster(), NODES);
 
@@ -150,7 +150,7 @@ class AbortOnHostsIT extends ScenarioIT {
     void anActOnASilentNodeKeepsTheClusterForAnAdministrator() {
         hosts.fault("ovs-e1", "drops-line", Map.of("match", "v shutdown", "when", "during", "count", 100));
         Run run = startAndApprove();
-        await().atMost(Duration.ofSeconds(40)).until(() -> sent(run, "ovs-e1", "act", "connection lost") > 0);
+        await().atMost(Duration.ofSeconds(40)).until(() -> commandCount(run, "ovs-e1", "act", "connection lost") > 0);
         hosts.fault("ovs-e1", "hangs", Map.of());
         Stubborn stubborn = Stubborn.of(run, wire, cluster(), List.of("ovs-m1"));
 
@@ -181,7 +181,7 @@ class AbortOnHostsIT extends ScenarioIT {
     void aNodeThatWasAskedToGoOffAndIsSilentKeepsTheCluster() {
         hosts.fault("ovs-e1", "ignores-shutdown", Map.of());
         Run run = startAndApprove();
-        await().atMost(Duration.ofSeconds(90)).until(() -> sent(run, "ovs-e1", "last_act", "exited") > 0);
+        await().atMost(Duration.ofSeconds(90)).until(() -> commandCount(run, "ovs-e1", "last_act", "exited") > 0);
         hosts.fault("ovs-e1", "hangs", Map.of());
 
         assertThat(run.abort("operator", "called off").status()).isEqualTo(202);
@@ -195,7 +195,7 @@ class AbortOnHostsIT extends ScenarioIT {
         hosts.mend("ovs-e1", "ignores-shutdown");
     }
 
-    private long sent(Run run, String node, String kind, String outcome) {
+    private long commandCount(Run run, String node, String kind, String outcome) {
         return jdbc.sql("select count(*) from command where root_id = ? and node = ? and kind = ? and outcome = ?")
                 .params(run.id(), node, kind, outcome)
                 .query(Long.class)

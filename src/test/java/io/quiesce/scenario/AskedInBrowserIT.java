@@ -54,8 +54,8 @@ class AskedInBrowserIT {
 
     @BeforeEach
     void aRunAsks() {
-        person("nina", "operator");
-        person("aron", "approver");
+        createPerson("nina", "operator");
+        createPerson("aron", "approver");
         repository
                 .createDeployment()
                 .name("ask")
@@ -230,7 +230,7 @@ class AskedInBrowserIT {
         return tasks.createTaskQuery().processInstanceId(run).singleResult().getAssignee();
     }
 
-    private void person(String id, String group) {
+    private void createPerson(String id, String group) {
         if (identities.createUserQuery().userId(id).count() == 0) {
             User user = identities.newUser(id);
             user.setPassword(PASSWORD);

@@ -28,7 +28,7 @@ class BareIT extends VxScenarioIT {
         jdbc.sql("delete from leave_record").update();
     }
 
-    private void outByHand() {
+    private void leaveByHand() {
         byHand("vb-2", "batchctl stop && umount /data && vxclustadm stopnode");
         awaitEffect("left cluster");
     }
@@ -104,7 +104,7 @@ class BareIT extends VxScenarioIT {
     @Tag("ci")
     @Test
     void theLastMemberDoesNotLeave() {
-        outByHand();
+        leaveByHand();
         Run leave = start(LEAVE, of("vb-1"));
 
         Desk.Answer answer = leave.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve"));
@@ -120,7 +120,7 @@ class BareIT extends VxScenarioIT {
     @Tag("ci")
     @Test
     void aNodeThatIsTurnedAwayWhileTheOthersRecoverIsAskedAgain() {
-        outByHand();
+        leaveByHand();
         hosts.fault("vb-2", "join-refused", Map.of("reason", "recovery in progress"));
         Run rejoin = rejoining("vb-2");
 
@@ -136,7 +136,7 @@ class BareIT extends VxScenarioIT {
     @Tag("ci")
     @Test
     void anyOtherRefusalIsAPersonsDecision() {
-        outByHand();
+        leaveByHand();
         hosts.fault("vb-2", "join-refused", Map.of("reason", "protocol version out of range"));
         Run rejoin = rejoining("vb-2");
 
@@ -187,7 +187,7 @@ class BareIT extends VxScenarioIT {
                 .single();
     }
 
-    private List<String> unanswered(Run run) {
+    private List<String> unansweredLines(Run run) {
         return jdbc.sql("select line from command where root_id = ? and ended_at is null")
                 .param(run.id())
                 .query(String.class)
@@ -210,7 +210,7 @@ class BareIT extends VxScenarioIT {
             assertThat(pause(leave)).isBetween(Duration.ofSeconds(25), Duration.ofSeconds(31));
             assertThat(hosts.atWork("vb-2")).as("sessions that somebody holds").isEmpty();
             assertThat(hosts.atWork("vb-1")).isEmpty();
-            assertThat(unanswered(leave)).isEmpty();
+            assertThat(unansweredLines(leave)).isEmpty();
         });
         assertThat(leave.tasks()).isEmpty();
         assertThat(flowNodes(leave)).isEqualTo(nodesReached).isLessThan(600);

@@ -28,7 +28,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     }
 
     /** A leave that has begun and waits, since a backup opened a volume in that moment. */
-    private Run waiting() {
+    private Run waitingLeave() {
         hosts.fault("vb-2", "volume-reopened", OPENED_AGAIN);
         Run run = leaving("vb-2");
         awaitEffect("volume opened");
@@ -44,7 +44,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     @Test
     void aLeaveWhoseAnswerIsLostIsNotAskedForAgainWhileItWaits() {
         hosts.fault("vb-2", "drops-line", Map.of("match", "stopnode", "when", "during"));
-        Run run = waiting();
+        Run run = waitingLeave();
         awaitSample(run, "leave", "datadg/journal is open");
 
         backupEnds();
@@ -56,6 +56,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
 
     @Test
     void aLostLeaveIsSentAgainOnlyWhenTheVolumesAreClosed() {
+        // as on a broken link, every retry is lost too
         hosts.fault("vb-2", "drops-line", Map.of("match", "stopnode", "when", "before", "count", 1000));
         Run run = leaving("vb-2");
         await().atMost(Duration.ofSeconds(60)).until(() -> sent("stopnode") > 0);
@@ -78,7 +79,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     @Tag("ci")
     @Test
     void aLeaveThatWaitsCannotBeAbortedAndCompletesLater() {
-        Run run = waiting();
+        Run run = waitingLeave();
         awaitSample(run, "leave", "dsmc");
 
         Desk.Answer answer = run.abort("operator", "the module has not arrived");
@@ -97,7 +98,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     @Test
     void aReasonOfAnEarlierLeaveIsNoProofWhileTheNodeIsAMember() {
         hosts.fault("vb-2", "stale-reason", Map.of("reason", "user initiated stop"));
-        Run run = waiting();
+        Run run = waitingLeave();
 
         awaitSample(run, "leave", "datadg/journal is open");
         assertThat(hosts.effects("left cluster")).isEmpty();
@@ -109,7 +110,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
 
     @Test
     void anAdvancedLeaveFinishesBeforeAnotherReconfiguration() {
-        Run run = waiting();
+        Run run = waitingLeave();
         hosts.fault("vb-1", "other-reconfiguration", Map.of("seconds", 0, "tooLate", 1));
         awaitSample(run, "leave", "join");
 
@@ -124,7 +125,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
 
     @Test
     void aWaitingLeavePausesForAnotherReconfiguration() {
-        Run run = waiting();
+        Run run = waitingLeave();
         hosts.fault("vb-1", "other-reconfiguration", UNTIL_SWITCHED_OFF);
         backupEnds();
         awaitSample(run, "leave", "join");
@@ -139,7 +140,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     // Before the node is asked to leave
 
     /** Returns a run whose leave is held back by another reconfiguration that began during the drain. */
-    private Run heldUp(Map<String, Object> settings) {
+    private Run heldUpLeave(Map<String, Object> settings) {
         hosts.fault("vb-2", "process-holder", Map.of("target", "datadg/journal", "command", "dd"));
         Run run = leaving("vb-2", settings);
         awaitSample(run, "volumes", "dd");
@@ -151,7 +152,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
 
     @Test
     void aLeaveThatHasNotBeenSentWaitsVisiblyForWhateverIsInTheWay() {
-        Run run = heldUp(Map.of());
+        Run run = heldUpLeave(Map.of());
         byHand("vb-2", "batchctl start");
         awaitSample(run, "leave", "datadg/journal was opened again");
         assertNobodyWasAskedToLeave();
@@ -166,7 +167,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     @Tag("ci")
     @Test
     void aLeaveThatHasNotBeenSentCanBeAbortedAndSaysWhatItHasTaken() {
-        Run run = heldUp(Map.of());
+        Run run = heldUpLeave(Map.of());
 
         Desk.Answer answer = run.abort("operator", "the other one is more urgent");
 
@@ -179,7 +180,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
 
     @Test
     void aPersonDecidesWhenALeaveIsKeptFromBeingSentForTooLong() {
-        Run run = heldUp(Map.of("drainLimit", "PT4S"));
+        Run run = heldUpLeave(Map.of("drainLimit", "PT4S"));
 
         assertThat(run.shown("Task_ResolveFailure", "failure").toString())
                 .contains(
@@ -197,7 +198,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     void aNodeThatCrashesWhileItLeavesHasNotLeftCleanly() {
         hosts.fault("vb-2", "crash-while-leaving", Map.of());
 
-        Run run = waiting();
+        Run run = waitingLeave();
 
         assertEnd(run, "End_NodeHasLeftNotCleanly");
         assertThat(happened("left cluster uncleanly")).containsExactly("vb-2");
@@ -331,7 +332,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     // Refused by the node
 
     /** Two people agree to a leave with an open volume, but the node refuses. */
-    private Run refused(int afterSeconds) {
+    private Run refusedLeave(int afterSeconds) {
         hosts.fault("vb-2", "stopnode-refuses", Map.of("seconds", afterSeconds));
         hosts.fault("vb-2", "process-holder", Map.of("target", "datadg/journal", "command", "dd"));
         Run run = leaving("vb-2", Map.of("drainLimit", "PT2S"));
@@ -343,7 +344,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     @Tag("ci")
     @Test
     void aNodeThatHasRefusedToLeaveMayStay() {
-        Run run = refused(0);
+        Run run = refusedLeave(0);
 
         run.decide("operator", "Task_ResolveFailure", "abandon");
         run.decide("operator", "Task_DecidePutBack", "leave-as-is");
@@ -354,7 +355,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
 
     @Test
     void aNodeThatRefusesToLeaveIsAskedAgainWhenItsVolumeIsClosed() {
-        Run run = refused(40);
+        Run run = refusedLeave(40);
 
         assertThat(run.shown("Task_ResolveFailure", "failure").toString())
                 .contains("refused", "shared volumes are open");
@@ -393,7 +394,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     @ParameterizedTest
     @EnumSource(names = {"NO_CONFIGURATION", "SERVICEGUARD", "SILENT_MEMBER"})
     void aPlanIsNotApprovedWhile(Obstacle obstacle) {
-        blocks(obstacle);
+        assertBlocks(obstacle);
     }
 
     @Tag("ci")
@@ -402,10 +403,10 @@ class BareLeaveSafetyIT extends VxScenarioIT {
             names = {"NO_CONFIGURATION", "SERVICEGUARD", "SILENT_MEMBER"},
             mode = EnumSource.Mode.EXCLUDE)
     void aPlanIsNotApprovedEither(Obstacle obstacle) {
-        blocks(obstacle);
+        assertBlocks(obstacle);
     }
 
-    private void blocks(Obstacle obstacle) {
+    private void assertBlocks(Obstacle obstacle) {
         hosts.fault(obstacle.node, obstacle.fault, obstacle.parameters);
         Run run = start(LEAVE, of("vb-2"));
 

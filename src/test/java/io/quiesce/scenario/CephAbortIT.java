@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** An aborted Ceph run reports the state that it leaves behind, and the next run continues from there. */
 class CephAbortIT extends CephScenarioIT {
 
-    private void aborted(Run run, String end) {
+    private void abortAndAssertEnd(Run run, String end) {
         Desk.Answer answer = run.abort("operator", "the power work was called off");
         assertThat(answer.status()).as(answer.body().toString()).isEqualTo(202);
         assertEnd(run, end);
@@ -28,7 +28,7 @@ class CephAbortIT extends CephScenarioIT {
         }
         Run shutdown = approved("ceph-shutdown", WHOLE);
         awaitEffects("shutdown ignored", 4);
-        aborted(shutdown, "End_ShutdownAborted");
+        abortAndAssertEnd(shutdown, "End_ShutdownAborted");
 
         assertThat(hosts.off()).isEmpty();
         assertThat(happened("service stopped")).hasSize(12);
@@ -42,7 +42,7 @@ class CephAbortIT extends CephScenarioIT {
         hosts.fault("ce-4", "osd-stays-down", Map.of());
         Run restart = approved("ceph-restart", WHOLE);
         awaitLeft(restart, "2 OSDs left");
-        aborted(restart, "End_RestartAborted");
+        abortAndAssertEnd(restart, "End_RestartAborted");
         assertThat(happened("flag unset")).as("nothing is copied meanwhile").isEmpty();
 
         hosts.mend("ce-4", "osd-stays-down");
@@ -62,7 +62,7 @@ class CephAbortIT extends CephScenarioIT {
 
         Run second = approved("ceph-stop-host", of("ce-1"));
         awaitEffects("shutdown ignored", 2);
-        aborted(second, "End_StopAborted");
+        abortAndAssertEnd(second, "End_StopAborted");
         assertThat(hosts.off()).isEmpty();
         assertThat(happened("host flag set")).containsExactly("noout ce-1");
         assertThat(happened("service stopped"))
@@ -71,7 +71,7 @@ class CephAbortIT extends CephScenarioIT {
         hosts.fault("ce-1", "osd-stays-down", Map.of());
         Run start = approved("ceph-start-host", of("ce-1"));
         awaitLeft(start, "1 OSD left");
-        aborted(start, "End_StartAborted");
+        abortAndAssertEnd(start, "End_StartAborted");
         assertThat(happened("host flag unset")).isEmpty();
 
         hosts.mend("ce-1", "osd-stays-down");

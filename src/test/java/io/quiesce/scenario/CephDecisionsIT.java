@@ -56,11 +56,6 @@ class CephDecisionsIT extends CephScenarioIT {
         run.decide("approver", "Task_ConfirmForce", "confirm");
     }
 
-    private void fails(Run run, String why, String decision) {
-        assertThat(run.shown("Task_ResolveFailure", "failure").toString()).contains(why);
-        run.decide("operator", "Task_ResolveFailure", decision);
-    }
-
     /** Ages the plan, as if the approval had waited for 16 minutes. */
     private void growsOld(Run run) {
         run.awaitTask("Task_ApprovePlan");
@@ -87,9 +82,9 @@ class CephDecisionsIT extends CephScenarioIT {
         goOnWithout(run, "rbd_header");
 
         lastsTooLong(run, "Task_StopMonitors");
-        fails(run, "ce-3: ", "retry");
+        run.resolveFailure("ce-3: ", "retry");
         hosts.mend("ce-3", "drops-line");
-        fails(run, "ce-4: it still answers", "skip");
+        run.resolveFailure("ce-4: it still answers", "skip");
 
         assertEnd(run, "End_ClusterIsOff");
         assertThat(run.ending()).isEqualTo("Ceph cluster is off, 1 node stays on, 1 step was left out");
@@ -106,8 +101,8 @@ class CephDecisionsIT extends CephScenarioIT {
 
         goOnWithoutKnowing(run, 3);
         goOnWithoutKnowing(run, 6);
-        fails(run, "timed out", "skip");
-        fails(run, "timed out", "skip");
+        run.resolveFailure("timed out", "skip");
+        run.resolveFailure("timed out", "skip");
 
         assertEnd(run, "End_ClusterIsOff");
         assertThat(run.ending()).isEqualTo("Ceph cluster is off, 4 steps were left out");
@@ -116,7 +111,7 @@ class CephDecisionsIT extends CephScenarioIT {
 
     private void goOnWithoutKnowing(Run run, int commands) {
         lastsTooLong(run, "Task_SampleCommand", commands);
-        fails(run, "timed out", "skip");
+        run.resolveFailure("timed out", "skip");
         assertThat(run.shown("approver", "Task_ConfirmGoingOn", "force").toString())
                 .contains("Go on although nobody can say what is left?");
         run.decide("approver", "Task_ConfirmGoingOn", "confirm");
@@ -130,10 +125,10 @@ class CephDecisionsIT extends CephScenarioIT {
         Run shutdown = approved("ceph-shutdown", WHOLE);
         shutdown.awaitTask("Task_ResolveFailure");
         monitors.forEach(node -> hosts.mend(node, "odd-output"));
-        fails(shutdown, "ce-2: ", "retry");
+        shutdown.resolveFailure("ce-2: ", "retry");
 
         lastsTooLong(shutdown, "Task_StopMonitors");
-        fails(shutdown, "ce-3: ", "abandon");
+        shutdown.resolveFailure("ce-3: ", "abandon");
         assertEnd(shutdown, "End_ShutdownAbandoned");
         assertThat(hosts.off()).isEmpty();
         assertThat(happened("flag set")).containsExactly("noout");
@@ -148,7 +143,7 @@ class CephDecisionsIT extends CephScenarioIT {
     void anApplicationStaysHaltedUntilARunHasStartedIt() {
         isNotHeard("ce-c1", "ledger");
         Run deaf = approved("ceph-shutdown", WHOLE);
-        fails(deaf, "ce-c1: ", "abandon");
+        deaf.resolveFailure("ce-c1: ", "abandon");
         assertEnd(deaf, "End_ShutdownAbandoned");
         assertThat(hosts.effects()).isEmpty();
         hosts.mend("ce-c1", "drops-line");
@@ -163,17 +158,17 @@ class CephDecisionsIT extends CephScenarioIT {
 
         Map<String, Object> client = of("ce-c1");
         Run restart = approved("ceph-restart", WHOLE);
-        fails(restart, "ce-c1: ", "abandon");
+        restart.resolveFailure("ce-c1: ", "abandon");
         assertEnd(restart, "End_RestartAbandoned");
         Run start = approved("ceph-start-host", client);
-        fails(start, "ce-c1: ", "abandon");
+        start.resolveFailure("ce-c1: ", "abandon");
         assertEnd(start, "End_StartAbandoned");
 
         Run without = approved("ceph-restart", WHOLE);
-        fails(without, "ce-c1: ", "skip");
+        without.resolveFailure("ce-c1: ", "skip");
         assertEnd(without, "End_ClusterIsBack");
         Run again = approved("ceph-start-host", client);
-        fails(again, "ce-c1: ", "skip");
+        again.resolveFailure("ce-c1: ", "skip");
         assertEnd(again, "End_HostIsBack");
         assertThat(happened("service stopped")).containsExactly("ledger");
         assertThat(happened("service started")).isEmpty();
@@ -190,13 +185,13 @@ class CephDecisionsIT extends CephScenarioIT {
         CEPH.forEach(node -> hosts.power(node, "off"));
         hosts.fault("ce-4", "bmc-dead", Map.of());
         Run first = approved("ceph-restart", WHOLE);
-        fails(first, "ce-4: ", "abandon");
+        first.resolveFailure("ce-4: ", "abandon");
         assertEnd(first, "End_RestartAbandoned");
 
         Run run = start("ceph-restart", WHOLE);
         growsOld(run);
         run.approve();
-        fails(run, "ce-4: ", "skip");
+        run.resolveFailure("ce-4: ", "skip");
         assertThat(notes(run)).anyMatch(note -> note.endsWith("The plan still holds."));
         lastsTooLong(run, "Task_StartOsds");
         goOnWithout(run, "OSDs");
@@ -219,8 +214,8 @@ class CephDecisionsIT extends CephScenarioIT {
         run.write(Map.of("planHash", "0".repeat(64)));
         run.approve();
 
-        fails(run, "The plan is not the one that operator approved", "skip");
-        fails(run, "The plan is not the one that operator approved", "abandon");
+        run.resolveFailure("The plan is not the one that operator approved", "skip");
+        run.resolveFailure("The plan is not the one that operator approved", "abandon");
         assertEnd(run, "End_RestartAbandoned");
         assertThat(hosts.off()).containsExactlyElementsOf(CEPH);
     }
@@ -235,7 +230,7 @@ class CephDecisionsIT extends CephScenarioIT {
         run.write(Map.of("planHash", "0".repeat(64)));
         monitors.forEach(node -> hosts.mend(node, "odd-output"));
 
-        fails(run, "The plan is not the one that operator approved", "abandon");
+        run.resolveFailure("The plan is not the one that operator approved", "abandon");
         assertEnd(run, "End_RestartAbandoned");
         assertThat(jdbc.sql("select step from command where root_id = ?")
                         .param(run.id())
@@ -252,7 +247,7 @@ class CephDecisionsIT extends CephScenarioIT {
         goOnWithoutKnowing(run, 3);
         goOnWithoutKnowing(run, 6);
 
-        fails(run, "timed out", "abandon");
+        run.resolveFailure("timed out", "abandon");
 
         assertEnd(run, "End_ShutdownAbandoned");
         assertThat(hosts.off()).isEmpty();

@@ -3,7 +3,6 @@ package io.quiesce.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.scenario.LabHosts.Effect;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +43,7 @@ abstract class CephScenarioIT extends ScenarioIT {
     }
 
     List<String> happened(String effect) {
-        return hosts.effects(effect).stream().map(Effect::object).toList();
+        return hosts.objectsOf(effect);
     }
 
     void assertWhole() {

@@ -2,10 +2,9 @@ package io.quiesce.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.command.CommandRunner;
+import io.quiesce.json.Json;
 import io.quiesce.lease.Plans;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.transcript.Origin;
@@ -48,17 +47,15 @@ class ComparisonIT extends ScenarioIT {
     @Autowired
     RuntimeService runtime;
 
-    @Autowired
-    ObjectMapper json;
-
     /** A run that holds the lease. Its survey records the initial state. */
     private Run run;
 
     @BeforeEach
-    void aRecordOfHowItIs() throws JsonProcessingException {
+    void aRecordOfHowItIs() {
         run = start(SHUTDOWN);
         run.awaitTask("Task_ApprovePlan");
-        JsonNode surveyed = json.readTree(plans.of(run.id()).orElseThrow().body());
+        JsonNode surveyed =
+                Json.readTree("the plan", plans.of(run.id()).orElseThrow().body());
         Map<String, Object> record = Map.of(
                 "machines",
                 List.of(),
@@ -78,7 +75,7 @@ class ComparisonIT extends ScenarioIT {
                 List.of(
                         Map.of("node", "ovs-e2", "at", "2026-03-14T03:20:00Z"),
                         Map.of("node", "ovs-m1", "at", "2026-03-14T03:22:00Z")));
-        records.change(RunRecords.Kind.SHUTDOWN, EARLIER, LabHosts.CLUSTER, "{}", body -> written(record));
+        records.change(RunRecords.Kind.SHUTDOWN, EARLIER, LabHosts.CLUSTER, "{}", body -> Json.write(record));
         List<RestartPlan.Machine> ran = new ArrayList<>();
         surveyed.at("/plan/machines")
                 .forEach(machine -> ran.add(new RestartPlan.Machine(
@@ -100,21 +97,13 @@ class ComparisonIT extends ScenarioIT {
                 run.id(),
                 LabHosts.CLUSTER,
                 plan.hash(),
-                written(Map.of("plan", plan, "findings", List.of())),
+                Json.write(Map.of("plan", plan, "findings", List.of())),
                 "surveyBeforeRestart");
         plans.approve(run.id(), "operator");
         runtime.setVariable(run.id(), "planHash", plan.hash());
     }
 
-    private String written(Object value) {
-        try {
-            return json.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private Outcome.Done compared() {
+    private Outcome.Done comparison() {
         String step = "Task_CompareWithBefore";
         CommandRunner runner = transcript.recorded(
                 wire, new Origin(run.id(), UUID.randomUUID().toString(), step, "operator"), () -> true);
@@ -124,7 +113,7 @@ class ComparisonIT extends ScenarioIT {
 
     @Test
     void findsNoDifferenceWhereNothingHappened() {
-        Outcome.Done done = compared();
+        Outcome.Done done = comparison();
 
         assertThat(done.variables())
                 .containsEntry("differs", false)
@@ -139,12 +128,12 @@ class ComparisonIT extends ScenarioIT {
         byHand("ovs-m2", "service ovs-workers stop");
         hosts.fault("ovs-e2", "unreachable", Map.of());
 
-        Outcome.Done done = compared();
+        Outcome.Done done = comparison();
 
         assertThat(done.variables())
                 .containsEntry("differs", true)
                 .containsEntry("comparison", "3 things differ from before the shutdown of 2026-03-14 03:20:00 UTC.");
-        assertThat(written(done.shown()))
+        assertThat(Json.write(done.shown()))
                 .contains("\"headline\":\"3 things differ", "virtual machine web01", "ovs-workers")
                 .doesNotContain("build01");
         assertThat(notes(run))
@@ -161,7 +150,7 @@ class ComparisonIT extends ScenarioIT {
             isApproved(shutdown, List.of());
             int sent = hosts.journal("ovs-m1").size();
 
-            assertThat(compared().variables())
+            assertThat(comparison().variables())
                     .containsEntry("differs", false)
                     .containsEntry("comparison", "There is no record of the time before: nothing to compare with.");
             assertThat(hosts.journal("ovs-m1")).hasSize(sent);

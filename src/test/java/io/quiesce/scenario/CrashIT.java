@@ -15,8 +15,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The engine's process is killed in the middle of a run and started again; the hosts live on and tell what was done. */
 @Tag("matrix")
@@ -53,12 +51,12 @@ class CrashIT {
         hosts.assertShutDownWithEachActDoneOnce();
         third.close();
         assertThat(idsInTheTranscript()).containsAll(idsThatTheHostsKnow(hosts));
-        assertThat(database()
+        assertThat(Forked.jdbc(directory)
                         .sql("select cluster from lease")
                         .query(String.class)
                         .list())
                 .isEmpty();
-        assertThat(database()
+        assertThat(Forked.jdbc(directory)
                         .sql("select step from work where state not in ('CLOSED', 'CANCELLED')")
                         .query(String.class)
                         .list())
@@ -72,15 +70,10 @@ class CrashIT {
 
     /** Every command is in the transcript before it reaches a host, even if the engine dies right after. */
     private Set<String> idsInTheTranscript() {
-        return database()
+        return Forked.jdbc(directory)
                 .sql("select command_id from command")
                 .query(String.class)
                 .set();
-    }
-
-    /** Opens the engine's database. Use it only while no engine runs. */
-    private JdbcClient database() {
-        return JdbcClient.create(new DriverManagerDataSource(Forked.database(directory), "sa", ""));
     }
 
     private static Set<String> idsThatTheHostsKnow(LabHosts hosts) {
@@ -91,12 +84,7 @@ class CrashIT {
 
     private static Run start(Forked engine) {
         int port = engine.awaitPort();
-        Desk.Answer answer = new Desk(port, "operator")
-                .post(
-                        "/engine-rest/process-definition/key/open-vstorage-shutdown/start",
-                        Desk.variables(ScenarioIT.SHUTDOWN));
-        assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
-        return new Run(port, answer.body().path("id").asText());
+        return Run.start(port, "open-vstorage-shutdown", ScenarioIT.SHUTDOWN);
     }
 
     /** Waits for this effect on any node. The lab's files show it sooner than its HTTP API. */

@@ -80,7 +80,7 @@ class CrashMatrixIT {
     @TestFactory
     Stream<DynamicTest> nothingIsLostAndNothingIsDoneTwice() throws IOException {
         CrashPage.write(results);
-        Future<Line> unharmed = atOnce.submit(() -> gone(CrashResults.UNHARMED, Plan.unharmed(Store.H2), ""));
+        Future<Line> unharmed = atOnce.submit(() -> resultOf(CrashResults.UNHARMED, Plan.unharmed(Store.H2), ""));
         List<DynamicTest> tests = new ArrayList<>();
         for (Random random : RANDOM) {
             for (int number = 1; number <= random.number(); number++) {
@@ -88,12 +88,12 @@ class CrashMatrixIT {
                 Plan plan = new Plan("RANDOM", 0, Set.of(), Set.of(), false, random.deaths(), random.store(), number);
                 tests.add(test(name, atOnce.submit(() -> {
                     unharmed.get();
-                    return gone(name, plan, "");
+                    return resultOf(name, plan, "");
                 })));
             }
         }
         for (Round round : Round.values()) {
-            tests.add(test(round.name(), atOnce.submit(() -> gone(round, unharmed.get()))));
+            tests.add(test(round.name(), atOnce.submit(() -> resultOf(round, unharmed.get()))));
         }
         return Stream.concat(Stream.of(test(CrashResults.UNHARMED, unharmed)), tests.stream());
     }
@@ -109,11 +109,11 @@ class CrashMatrixIT {
     }
 
     /** Runs a round, and repeats it for the steps that were not reached or ended before the kill. */
-    private Line gone(Round round, Line unharmed) throws IOException {
-        Line line = gone(round.name(), round.plan(unharmed, Set.of()), round.column);
+    private Line resultOf(Round round, Line unharmed) throws IOException {
+        Line line = resultOf(round.name(), round.plan(unharmed, Set.of()), round.column);
         Set<String> missed = without(CrashPage.steps(), line.killed());
         for (int time = 1; time <= MOST_AGAIN && line.faults().isEmpty() && !missed.isEmpty(); time++) {
-            line = gone(round.name() + " again " + time, round.plan(unharmed, missed), round.column);
+            line = resultOf(round.name() + " again " + time, round.plan(unharmed, missed), round.column);
             missed = without(missed, line.killed());
         }
         return line;
@@ -125,10 +125,10 @@ class CrashMatrixIT {
         return rest;
     }
 
-    private Line gone(String name, Plan plan, String column) throws IOException {
+    private Line resultOf(String name, Plan plan, String column) throws IOException {
         Line before = results.done(name).orElse(null);
         if (before != null || !name.matches(ONLY) && !name.equals(CrashResults.UNHARMED)) {
-            return before != null ? before : nothing(name, plan);
+            return before != null ? before : emptyResult(name, plan);
         }
         Path own = Files.createTempDirectory(
                 Files.createDirectories(Path.of("target/voyages").toAbsolutePath()), "voyage");
@@ -149,7 +149,7 @@ class CrashMatrixIT {
         return line;
     }
 
-    private Line nothing(String name, Plan plan) {
+    private Line emptyResult(String name, Plan plan) {
         return new Line(
                 results.ofVersion(), name, plan.store(), "", 0, List.of(), Set.of(), Set.of(), Map.of(), 0, List.of());
     }

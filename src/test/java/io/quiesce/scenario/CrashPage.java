@@ -44,12 +44,12 @@ final class CrashPage {
 
     /** @param all the results of all versions, oldest first */
     static String text(List<Line> all, String today) {
-        String ofSteps = lastWhole(all, today, lines -> poor(lines) == 0);
+        String ofSteps = lastWhole(all, today, lines -> cellsWithTooFewKills(lines) == 0);
         String atAnyTime = lastWhole(
                 all,
                 today,
-                lines -> deaths(random(lines)) >= LEAST_AT_ANY_TIME
-                        && deaths(of(random(lines), Store.TWO_ENGINES)) >= LEAST_WITH_TWO_ENGINES);
+                lines -> deaths(randomVoyages(lines)) >= LEAST_AT_ANY_TIME
+                        && deaths(of(randomVoyages(lines), Store.TWO_ENGINES)) >= LEAST_WITH_TWO_ENGINES);
         StringBuilder page = new StringBuilder();
         page.append(
                 """
@@ -81,10 +81,10 @@ final class CrashPage {
 
                 """
                         .formatted(today, ofSteps));
-        steps(page, well(all, ofSteps));
+        steps(page, faultlessLines(all, ofSteps));
         page.append("## At any time%n%nVersion `%s`.%n%n".formatted(atAnyTime));
-        atAnyTime(page, random(well(all, atAnyTime)));
-        inAll(page, all, today);
+        appendRandomKills(page, randomVoyages(faultlessLines(all, atAnyTime)));
+        appendTotals(page, all, today);
         return page.toString();
     }
 
@@ -93,18 +93,18 @@ final class CrashPage {
                 new ArrayList<>(all.stream().map(Line::version).distinct().toList());
         Collections.reverse(versions);
         return versions.stream()
-                .filter(version -> whole.test(well(all, version)))
+                .filter(version -> whole.test(faultlessLines(all, version)))
                 .findFirst()
                 .orElse(today);
     }
 
-    private static List<Line> well(List<Line> all, String version) {
+    private static List<Line> faultlessLines(List<Line> all, String version) {
         return all.stream()
                 .filter(line -> line.version().equals(version) && line.faults().isEmpty())
                 .toList();
     }
 
-    private static List<Line> random(List<Line> lines) {
+    private static List<Line> randomVoyages(List<Line> lines) {
         return lines.stream().filter(line -> line.voyage().startsWith("random")).toList();
     }
 
@@ -116,7 +116,7 @@ final class CrashPage {
         return lines.stream().mapToInt(Line::deaths).sum();
     }
 
-    private static long poor(List<Line> lines) {
+    private static long cellsWithTooFewKills(List<Line> lines) {
         return steps().stream()
                 .flatMap(step -> MOMENTS.stream().map(moment -> count(lines, moment, step)))
                 .filter(times -> times < LEAST_IN_A_CELL)
@@ -140,14 +140,14 @@ final class CrashPage {
             }
             page.append('\n');
         }
-        long poor = poor(lines);
+        long poor = cellsWithTooFewKills(lines);
         page.append(
                 poor == 0
                         ? "Each cell counts at least three.\n\n"
                         : "%d cells count less than three: the matrix is not whole yet.%n%n".formatted(poor));
     }
 
-    private static void atAnyTime(StringBuilder page, List<Line> random) {
+    private static void appendRandomKills(StringBuilder page, List<Line> random) {
         page.append(
                 """
                 | | engines killed | runs that were in a step then | slowest take-over |
@@ -175,7 +175,7 @@ final class CrashPage {
         struck.forEach((step, times) -> page.append("* `%s`: %d%n".formatted(step, times)));
     }
 
-    private static void inAll(StringBuilder page, List<Line> all, String today) {
+    private static void appendTotals(StringBuilder page, List<Line> all, String today) {
         page.append(
                 """
 
@@ -193,7 +193,7 @@ final class CrashPage {
                             version.equals(today) ? ", today's" : "",
                             lines.size(),
                             deaths(lines),
-                            lines.size() - well(all, version).size()));
+                            lines.size() - faultlessLines(all, version).size()));
         }
         List<Line> bad = all.stream().filter(line -> !line.faults().isEmpty()).toList();
         page.append(

@@ -1,7 +1,6 @@
 package io.quiesce.scenario;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +31,6 @@ import org.camunda.bpm.model.bpmn.instance.SubProcess;
 final class CrashResults {
 
     private static final Path FILE = Path.of("docs/crash-matrix.jsonl");
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The pages send no commands, so results stay valid when they change. */
     private static final List<Path> PAGES = List.of(
@@ -89,8 +87,7 @@ final class CrashResults {
                 result.slowestTakeOver(),
                 faults);
         try {
-            Files.writeString(
-                    FILE, JSON.writeValueAsString(line) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            Files.writeString(FILE, Json.write(line) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -104,7 +101,7 @@ final class CrashResults {
         }
         List<Line> lines = new ArrayList<>();
         try (Stream<String> texts = Files.lines(FILE)) {
-            texts.map(CrashResults::parsed).forEach(lines::add);
+            texts.map(text -> Json.read(FILE.toString(), text, Line.class)).forEach(lines::add);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -118,14 +115,6 @@ final class CrashResults {
                         && line.voyage().equals(voyage)
                         && line.faults().isEmpty())
                 .reduce((before, last) -> last);
-    }
-
-    private static Line parsed(String text) {
-        try {
-            return JSON.readValue(text, Line.class);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     /** Returns a digest of the product's sources, without its pages. */

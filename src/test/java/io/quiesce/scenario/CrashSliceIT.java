@@ -28,7 +28,7 @@ class CrashSliceIT {
     @TempDir
     Path directory;
 
-    private Result killed(Route way, Set<String> steps, boolean unguarded) {
+    private Result resultOfKilling(Route way, Set<String> steps, boolean unguarded) {
         Plan plan = new Plan("ANSWERED", 0, ACTING, steps, unguarded, 0, Store.H2, 0);
         try (Voyage voyage = new Voyage(directory, List.of(way), plan)) {
             return voyage.go();
@@ -37,7 +37,7 @@ class CrashSliceIT {
 
     @Test
     void anEngineThatIsKilledWhenAServerGoesOffPowersItOffOnce() {
-        Result result = killed(Journey.STOP_SERVER, Set.of(POWERING_OFF), false);
+        Result result = resultOfKilling(Journey.STOP_SERVER, Set.of(POWERING_OFF), false);
 
         assertThat(result.killed()).containsExactly(POWERING_OFF);
         assertThat(result.faults()).isEmpty();
@@ -48,7 +48,7 @@ class CrashSliceIT {
     @Tag("matrix")
     @Test
     void anEngineThatIsKilledAtEachActOfARunDoesEachOnce() {
-        Result result = killed(Journey.STOP_SERVER, ACTING, false);
+        Result result = resultOfKilling(Journey.STOP_SERVER, ACTING, false);
 
         assertThat(result.killed()).containsExactlyInAnyOrderElementsOf(ACTING);
         assertThat(result.faults()).isEmpty();
@@ -60,14 +60,14 @@ class CrashSliceIT {
     @Tag("matrix")
     @Test
     void withoutTheGuardOfLaunchesAnActIsDoneTwiceAndThatIsSeen() {
-        assertThat(killed(Journey.DEAF_MACHINES, Set.of(ASKING), true).effects())
+        assertThat(resultOfKilling(Journey.DEAF_MACHINES, Set.of(ASKING), true).effects())
                 .containsEntry("ovs-e1: vm shutdown asked web01", 2L);
     }
 
     @Tag("matrix")
     @Test
     void withTheGuardTheSameActIsDoneOnce() {
-        assertThat(killed(Journey.DEAF_MACHINES, Set.of(ASKING), false).effects())
+        assertThat(resultOfKilling(Journey.DEAF_MACHINES, Set.of(ASKING), false).effects())
                 .containsEntry("ovs-e1: vm shutdown asked web01", 1L);
     }
 }

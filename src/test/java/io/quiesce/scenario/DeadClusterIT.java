@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** A cluster of 200 nodes falls into a black hole; an engine works on it, and on another one. */
 @Tag("matrix")
@@ -79,15 +78,10 @@ class DeadClusterIT {
     }
 
     private Run check(String cluster) {
-        Desk.Answer answer = new Desk(port, "operator")
-                .post(
-                        "/engine-rest/process-definition/key/" + CHECK + "/start",
-                        Desk.variables(Map.of("cluster", cluster, "reason", "the wire", "drainLimit", "PT1M")));
-        assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
-        return new Run(port, answer.body().path("id").asText(), cluster);
+        return Run.start(port, CHECK, Map.of("cluster", cluster, "reason", "the wire", "drainLimit", "PT1M"));
     }
 
-    private static Duration until(Runnable happened) {
+    private static Duration durationOf(Runnable happened) {
         long begin = System.nanoTime();
         happened.run();
         return Duration.ofNanos(System.nanoTime() - begin);
@@ -132,11 +126,11 @@ class DeadClusterIT {
         AtomicBoolean looking = new AtomicBoolean(true);
         CompletableFuture<List<Long>> answers = CompletableFuture.supplyAsync(() -> answerMillis(looking));
         Run dead = check(DEAD);
-        CompletableFuture<Duration> silent = CompletableFuture.supplyAsync(() -> until(() -> awaitAsked(dead)));
+        CompletableFuture<Duration> silent = CompletableFuture.supplyAsync(() -> durationOf(() -> awaitAsked(dead)));
         await().atMost(LONG)
                 .until(() -> wires.stream().mapToInt(Wire::connections).sum() >= 16);
         Run healthy = check(LabHosts.CLUSTER);
-        Duration healthyTook = until(() -> awaitEnded(healthy));
+        Duration healthyTook = durationOf(() -> awaitEnded(healthy));
         boolean healthyWasFirst = !silent.isDone();
         Duration deadTook = silent.join();
         looking.set(false);
@@ -167,7 +161,7 @@ class DeadClusterIT {
         Run again = check(DEAD);
         System.out.printf(
                 "mended, they were looked at in %d s%n",
-                until(() -> awaitAsked(again)).toSeconds());
+                durationOf(() -> awaitAsked(again)).toSeconds());
         assertThat(again.abort("operator", "seen enough").ok()).isTrue();
         awaitEnded(again);
 
@@ -179,7 +173,7 @@ class DeadClusterIT {
                 });
         assertThat(new Desk(port, "admin").get("/engine-rest/incident").body()).isEmpty();
         engine.close();
-        JdbcClient database = JdbcClient.create(new DriverManagerDataSource(Forked.database(directory), "sa", ""));
+        JdbcClient database = Forked.jdbc(directory);
         assertThat(nodes(database, dead, "outcome <> 'not started'")).isZero();
         assertThat(nodes(database, dead, "outcome = 'not started'")).isEqualTo(NODES);
         assertThat(nodes(database, again, "outcome = 'exited'")).isEqualTo(NODES);

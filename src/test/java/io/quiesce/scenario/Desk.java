@@ -1,7 +1,8 @@
 package io.quiesce.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.NullNode;
+import io.quiesce.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -12,11 +13,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** An HTTP client for the application, logged in as one person or anonymous. */
 final class Desk {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(10)).build();
 
@@ -55,6 +56,10 @@ final class Desk {
         return send("DELETE", path, null);
     }
 
+    Answer start(String runbook, Map<String, Object> values) {
+        return post("/engine-rest/process-definition/key/" + runbook + "/start", variables(values));
+    }
+
     /** Downloads a file. Any status other than 200 fails the test. */
     byte[] file(String path) {
         HttpResponse<byte[]> response = exchange("GET", path, null, HttpResponse.BodyHandlers.ofByteArray());
@@ -66,7 +71,7 @@ final class Desk {
 
     private Answer send(String method, String path, Object body) {
         HttpResponse<String> response = exchange(method, path, body, HttpResponse.BodyHandlers.ofString());
-        return new Answer(response.statusCode(), parsed(response.body()));
+        return new Answer(response.statusCode(), treeOf(response.body()));
     }
 
     private <T> HttpResponse<T> exchange(String method, String path, Object body, HttpResponse.BodyHandler<T> reader) {
@@ -79,7 +84,7 @@ final class Desk {
                             method,
                             body == null
                                     ? HttpRequest.BodyPublishers.noBody()
-                                    : HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)));
+                                    : HttpRequest.BodyPublishers.ofString(Json.write(body)));
             if (!person.isEmpty()) {
                 String login = person + ":lab";
                 request.header(
@@ -95,17 +100,13 @@ final class Desk {
         }
     }
 
-    private static JsonNode parsed(String body) {
-        try {
-            return body.isBlank() ? JSON.nullNode() : JSON.readTree(body);
-        } catch (IOException notJson) {
-            return JSON.valueToTree(body);
-        }
+    private static JsonNode treeOf(String body) {
+        return body.isBlank() ? NullNode.getInstance() : Json.parse(body).orElseGet(() -> Json.treeOf(body));
     }
 
     /** Variables as the engine's REST interface wants them. */
     static Map<String, Object> variables(Map<String, Object> values) {
-        Map<String, Object> variables = new java.util.TreeMap<>();
+        Map<String, Object> variables = new TreeMap<>();
         values.forEach((name, value) -> variables.put(name, Map.of("value", value)));
         return Map.of("variables", variables);
     }

@@ -48,10 +48,7 @@ class DownAndBackIT extends SharedRunIT {
     }
 
     private List<String> objects(String effect) {
-        return hosts.effects(effect).stream()
-                .map(one -> one.node() + " " + one.object())
-                .sorted()
-                .toList();
+        return hosts.sortedNodesAndObjectsOf(effect);
     }
 
     @Test

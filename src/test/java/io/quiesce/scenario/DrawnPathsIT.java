@@ -84,11 +84,11 @@ class DrawnPathsIT {
             Object drawn = script.executeAsyncScript(DRAWN);
             Object written = script.executeScript(WRITTEN);
 
-            assertThat(sets(drawn)).as(record.toString()).isEqualTo(sets(written));
-            assertThat(unexplained(json.readTree(held(record))))
+            assertThat(flowsByInstance(drawn)).as(record.toString()).isEqualTo(flowsByInstance(written));
+            assertThat(unexplained(json.readTree(embeddedJson(record))))
                     .as(record.toString())
                     .isEmpty();
-            sets(written).values().forEach(reached::addAll);
+            flowsByInstance(written).values().forEach(reached::addAll);
         }
 
         assertThat(records).hasSizeGreaterThan(20);
@@ -123,14 +123,14 @@ class DrawnPathsIT {
         return unexplained;
     }
 
-    private static String held(Path record) throws IOException {
+    private static String embeddedJson(Path record) throws IOException {
         Matcher held = Pattern.compile("<script type=\"application/json\" id=\"record\">(.*?)</script>", Pattern.DOTALL)
                 .matcher(Files.readString(record));
         assertThat(held.find()).isTrue();
         return held.group(1);
     }
 
-    private static Map<String, Set<String>> sets(Object answer) {
+    private static Map<String, Set<String>> flowsByInstance(Object answer) {
         Map<String, Set<String>> sets = new TreeMap<>();
         assertThat(answer).as(String.valueOf(answer)).isInstanceOf(Map.class);
         ((Map<?, ?>) answer).forEach((instance, flows) -> {

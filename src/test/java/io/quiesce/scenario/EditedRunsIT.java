@@ -23,7 +23,7 @@ class EditedRunsIT extends ScenarioIT {
 
     private String deployment = "";
 
-    private Run started(Map<String, String> resources) {
+    private Run approvedRun(Map<String, String> resources) {
         deploy(resources);
         Run run = start(EditedShutdown.ID, SHUTDOWN);
         run.decide("operator", question(run), "approve");
@@ -48,7 +48,7 @@ class EditedRunsIT extends ScenarioIT {
 
     @Test
     void harmlessChangesAtOnceShutTheEnvironmentDownAllTheSame() {
-        Run run = started(EditedShutdown.harmlessly());
+        Run run = approvedRun(EditedShutdown.harmlessly());
 
         assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
         assertThat(run.ending()).isEqualTo("Environment is off");
@@ -83,7 +83,7 @@ class EditedRunsIT extends ScenarioIT {
 
     @Test
     void noMasterGoesOffBeforeTheExtrasWhereTheirPhaseWasTakenOut() {
-        Run run = started(EditedShutdown.withoutExtras());
+        Run run = approvedRun(EditedShutdown.withoutExtras());
 
         assertThat(run.shown("Task_ResolveFailure", "failure").asText())
                 .contains("it is not down, and the plan has it go before");

@@ -13,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The application in a process of its own, as it is delivered: 512 MiB of heap, none of the tests' classes. */
 final class Forked implements AutoCloseable {
@@ -69,6 +71,11 @@ final class Forked implements AutoCloseable {
 
     static String database(Path directory) {
         return "jdbc:h2:file:" + directory.resolve("db") + ";DB_CLOSE_ON_EXIT=FALSE";
+    }
+
+    /** Opens the engine's database. Use it only while no engine runs. */
+    static JdbcClient jdbc(Path directory) {
+        return JdbcClient.create(new DriverManagerDataSource(database(directory), "sa", ""));
     }
 
     static Forked start(Path directory, String name, List<String> arguments) {

@@ -15,8 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
  * The database's disk fills up during a run, and later has room again. A file size limit on the engine's process
@@ -57,7 +55,7 @@ class FullDiskIT {
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> !hosts.effects("snapshot made").isEmpty());
 
-        full();
+        fillDisk();
 
         await().atMost(Duration.ofMinutes(1)).until(() -> engine.output().contains("The disk of the database is full"));
         await().pollDelay(TIME).atMost(TIME.multipliedBy(3)).until(() -> true);
@@ -68,48 +66,50 @@ class FullDiskIT {
                 .as("that it cannot look for jobs, which it tries four times a second: the log may be on the same disk")
                 .hasSizeLessThan(10);
         await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(shown(port, run)).contains("The disk of the database is full"));
+                .untilAsserted(() -> assertThat(hindranceText(port, run)).contains("The disk of the database is full"));
 
-        limit("unlimited");
+        limitFileSize("unlimited");
 
         await().atMost(Duration.ofMinutes(1)).until(() -> engine.output().contains("the database answers again"));
         assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
         hosts.assertShutDownWithEachActDoneOnce();
         assertThat(engine.output()).doesNotContain(" is broken\n");
         engine.close();
-        assertThat(linesKept()).as("commands with a line in the transcript").containsAll(sent());
+        assertThat(idsInTheTranscript())
+                .as("commands with a line in the transcript")
+                .containsAll(idsInTheJournals());
     }
 
     /** While the disk is full, the database may or may not still be readable. */
-    private static String shown(int port, Run run) {
+    private static String hindranceText(int port, Run run) {
         Desk.Answer page = new Desk(port, "operator").get("/runs/" + run.id() + "/live");
         return page.status() == 503
                 ? page.message()
                 : page.body().path("hindrance").asText();
     }
 
-    private Set<String> sent() {
+    private Set<String> idsInTheJournals() {
         Set<String> ids = hosts.commandIds();
         assertThat(ids).as("ids in the journals").hasSizeGreaterThan(20);
         return ids;
     }
 
-    private Set<String> linesKept() {
-        return JdbcClient.create(new DriverManagerDataSource(Forked.database(directory), "sa", ""))
+    private Set<String> idsInTheTranscript() {
+        return Forked.jdbc(directory)
                 .sql("select command_id from command")
                 .query(String.class)
                 .set();
     }
 
-    private void full() {
+    private void fillDisk() {
         try {
-            limit(Long.toString(Files.size(directory.resolve("db.mv.db"))));
+            limitFileSize(Long.toString(Files.size(directory.resolve("db.mv.db"))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private void limit(String bytes) {
+    private void limitFileSize(String bytes) {
         try {
             int code = new ProcessBuilder("prlimit", "--pid", Long.toString(engine.pid()), "--fsize=" + bytes + ":")
                     .start()

@@ -15,7 +15,8 @@ class HandOverFailsIT extends VxScenarioIT {
         return "vx-lab-bare";
     }
 
-    private Run refused() {
+    private Run runWithRefusedHandOver() {
+        // the master stays busy for longer than any test runs
         hosts.fault("vb-1", "setmaster-busy", Map.of("seconds", 100_000));
         Run run = leaving("vb-1");
         assertThat(run.shown("Task_ResolveFailure", "failure").toString()).contains("Hand over master role", "vb-2");
@@ -24,7 +25,7 @@ class HandOverFailsIT extends VxScenarioIT {
 
     @Test
     void aNodeLeavesAsMasterIfAPersonSaysSo() {
-        Run run = refused();
+        Run run = runWithRefusedHandOver();
 
         run.decide("operator", "Task_ResolveFailure", "skip");
 
@@ -34,7 +35,7 @@ class HandOverFailsIT extends VxScenarioIT {
 
     @Test
     void aNodeStaysIfAPersonSaysSo() {
-        Run run = refused();
+        Run run = runWithRefusedHandOver();
 
         run.decide("operator", "Task_ResolveFailure", "abandon");
         run.decide("operator", "Task_DecidePutBack", "leave-as-is");

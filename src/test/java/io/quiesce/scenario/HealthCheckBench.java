@@ -17,7 +17,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
  * Measures health checks of seven distant nodes, with 20 ms added to each round trip. The first check runs in a fresh
@@ -82,7 +81,7 @@ class HealthCheckBench {
                 openedLater = nodes.connections();
             }
         }
-        JdbcClient database = JdbcClient.create(new DriverManagerDataSource(Forked.database(directory), "sa", ""));
+        JdbcClient database = Forked.jdbc(directory);
         Measured measured = new Measured(
                 WhereTimeWent.onNodes(database, first.id()),
                 WhereTimeWent.onNodes(database, second.id()),
@@ -106,10 +105,7 @@ class HealthCheckBench {
     private static Run check(int port) {
         Map<String, Object> values =
                 Map.of("cluster", LabHosts.CLUSTER, "reason", "after the power work", "drainLimit", "PT1M");
-        Desk.Answer answer = new Desk(port, "operator")
-                .post("/engine-rest/process-definition/key/open-vstorage-health-check/start", Desk.variables(values));
-        assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
-        Run run = new Run(port, answer.body().path("id").asText());
+        Run run = Run.start(port, "open-vstorage-health-check", values);
         // polls rarely, because frequent requests would distort the measurement
         await().atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofSeconds(1))

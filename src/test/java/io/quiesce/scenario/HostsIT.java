@@ -7,7 +7,6 @@ import io.quiesce.scenario.LabHosts.Effect;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +26,7 @@ class HostsIT extends ScenarioIT {
         return "hosts-lab";
     }
 
-    private Run approved(String runbook) {
+    private Run approvedRun(String runbook) {
         Run run = start(runbook, ALL);
         run.approve();
         return run;
@@ -38,19 +37,10 @@ class HostsIT extends ScenarioIT {
         assertThat(leases()).isZero();
     }
 
-    private void fails(Run run, String why, String decision) {
-        assertThat(run.shown("Task_ResolveFailure", "failure").toString()).contains(why);
-        run.decide("operator", "Task_ResolveFailure", decision);
-    }
-
-    private void aborted(Run run, String end) {
+    private void abortAndAssertEnd(Run run, String end) {
         assertThat(run.abort("operator", "the power work was called off").status())
                 .isEqualTo(202);
         assertEnd(run, end);
-    }
-
-    private List<String> happened(String effect) {
-        return hosts.effects(effect).stream().map(Effect::object).toList();
     }
 
     private void awaitTheClient() {
@@ -60,7 +50,7 @@ class HostsIT extends ScenarioIT {
 
     @Test
     void theApplicationStopsThenTheHostsGoOffAndAllComesBack() {
-        assertEnd(approved("hosts-shutdown"), "End_HostsAreOff");
+        assertEnd(approvedRun("hosts-shutdown"), "End_HostsAreOff");
 
         assertThat(hosts.off()).containsExactly("db-1", "db-2");
         assertThat(hosts.effects().stream()
@@ -69,7 +59,7 @@ class HostsIT extends ScenarioIT {
                         .toList())
                 .containsExactly("service stopped", "shutdown requested", "shutdown requested");
 
-        assertEnd(approved("hosts-restart"), "End_HostsAreBack");
+        assertEnd(approvedRun("hosts-restart"), "End_HostsAreBack");
 
         assertThat(hosts.off()).isEmpty();
         assertThat(byHand("db-1", "systemctl is-active ledger")).isEqualTo("active\n");
@@ -79,12 +69,12 @@ class HostsIT extends ScenarioIT {
     @Test
     void anApplicationThatDoesNotStopKeepsTheHostsOn() {
         hosts.fault("db-1", "service-will-not-stop", Map.of());
-        Run run = approved("hosts-shutdown");
+        Run run = approvedRun("hosts-shutdown");
 
-        fails(run, "ledger could not be halted", "retry");
+        run.resolveFailure("ledger could not be halted", "retry");
         run.awaitTask("Task_ResolveFailure");
         assertThat(hosts.effects()).isEmpty();
-        fails(run, "ledger could not be halted", "skip");
+        run.resolveFailure("ledger could not be halted", "skip");
 
         assertEnd(run, "End_HostsAreOff");
         assertThat(hosts.off()).containsExactly("db-1", "db-2");
@@ -93,7 +83,7 @@ class HostsIT extends ScenarioIT {
     @Test
     void aHostThatDoesNotGoOffLeadsToAQuestion() {
         hosts.fault("db-2", "ignores-shutdown", Map.of());
-        Run run = approved("hosts-shutdown");
+        Run run = approvedRun("hosts-shutdown");
 
         assertThat(run.shown("Task_ResolveFailure", "failure").toString()).contains("db-2: it still answers");
         assertThat(hosts.off()).containsExactly("db-1");
@@ -102,29 +92,30 @@ class HostsIT extends ScenarioIT {
 
         assertEnd(run, "End_HostsAreOff");
         assertThat(hosts.off()).containsExactly("db-1", "db-2");
-        assertThat(happened("service stopped")).containsExactly("ledger");
+        assertThat(hosts.objectsOf("service stopped")).containsExactly("ledger");
     }
 
     @Tag("matrix")
     @Test
     void whatAnAbandonedShutdownHasHaltedIsStartedByTheNextRestart() {
         hosts.fault("db-2", "ignores-shutdown", Map.of());
-        Run shutdown = approved("hosts-shutdown");
-        fails(shutdown, "db-2: it still answers", "abandon");
+        Run shutdown = approvedRun("hosts-shutdown");
+        shutdown.resolveFailure("db-2: it still answers", "abandon");
         assertEnd(shutdown, "End_ShutdownAbandoned");
         hosts.mend("db-2", "ignores-shutdown");
 
+        // as on a broken link, every retry is lost too
         hosts.fault("db-1", "drops-line", Map.of("match", "ledger", "when", "before", "count", 1000));
         Run without = shutdown.next("hosts-restart");
         without.approve();
-        fails(without, "db-1: ", "skip");
+        without.resolveFailure("db-1: ", "skip");
         assertEnd(without, "End_HostsAreBack");
-        Run restart = approved("hosts-restart");
-        fails(restart, "db-1: ", "abandon");
+        Run restart = approvedRun("hosts-restart");
+        restart.resolveFailure("db-1: ", "abandon");
         assertEnd(restart, "End_RestartAbandoned");
 
         hosts.mend("db-1", "drops-line");
-        assertEnd(approved("hosts-restart"), "End_HostsAreBack");
+        assertEnd(approvedRun("hosts-restart"), "End_HostsAreBack");
         awaitTheClient();
     }
 
@@ -132,20 +123,20 @@ class HostsIT extends ScenarioIT {
     @Test
     void aRunThatIsAbortedOrGivenUpEarlyLeavesTheHostsAsTheyAre() {
         hosts.fault("db-1", "service-will-not-stop", Map.of());
-        Run refused = approved("hosts-shutdown");
-        fails(refused, "ledger could not be halted", "abandon");
+        Run refused = approvedRun("hosts-shutdown");
+        refused.resolveFailure("ledger could not be halted", "abandon");
         assertEnd(refused, "End_ShutdownAbandoned");
 
-        Run shutdown = approved("hosts-shutdown");
+        Run shutdown = approvedRun("hosts-shutdown");
         shutdown.awaitTask("Task_ResolveFailure");
-        aborted(shutdown, "End_ShutdownAborted");
+        abortAndAssertEnd(shutdown, "End_ShutdownAborted");
         assertThat(hosts.off()).isEmpty();
 
         hosts.power("db-2", "off");
         hosts.fault("db-2", "bmc-dead", Map.of());
-        Run restart = approved("hosts-restart");
+        Run restart = approvedRun("hosts-restart");
         restart.awaitTask("Task_ResolveFailure");
-        aborted(restart, "End_RestartAborted");
+        abortAndAssertEnd(restart, "End_RestartAborted");
         assertThat(hosts.off()).containsExactly("db-2");
     }
 

@@ -65,10 +65,11 @@ record Journey(
             "open-vstorage-shutdown",
             UPSTART,
             Map.of("drainLimit", "PT4S"),
-            but(
+            approvalAnd(
                     "Task_DecideLongVmDrain", List.of(answer("wait"), answer("destroy")),
                     "Task_ConfirmForce", one("confirm"),
-                    "Task_DecideLongFlush", List.of(answer("wait"), mended("wait", "ovs-m2", "frozen-flush"))),
+                    "Task_DecideLongFlush",
+                            List.of(answer("wait"), answerAfterMending("wait", "ovs-m2", "frozen-flush"))),
             "End_EnvironmentIsOff",
             hosts -> {
                 hosts.fault("ovs-e1", "acpi-deaf-vm", Map.of("vm", "web01"));
@@ -89,7 +90,7 @@ record Journey(
             "open-vstorage-shutdown",
             UPSTART,
             Map.of("drainLimit", "PT4S"),
-            but("Task_DecideLongFlush", one("abandon")),
+            approvalAnd("Task_DecideLongFlush", one("abandon")),
             "End_ShutdownWasAbandoned",
             hosts -> hosts.fault("ovs-m2", "frozen-flush", Map.of()));
 
@@ -98,7 +99,7 @@ record Journey(
             "open-vstorage-shutdown",
             UPSTART,
             Map.of("drainLimit", "PT4S"),
-            but("Task_DecideLongFlush", one(ABORT)),
+            approvalAnd("Task_DecideLongFlush", one(ABORT)),
             "End_ShutdownWasAborted",
             NOTHING);
 
@@ -107,7 +108,7 @@ record Journey(
             "open-vstorage-stop-server",
             UPSTART,
             Map.of("drainLimit", "PT4S", "node", "ovs-m2"),
-            but("Task_DecideLongFlush", one("abandon")),
+            approvalAnd("Task_DecideLongFlush", one("abandon")),
             "End_ServerWasKeptOnline",
             NOTHING);
 
@@ -116,7 +117,7 @@ record Journey(
             "open-vstorage-stop-server",
             UPSTART,
             Map.of("drainLimit", "PT4S", "node", "ovs-m2"),
-            but("Task_DecideLongFlush", one(ABORT)),
+            approvalAnd("Task_DecideLongFlush", one(ABORT)),
             "End_StopWasAborted",
             NOTHING);
 
@@ -147,10 +148,11 @@ record Journey(
             "open-vstorage-stop-server",
             SYSTEMD,
             Map.of("drainLimit", "PT4S", "node", "os-e1"),
-            but(
+            approvalAnd(
                     "Task_DecideLongVmDrain", List.of(answer("wait"), answer("destroy")),
                     "Task_ConfirmForce", one("confirm"),
-                    "Task_DecideLongFlush", List.of(answer("wait"), mended("wait", "os-e1", "frozen-flush"))),
+                    "Task_DecideLongFlush",
+                            List.of(answer("wait"), answerAfterMending("wait", "os-e1", "frozen-flush"))),
             "End_ServerIsOff",
             hosts -> {
                 hosts.fault("os-e1", "acpi-deaf-vm", Map.of());
@@ -162,9 +164,9 @@ record Journey(
             "open-vstorage-restart",
             SYSTEMD,
             Map.of(),
-            but(
+            approvalAnd(
                     "Task_SwitchOnByHand", List.of(answer("wait"), answer("force-off"), answer("wait")),
-                    "Task_ConfirmForce", List.of(mended("confirm", "os-e1", "does-not-boot"))),
+                    "Task_ConfirmForce", List.of(answerAfterMending("confirm", "os-e1", "does-not-boot"))),
             "End_EnvironmentIsBack",
             hosts -> {
                 hosts.mend("os-e1", "acpi-deaf-vm");
@@ -176,7 +178,7 @@ record Journey(
             "open-vstorage-restart",
             SYSTEMD,
             Map.of(),
-            but(
+            approvalAnd(
                     // mended only afterwards: a broker that starts by itself needs no force any more
                     "Task_DecideRabbitMq",
                             List.of(answer("force_boot"), answer("retry", hosts -> brokers(hosts, hosts::mend))),
@@ -317,7 +319,8 @@ record Journey(
             Map.of(
                     "Task_ApprovePlan", one("approve"),
                     "Task_DecideLongDrain", one("wait"),
-                    "Task_DecideLongRecovery", List.of(answer("wait"), mended("wait", "vb-1", "slow-resync"))),
+                    "Task_DecideLongRecovery",
+                            List.of(answer("wait"), answerAfterMending("wait", "vb-1", "slow-resync"))),
             "End_NodeHasLeftNotCleanly",
             hosts -> {
                 hosts.fault("vb-1", "slow-resync", Map.of("factor", 1_000));
@@ -383,7 +386,7 @@ record Journey(
                     "open-vstorage-stop-server",
                     UPSTART,
                     Map.of("node", "ovs-e1", "drainLimit", "PT2S"),
-                    but("Task_DecideLongVmDrain", one("abandon")),
+                    approvalAnd("Task_DecideLongVmDrain", one("abandon")),
                     "End_ServerWasKeptOnline",
                     hosts -> hosts.fault("ovs-e1", "acpi-deaf-vm", Map.of()))));
 
@@ -395,7 +398,7 @@ record Journey(
         return new Answer(decision, before);
     }
 
-    private static Answer mended(String decision, String node, String fault) {
+    private static Answer answerAfterMending(String decision, String node, String fault) {
         return answer(decision, hosts -> hosts.mend(node, fault));
     }
 
@@ -407,7 +410,7 @@ record Journey(
         hosts.nodes().stream().filter(node -> node.contains("-m")).forEach(node -> what.accept(node, "rabbitmq-down"));
     }
 
-    private static Map<String, List<Answer>> but(Object... tasksAndAnswers) {
+    private static Map<String, List<Answer>> approvalAnd(Object... tasksAndAnswers) {
         Map<String, List<Answer>> answers = new java.util.TreeMap<>(APPROVED);
         for (int i = 0; i < tasksAndAnswers.length; i += 2) {
             @SuppressWarnings("unchecked")

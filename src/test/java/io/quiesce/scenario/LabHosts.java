@@ -39,25 +39,25 @@ final class LabHosts {
     record Effect(Instant time, String node, String effect, String object) {}
 
     void reset() {
-        must(nobody.post("/lab/clusters/" + cluster + "/reset", Map.of()));
+        requireOk(nobody.post("/lab/clusters/" + cluster + "/reset", Map.of()));
     }
 
     void fault(String node, String fault, Map<String, Object> parameters) {
-        must(nobody.put("/lab/clusters/" + cluster + "/nodes/" + node + "/faults/" + fault, parameters));
+        requireOk(nobody.put("/lab/clusters/" + cluster + "/nodes/" + node + "/faults/" + fault, parameters));
     }
 
     void mend(String node, String fault) {
-        must(nobody.delete("/lab/clusters/" + cluster + "/nodes/" + node + "/faults/" + fault));
+        requireOk(nobody.delete("/lab/clusters/" + cluster + "/nodes/" + node + "/faults/" + fault));
     }
 
     /** Pulls the plug of a node, or presses its button. */
     void power(String node, String state) {
-        must(nobody.post("/lab/clusters/" + cluster + "/nodes/" + node + "/power", Map.of("power", state)));
+        requireOk(nobody.post("/lab/clusters/" + cluster + "/nodes/" + node + "/power", Map.of("power", state)));
     }
 
     Map<String, String> power() {
         Map<String, String> power = new TreeMap<>();
-        for (JsonNode one : must(nobody.get("/lab/clusters")).body()) {
+        for (JsonNode one : requireOk(nobody.get("/lab/clusters")).body()) {
             if (one.path("name").asText().equals(cluster)) {
                 one.path("nodes")
                         .forEach(node -> power.put(
@@ -81,7 +81,7 @@ final class LabHosts {
     /** Every command line a node was sent. */
     List<String> journal(String node) {
         List<String> lines = new ArrayList<>();
-        must(nobody.get("/lab/clusters/" + cluster + "/nodes/" + node + "/journal"))
+        requireOk(nobody.get("/lab/clusters/" + cluster + "/nodes/" + node + "/journal"))
                 .body()
                 .forEach(entry -> lines.add(entry.path("command").asText()));
         return lines;
@@ -90,7 +90,7 @@ final class LabHosts {
     /** The nodes whose controllers were told to cut the power. */
     List<String> cutOff() {
         return nodes().stream()
-                .filter(node -> must(nobody.get("/lab/clusters/" + cluster + "/nodes/" + node + "/controller"))
+                .filter(node -> requireOk(nobody.get("/lab/clusters/" + cluster + "/nodes/" + node + "/controller"))
                         .body()
                         .toString()
                         .contains("ForceOff"))
@@ -111,7 +111,7 @@ final class LabHosts {
     /** Returns the commands that are still running on a node, each in an open session. */
     List<String> atWork(String node) {
         List<String> lines = new ArrayList<>();
-        must(nobody.get("/lab/clusters/" + cluster + "/nodes/" + node + "/journal"))
+        requireOk(nobody.get("/lab/clusters/" + cluster + "/nodes/" + node + "/journal"))
                 .body()
                 .forEach(entry -> {
                     if (entry.path("exit").isNull()) {
@@ -125,7 +125,7 @@ final class LabHosts {
     List<Effect> effects() {
         List<Effect> effects = new ArrayList<>();
         for (JsonNode entry :
-                must(nobody.get("/lab/clusters/" + cluster + "/effects")).body()) {
+                requireOk(nobody.get("/lab/clusters/" + cluster + "/effects")).body()) {
             effects.add(new Effect(
                     Instant.parse(entry.path("time").asText()),
                     entry.path("node").asText(),
@@ -138,6 +138,18 @@ final class LabHosts {
 
     List<Effect> effects(String effect) {
         return effects().stream().filter(one -> one.effect().equals(effect)).toList();
+    }
+
+    List<String> objectsOf(String effect) {
+        return effects(effect).stream().map(Effect::object).toList();
+    }
+
+    /** Each entry reads like "ovs-e1 db01". */
+    List<String> sortedNodesAndObjectsOf(String effect) {
+        return effects(effect).stream()
+                .map(one -> one.node() + " " + one.object())
+                .sorted()
+                .toList();
     }
 
     /** Snapshots that were made and not deleted. */
@@ -168,7 +180,7 @@ final class LabHosts {
         assertThat(snapshotsLeft()).isEmpty();
     }
 
-    private static Desk.Answer must(Desk.Answer answer) {
+    private static Desk.Answer requireOk(Desk.Answer answer) {
         if (!answer.ok()) {
             throw new AssertionError("the lab answered " + answer.status() + " " + answer.body());
         }

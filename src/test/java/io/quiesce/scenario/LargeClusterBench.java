@@ -90,12 +90,7 @@ class LargeClusterBench {
     }
 
     private static Run shutDown(int port, String cluster) {
-        Desk.Answer answer = new Desk(port, "operator")
-                .post(
-                        "/engine-rest/process-definition/key/open-vstorage-shutdown/start",
-                        Desk.variables(Map.of("cluster", cluster, "reason", "a benchmark")));
-        assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
-        Run run = new Run(port, answer.body().path("id").asText(), cluster);
+        Run run = Run.start(port, "open-vstorage-shutdown", Map.of("cluster", cluster, "reason", "a benchmark"));
         await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(2)).until(() -> run.tasks()
                 .contains("Task_ApprovePlan"));
         run.approve();

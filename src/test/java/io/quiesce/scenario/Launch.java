@@ -47,7 +47,9 @@ final class Launch {
     /** Whether a jar exists that is not older than the compiled classes. */
     static boolean isPackaged() {
         String jar = System.getProperty("packagedJar", "");
-        return !jar.isEmpty() && Files.exists(Path.of(jar)) && changed(Path.of(jar)) >= newest(CLASSES);
+        return !jar.isEmpty()
+                && Files.exists(Path.of(jar))
+                && modifiedMillis(Path.of(jar)) >= newestModifiedMillis(CLASSES);
     }
 
     static String java() {
@@ -63,7 +65,7 @@ final class Launch {
     /** Extracts each jar once. A file lock lets only the first test process do it. */
     private static synchronized Path unpacked() {
         Path jar = Path.of(System.getProperty("packagedJar")).toAbsolutePath();
-        Path there = UNPACKED.resolve(Long.toString(changed(jar)));
+        Path there = UNPACKED.resolve(Long.toString(modifiedMillis(jar)));
         try {
             Files.createDirectories(UNPACKED);
             try (FileChannel channel = FileChannel.open(
@@ -119,10 +121,10 @@ final class Launch {
         }
     }
 
-    private static long newest(Path folder) {
+    private static long newestModifiedMillis(Path folder) {
         try (Stream<Path> files = Files.walk(folder)) {
             return files.filter(Files::isRegularFile)
-                    .mapToLong(Launch::changed)
+                    .mapToLong(Launch::modifiedMillis)
                     .max()
                     .orElse(0);
         } catch (IOException e) {
@@ -130,7 +132,7 @@ final class Launch {
         }
     }
 
-    private static long changed(Path file) {
+    private static long modifiedMillis(Path file) {
         try {
             return Files.getLastModifiedTime(file).toMillis();
         } catch (IOException e) {

@@ -43,17 +43,17 @@ class LeaveCrashIT {
         run.approve();
         awaitEffect(cluster, node, "leave begun");
         first.kill();
-        long looks = sent(hosts, node, "nodestate");
+        long looks = timesSent(hosts, node, "nodestate");
 
         Run resumed = new Run(engine().awaitPort(), run.id(), cluster + "/" + node);
-        await().atMost(Duration.ofMinutes(1)).until(() -> sent(hosts, node, "nodestate") > looks + 2);
+        await().atMost(Duration.ofMinutes(1)).until(() -> timesSent(hosts, node, "nodestate") > looks + 2);
         assertThat(resumed.ended()).isFalse();
         assertThat(hosts.effects("left cluster")).isEmpty();
         assertThat(resumed.abort("operator", "the engine was down").status()).isEqualTo(409);
 
         hosts.mend(node, "volume-reopened");
         assertThat(resumed.end()).isEqualTo("End_NodeHasLeftCleanly");
-        assertThat(sent(hosts, node, asked)).isPositive();
+        assertThat(timesSent(hosts, node, asked)).isPositive();
         for (String once : List.of("leave begun", "left cluster")) {
             assertThat(hosts.effects(once)).as(once).extracting(Effect::node).containsExactly(node);
         }
@@ -66,15 +66,11 @@ class LeaveCrashIT {
     }
 
     private static Run start(int port, String cluster, String node) {
-        Desk.Answer answer = new Desk(port, "operator")
-                .post(
-                        "/engine-rest/process-definition/key/vxvm-clean-leave/start",
-                        Desk.variables(Map.of("cluster", cluster, "node", node, "reason", "a new memory module")));
-        assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
-        return new Run(port, answer.body().path("id").asText(), cluster + "/" + node);
+        return Run.start(
+                port, "vxvm-clean-leave", Map.of("cluster", cluster, "node", node, "reason", "a new memory module"));
     }
 
-    private static long sent(LabHosts hosts, String node, String words) {
+    private static long timesSent(LabHosts hosts, String node, String words) {
         return hosts.journal(node).stream().filter(line -> line.contains(words)).count();
     }
 

@@ -64,6 +64,6 @@ final class LeftBehindMaker {
         for (Map.Entry<String, Object> each : more.entrySet()) {
             values = Run.with(values, each.getKey(), each.getValue());
         }
-        return UpgradeIT.start(port, runbook, values);
+        return Run.start(port, runbook, values);
     }
 }

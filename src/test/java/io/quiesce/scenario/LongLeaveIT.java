@@ -10,8 +10,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The engine's process is killed while a leave waits for a volume to be closed, and started again four hours later. */
 @Tag("matrix")
@@ -38,7 +36,7 @@ class LongLeaveIT {
 
         first.kill();
         assertThat(hosts.effects("left cluster")).isEmpty();
-        int older = database()
+        int older = Forked.jdbc(directory)
                 .sql(
                         "update work set created_at = dateadd('HOUR', -4, created_at), due_at = dateadd('HOUR', -4, due_at)"
                                 + " where state in ('QUEUED', 'RUNNING')")
@@ -74,12 +72,10 @@ class LongLeaveIT {
     }
 
     private long count(String rows) {
-        return database().sql("select count(*) from " + rows).query(Long.class).single();
-    }
-
-    /** Opens the engine's database. Use it only while no engine runs. */
-    private JdbcClient database() {
-        return JdbcClient.create(new DriverManagerDataSource(Forked.database(directory), "sa", ""));
+        return Forked.jdbc(directory)
+                .sql("select count(*) from " + rows)
+                .query(Long.class)
+                .single();
     }
 
     private Forked engine() {
@@ -88,11 +84,7 @@ class LongLeaveIT {
 
     private static Run start(Forked engine) {
         int port = engine.awaitPort();
-        Desk.Answer answer = new Desk(port, "operator")
-                .post(
-                        "/engine-rest/process-definition/key/vxvm-clean-leave/start",
-                        Desk.variables(Map.of("cluster", CLUSTER, "node", "vb-2", "reason", "a new memory module")));
-        assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
-        return new Run(port, answer.body().path("id").asText(), CLUSTER + "/vb-2");
+        return Run.start(
+                port, "vxvm-clean-leave", Map.of("cluster", CLUSTER, "node", "vb-2", "reason", "a new memory module"));
     }
 }

@@ -17,7 +17,6 @@ import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
  * Measures the cost of many clusters, with concurrent runs and their questions on all of them. Each cluster has eight
@@ -112,7 +111,7 @@ class ManyClustersBench {
             figures.put(TASKS, median(operator, "/engine-rest/task?maxResults=15&sortBy=created&sortOrder=desc"));
             figures.put("most memory, MiB", (double) engine.mostResidentMiB());
         }
-        JdbcClient database = JdbcClient.create(new DriverManagerDataSource(Forked.database(own), "sa", ""));
+        JdbcClient database = Forked.jdbc(own);
         figures.put("a step of one second, median, s", stepSeconds(database, "median(duration_)"));
         figures.put("the same, longest, s", stepSeconds(database, "max(duration_)"));
         return figures;
@@ -165,9 +164,7 @@ class ManyClustersBench {
     }
 
     private static void start(Desk operator, String cluster) {
-        Desk.Answer answer = operator.post(
-                "/engine-rest/process-definition/key/" + RUNBOOK + "/start",
-                Desk.variables(Map.of("cluster", cluster, "reason", "a benchmark")));
+        Desk.Answer answer = operator.start(RUNBOOK, Map.of("cluster", cluster, "reason", "a benchmark"));
         assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
     }
 

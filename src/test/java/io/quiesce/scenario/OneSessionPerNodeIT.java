@@ -71,7 +71,7 @@ class OneSessionPerNodeIT {
 
             Map<Target, NodeCheck> looks = fanOut.over(targets, target -> look.look(target, cluster.vpools()));
             Map<Target, List<Reading<VPoolProbe.Outcome>>> probes =
-                    fanOut.over(targets, target -> mounted(cluster, looks.get(target)).stream()
+                    fanOut.over(targets, target -> mountedVPools(cluster, looks.get(target)).stream()
                             .map(vpool -> probe.probe(target, vpool, "it"))
                             .toList());
 
@@ -87,7 +87,7 @@ class OneSessionPerNodeIT {
                 .isEqualTo(1));
     }
 
-    private static List<VPool> mounted(Cluster cluster, NodeCheck check) {
+    private static List<VPool> mountedVPools(Cluster cluster, NodeCheck check) {
         return check.facts()
                 .map(facts -> cluster.vpools().stream()
                         .filter(vpool -> facts.vpools().get(vpool.name()) == Mount.MOUNTED)

@@ -109,7 +109,7 @@ class PowerFailureIT extends ScenarioIT {
 
     @Test
     void aPlanThatWaitsIsRejectedWhenThePowerIsBack() {
-        Run run = begun(() -> {});
+        Run run = reportPowerFailure(() -> {});
         run.awaitTask("Task_ApprovePlan");
 
         assertThat(desk("operator").delete(REPORT).body().at("/0/run").asText()).isEqualTo(run.id());
@@ -140,7 +140,7 @@ class PowerFailureIT extends ScenarioIT {
         assertThat(whyItWaits(() -> {})).contains("auditor, who approved it in advance, is no approver any more.");
     }
 
-    private Run begun(Runnable then) {
+    private Run reportPowerFailure(Runnable then) {
         Desk.Answer begun = desk("operator").post(REPORT, null);
         assertThat(begun.status()).isEqualTo(202);
         then.run();
@@ -149,7 +149,7 @@ class PowerFailureIT extends ScenarioIT {
 
     /** The notes of a run whose plan nobody has approved. */
     private String whyItWaits(Runnable then) {
-        Run run = begun(then);
+        Run run = reportPowerFailure(then);
         String task = run.awaitTask("Task_ApprovePlan");
         await().atMost(PATIENCE).until(() -> alarms(run.id()).stream().anyMatch(subject -> subject.contains(task)));
         run.decide("operator", "Task_ApprovePlan", "reject");

@@ -44,7 +44,7 @@ class PowerOnIT extends ScenarioIT {
      * Waits until a person is asked about the node, and returns the missing nodes shown. On a busy machine the question
      * may come up for the masters first, when their first probe exceeds the limit.
      */
-    private JsonNode asked(Run run) {
+    private JsonNode awaitQuestion(Run run) {
         return await().atMost(Duration.ofSeconds(90))
                 .pollInterval(Duration.ofMillis(250))
                 .until(() -> run.shown(BY_HAND, "nodes"), nodes -> nodes.toString()
@@ -52,11 +52,11 @@ class PowerOnIT extends ScenarioIT {
     }
 
     private void decide(Run run, String decision) {
-        asked(run);
+        awaitQuestion(run);
         run.decide("operator", BY_HAND, decision);
     }
 
-    private void comesBack(Run run) {
+    private void assertComesBack(Run run) {
         assertThat(run.end()).isEqualTo("End_EnvironmentIsBack");
         assertThat(hosts.off()).isEmpty();
         assertThat(run.variable("comparison")).contains("no record");
@@ -64,7 +64,7 @@ class PowerOnIT extends ScenarioIT {
     }
 
     /** Waits until the node is up. Other tests cover the rest of the run. */
-    private void isThere(Run run) {
+    private void awaitNodesAndAbort(Run run) {
         await().atMost(Duration.ofSeconds(40))
                 .until(() -> jdbc.sql("select count(*) from act_hi_actinst where act_id_ = 'End_NodesCameUp'"
                                         + " and root_proc_inst_id_ = ?")
@@ -82,7 +82,7 @@ class PowerOnIT extends ScenarioIT {
     }
 
     private String controlsSaid(Run run) {
-        asked(run);
+        awaitQuestion(run);
         return jdbc.sql("select text_ from act_hi_varinst where root_proc_inst_id_ = ? and name_ = 'controlsSaid'"
                         + " and text_ <> ''")
                 .param(run.id())
@@ -112,7 +112,7 @@ class PowerOnIT extends ScenarioIT {
 
         assertThat(plan.toString()).contains("needs consent", "no record of a shutdown", "switch on and wait");
         run.approve();
-        comesBack(run);
+        assertComesBack(run);
         assertThat(hosts.effects("vm started")).isEmpty();
     }
 
@@ -131,13 +131,13 @@ class PowerOnIT extends ScenarioIT {
     void switchingANodeOnByHandClosesItsTask() {
         hosts.fault(NODE, "power-stuck-off", Map.of());
         Run run = restart();
-        JsonNode nodes = asked(run);
+        JsonNode nodes = awaitQuestion(run);
         assertThat(nodes.toString()).contains("1 of 2 not there yet", NODE, "its power is off");
 
         hosts.power(NODE, "on");
 
         await().atMost(Duration.ofSeconds(30)).until(() -> run.tasks().isEmpty());
-        comesBack(run);
+        assertComesBack(run);
     }
 
     @Test
@@ -149,19 +149,19 @@ class PowerOnIT extends ScenarioIT {
         hosts.mend(NODE, "bmc-wrong-password");
         decide(run, "retry");
 
-        isThere(run);
+        awaitNodesAndAbort(run);
     }
 
     @Test
     void whoSwitchedItOnByHandSaysSoAndTheRunWaitsUntilItAnswers() {
         hosts.fault(NODE, "bmc-dead", Map.of());
         Run run = restart();
-        asked(run);
+        awaitQuestion(run);
 
         decide(run, "wait");
         hosts.power(NODE, "on");
 
-        isThere(run);
+        awaitNodesAndAbort(run);
     }
 
     @Test
@@ -176,7 +176,7 @@ class PowerOnIT extends ScenarioIT {
                         .ok())
                 .isFalse();
         run.decide("approver", "Task_ConfirmForce", "refuse");
-        asked(run);
+        awaitQuestion(run);
         assertThat(hosts.cutOff()).isEmpty();
 
         decide(run, "force-off");
@@ -184,7 +184,7 @@ class PowerOnIT extends ScenarioIT {
         await().atMost(Duration.ofSeconds(30)).until(() -> !hosts.cutOff().isEmpty());
         hosts.mend(NODE, "does-not-boot");
 
-        isThere(run);
+        awaitNodesAndAbort(run);
         assertThat(hosts.cutOff()).containsExactly(NODE);
     }
 
@@ -210,7 +210,7 @@ class PowerOnIT extends ScenarioIT {
         hosts.power(NODE, "off");
         hosts.mend(NODE, "does-not-boot");
         run.decide("operator", "Task_ResolveFailure", "retry");
-        isThere(run);
+        awaitNodesAndAbort(run);
         assertThat(notes(run)).anyMatch(note -> note.contains("is proved to be its own"));
     }
 
@@ -255,7 +255,7 @@ class PowerOnIT extends ScenarioIT {
     void aVariableThatSomebodyWroteSelectsNoNode() {
         hosts.fault(NODE, "bmc-dead", Map.of());
         Run run = restart();
-        asked(run);
+        awaitQuestion(run);
 
         write("group", "all");
 
@@ -264,7 +264,7 @@ class PowerOnIT extends ScenarioIT {
         run.awaitTask("Task_ResolveFailure");
         write("group", "extras");
         run.decide("operator", "Task_ResolveFailure", "retry");
-        asked(run);
+        awaitQuestion(run);
         write("group", "all");
         run.decide("operator", "Task_ResolveFailure", "abandon");
         assertThat(run.end()).isEqualTo("End_RestartWasAbandoned");
@@ -274,7 +274,7 @@ class PowerOnIT extends ScenarioIT {
     void anAbortDuringTheWaitReportsTheStateOfEachNode() {
         hosts.fault(NODE, "bmc-dead", Map.of());
         Run run = restart();
-        asked(run);
+        awaitQuestion(run);
 
         assertThat(run.abort("operator", "we go home").status()).isEqualTo(202);
 
@@ -287,7 +287,7 @@ class PowerOnIT extends ScenarioIT {
     void aDeletionFreesTheCluster() {
         hosts.fault(NODE, "bmc-dead", Map.of());
         Run run = restart();
-        asked(run);
+        awaitQuestion(run);
 
         run.delete();
 

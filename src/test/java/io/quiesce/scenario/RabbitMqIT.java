@@ -53,7 +53,7 @@ import org.springframework.beans.factory.annotation.Value;
 class RabbitMqIT extends ScenarioIT {
 
     private static final String SYSTEMD = "ovs-lab-systemd";
-    private static final List<Target> MASTERS = List.of(m(3), m(2), m(1));
+    private static final List<Target> MASTERS = List.of(master(3), master(2), master(1));
 
     @Autowired
     FanOut fanOut;
@@ -90,11 +90,11 @@ class RabbitMqIT extends ScenarioIT {
         return new Target(cluster, node);
     }
 
-    private static Target m(int number) {
+    private static Target master(int number) {
         return at(LabHosts.CLUSTER, "ovs-m" + number);
     }
 
-    private static Target os(int number) {
+    private static Target systemdMaster(int number) {
         return at(SYSTEMD, "os-m" + number);
     }
 
@@ -133,7 +133,7 @@ class RabbitMqIT extends ScenarioIT {
 
     @Test
     void startsAtTheSameTimeBringAllBack() {
-        stop(m(1), m(2), m(3));
+        stop(master(1), master(2), master(3));
         assertThat(look(MASTERS)).noneMatch(Broker::runs);
 
         fanOut.over(MASTERS, this::started);
@@ -143,18 +143,18 @@ class RabbitMqIT extends ScenarioIT {
 
     @Test
     void startsOneByOneInTheWrongOrderLoseEveryBrokerButTheLast() {
-        stop(m(1), m(2), m(3));
+        stop(master(1), master(2), master(3));
 
-        assertThat(started(m(1))).isInstanceOf(Repairing.Outcome.StillDown.class);
-        assertThat(started(m(2))).isInstanceOf(Repairing.Outcome.StillDown.class);
-        assertThat(started(m(3))).isInstanceOf(Repairing.Outcome.Runs.class);
+        assertThat(started(master(1))).isInstanceOf(Repairing.Outcome.StillDown.class);
+        assertThat(started(master(2))).isInstanceOf(Repairing.Outcome.StillDown.class);
+        assertThat(started(master(3))).isInstanceOf(Repairing.Outcome.Runs.class);
 
         assertThat(look(MASTERS)).extracting(Broker::runs).containsExactly(true, false, false);
     }
 
     @Test
     void startsOneByOneFromTheLastThatWentDownBringAllBack() {
-        stop(m(1), m(2), m(3));
+        stop(master(1), master(2), master(3));
 
         assertThat(MASTERS)
                 .allSatisfy(master -> assertThat(started(master)).isInstanceOf(Repairing.Outcome.Runs.class));
@@ -162,38 +162,39 @@ class RabbitMqIT extends ScenarioIT {
 
     @Test
     void theOthersComeBesideOneWhoseBootWasForced() {
-        stop(os(1), os(2), os(3));
+        stop(systemdMaster(1), systemdMaster(2), systemdMaster(3));
 
-        assertThat(new ForcedBoot(wire).force(os(1)).asOptional())
+        assertThat(new ForcedBoot(wire).force(systemdMaster(1)).asOptional())
                 .hasValueSatisfying(outcome -> assertThat(outcome).isInstanceOf(ForcedBoot.Outcome.Forced.class));
         await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() -> assertThat(look(List.of(os(1)))).allMatch(Broker::runs));
-        fanOut.over(List.of(os(2), os(3)), this::started);
+                .untilAsserted(() -> assertThat(look(List.of(systemdMaster(1)))).allMatch(Broker::runs));
+        fanOut.over(List.of(systemdMaster(2), systemdMaster(3)), this::started);
 
-        assertThat(look(List.of(os(3), os(2), os(1)))).allMatch(Broker::runs);
+        assertThat(look(List.of(systemdMaster(3), systemdMaster(2), systemdMaster(1))))
+                .allMatch(Broker::runs);
         assertThat(systemd.effects("broker boot forced")).hasSize(1);
     }
 
     @Test
     void oneThatWaitsIsStoppedAndForced() {
-        stop(os(1), os(2), os(3));
-        byHand(os(1), "systemctl start --no-block rabbitmq-server");
-        await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() -> assertThat(new RabbitMq(wire).status(os(1)).asOptional())
-                        .containsInstanceOf(RabbitState.BrokerStopped.class));
+        stop(systemdMaster(1), systemdMaster(2), systemdMaster(3));
+        byHand(systemdMaster(1), "systemctl start --no-block rabbitmq-server");
+        await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(
+                        new RabbitMq(wire).status(systemdMaster(1)).asOptional())
+                .containsInstanceOf(RabbitState.BrokerStopped.class));
 
-        assertThat(new ForcedBoot(wire).force(os(1)).asOptional())
+        assertThat(new ForcedBoot(wire).force(systemdMaster(1)).asOptional())
                 .hasValueSatisfying(outcome -> assertThat(outcome).isInstanceOf(ForcedBoot.Outcome.Forced.class));
 
         await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() -> assertThat(look(List.of(os(1)))).allMatch(Broker::runs));
+                .untilAsserted(() -> assertThat(look(List.of(systemdMaster(1)))).allMatch(Broker::runs));
     }
 
     @Test
     void nothingIsForcedWhereRabbitMqIsTooOldForIt() {
-        stop(m(1), m(2), m(3));
+        stop(master(1), master(2), master(3));
 
-        assertThat(new ForcedBoot(wire).force(m(3)))
+        assertThat(new ForcedBoot(wire).force(master(3)))
                 .isEqualTo(new Reading.Read<>(
                         new ForcedBoot.Outcome.Refused("this RabbitMQ does not know force_boot, which came with 3.4")));
         assertThat(look(MASTERS)).noneMatch(Broker::runs);
@@ -289,7 +290,7 @@ class RabbitMqIT extends ScenarioIT {
 
     @Test
     void allAreStartedAtTheSameTimeWhenNoneRuns() {
-        stop(m(1), m(2), m(3));
+        stop(master(1), master(2), master(3));
 
         Run run = run();
 
@@ -302,7 +303,7 @@ class RabbitMqIT extends ScenarioIT {
 
     @Test
     void allAreStartedAtTheSameTimeWithSystemdToo() {
-        stop(os(1), os(2), os(3));
+        stop(systemdMaster(1), systemdMaster(2), systemdMaster(3));
 
         assertThat(outcome(runOnSystemd())).isEqualTo("done");
         assertThat(started(systemd)).hasSize(3);
@@ -315,7 +316,7 @@ class RabbitMqIT extends ScenarioIT {
         ObjectNode keys = (ObjectNode) json.readTree(store.toFile());
         keys.withObject("/ovs~1framework~1messagequeue/metadata").put("internal", false);
         json.writeValue(store.toFile(), keys);
-        stop(os(1), os(2), os(3));
+        stop(systemdMaster(1), systemdMaster(2), systemdMaster(3));
 
         Run run = runOnSystemd();
 
@@ -326,7 +327,7 @@ class RabbitMqIT extends ScenarioIT {
 
     @Test
     void onlyThoseThatAreDownAreStartedBesideOneThatRuns() {
-        stop(m(3), m(1));
+        stop(master(3), master(1));
 
         assertThat(outcome(run())).isEqualTo("done");
         assertThat(started(hosts)).containsExactlyInAnyOrder("ovs-m1 rabbitmq-server", "ovs-m3 rabbitmq-server");
@@ -334,8 +335,8 @@ class RabbitMqIT extends ScenarioIT {
 
     @Test
     void oneThatWaitsIsNotTouchedAndComesWithTheOthers() {
-        stop(os(1), os(2), os(3));
-        byHand(os(1), "systemctl start --no-block rabbitmq-server");
+        stop(systemdMaster(1), systemdMaster(2), systemdMaster(3));
+        byHand(systemdMaster(1), "systemctl start --no-block rabbitmq-server");
 
         assertThat(outcome(runOnSystemd())).isEqualTo("done");
 
@@ -402,7 +403,7 @@ class RabbitMqIT extends ScenarioIT {
 
     @Test
     void theLastThatWentDownIsLostAndTwoPeopleForceTheNextOne() {
-        stop(os(1), os(2), os(3));
+        stop(systemdMaster(1), systemdMaster(2), systemdMaster(3));
         systemd.fault("os-m3", "unreachable", Map.of());
         Run run = runOnSystemd();
 
@@ -421,7 +422,7 @@ class RabbitMqIT extends ScenarioIT {
         assertThat(systemd.effects("broker boot forced"))
                 .extracting(LabHosts.Effect::node)
                 .containsExactly("os-m2");
-        assertThat(look(List.of(os(2), os(1)))).allMatch(Broker::runs);
+        assertThat(look(List.of(systemdMaster(2), systemdMaster(1)))).allMatch(Broker::runs);
         assertThat(notes(run)).anyMatch(note -> note.startsWith("os-m2: the boot of RabbitMQ was forced"));
     }
 

@@ -3,6 +3,7 @@ package io.quiesce.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @Tag("matrix")
 class RecoveryIT extends VxScenarioIT {
 
-    private Run assessing(String drainLimit) {
+    private Run startAssessment(String drainLimit) {
         return start(ASSESS, Map.of("cluster", cluster(), "reason", "vx-3 has crashed", "drainLimit", drainLimit));
     }
 
@@ -42,7 +43,7 @@ class RecoveryIT extends VxScenarioIT {
 
     @Test
     void aClusterThatIsWholeIsNotWatched() {
-        Run run = assessing("PT30M");
+        Run run = startAssessment("PT30M");
 
         assertEnd(run, "End_NothingNeedsRecovery");
         assertThat(notes(run)).contains("No volume of vx-lab needs recovery.");
@@ -52,7 +53,7 @@ class RecoveryIT extends VxScenarioIT {
     @Test
     void aPersonCanEndTheWatchIfTheClusterHasLeftTheInventory() {
         crashWithSlowResync(200);
-        Run run = assessing("PT30M");
+        Run run = startAssessment("PT30M");
         awaitNote(run, "rawdg/rawvol needs recovery");
 
         jdbc.sql("update lease set cluster = 'vx-old' where root_id = ?")
@@ -68,7 +69,7 @@ class RecoveryIT extends VxScenarioIT {
     void theResynchronisationAfterACrashIsWatchedToItsEnd() {
         crashWithSlowResync(200);
 
-        Run run = assessing("PT30M");
+        Run run = startAssessment("PT30M");
         // this note comes after the notes for the other disk group
         awaitNote(run, "rawdg/rawvol needs recovery");
         hosts.fault("vx-1", "slow-resync", Map.of("factor", 20));
@@ -91,9 +92,7 @@ class RecoveryIT extends VxScenarioIT {
                 .extracting(RecoveryIT::number)
                 .isSorted()
                 .allSatisfy(percent -> assertThat(percent).isBetween(0.0, 100.0));
-        assertThat(samples(run, "recovery"))
-                .last()
-                .isEqualTo(new com.fasterxml.jackson.databind.ObjectMapper().createArrayNode());
+        assertThat(samples(run, "recovery")).last().isEqualTo(Json.array());
     }
 
     @Test
@@ -101,7 +100,7 @@ class RecoveryIT extends VxScenarioIT {
         hosts.nodes().forEach(node -> hosts.fault(node, "vxtask-unsupported", Map.of()));
         crashWithSlowResync(40);
 
-        Run run = assessing("PT30M");
+        Run run = startAssessment("PT30M");
         awaitUntil(() -> progress(run, "oradg/archvol").size() > 1);
         hosts.mend("vx-1", "slow-resync");
 
@@ -118,7 +117,7 @@ class RecoveryIT extends VxScenarioIT {
     void aVolumeThatComesOnIsNotCalledStuck() {
         crashWithSlowResync(10);
 
-        Run run = assessing("PT30M");
+        Run run = startAssessment("PT30M");
 
         assertEnd(run, "End_ClusterIsWhole");
         assertThat(jdbc.sql("select count(*) from ACT_HI_TASKINST where ROOT_PROC_INST_ID_ = ?")
@@ -132,7 +131,7 @@ class RecoveryIT extends VxScenarioIT {
     @Test
     void aPersonDecidesWhetherToWaitOnWhenTheLimitIsOver() {
         crashWithSlowResync(40);
-        Run run = assessing("PT1S");
+        Run run = startAssessment("PT1S");
 
         awaitUntil(
                 () -> run.shown("Task_DecideLongRecovery", "drain").toString().contains("oradg/archvol"));
@@ -146,7 +145,7 @@ class RecoveryIT extends VxScenarioIT {
     @Test
     void aResynchronisationThatDoesNotMoveIsCalledStuck() {
         crashWithSlowResync(1_000_000);
-        Run run = assessing("PT30M");
+        Run run = startAssessment("PT30M");
 
         assertThat(run.shown("Task_DecideLongRecovery", "drain").asText()).contains("\"why\":\"stuck\"");
         run.decide("operator", "Task_DecideLongRecovery", "abandon");
@@ -159,7 +158,7 @@ class RecoveryIT extends VxScenarioIT {
     @Test
     void anAbortEndsTheWatchAndTouchesNothing() {
         crashWithSlowResync(40);
-        Run run = assessing("PT30M");
+        Run run = startAssessment("PT30M");
         awaitUntil(() -> !samples(run, "recovery").isEmpty());
 
         assertThat(run.abort("operator", "the cluster is looked at by somebody else")
@@ -175,7 +174,7 @@ class RecoveryIT extends VxScenarioIT {
     @Test
     void aPersonIsAskedIfNoMemberAnswersAndALookLaterIsEnough() {
         hosts.nodes().forEach(node -> hosts.fault(node, "unreachable", Map.of()));
-        Run run = assessing("PT30M");
+        Run run = startAssessment("PT30M");
 
         assertThat(run.shown("Task_ResolveFailure", "failure").toString())
                 .contains("No member of vx-lab says what has to be resynchronised", "vx-1: ", "; vx-4: ");
@@ -188,7 +187,7 @@ class RecoveryIT extends VxScenarioIT {
     @Test
     void anAssessmentThatNobodyAnswersIsAbandoned() {
         hosts.nodes().forEach(node -> hosts.fault(node, "unreachable", Map.of()));
-        Run run = assessing("PT30M");
+        Run run = startAssessment("PT30M");
 
         run.decide("operator", "Task_ResolveFailure", "abandon");
 

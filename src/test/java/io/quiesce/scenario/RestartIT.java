@@ -20,7 +20,7 @@ class RestartIT extends ScenarioIT {
         jdbc.sql("delete from shutdown_record").update();
     }
 
-    private Run approved(String runbook, String cluster) {
+    private Run approvedRun(String runbook, String cluster) {
         Run run = start(
                 runbook, Map.of("cluster", cluster, "reason", "power work in the server room", "drainLimit", "PT20S"));
         run.approve();
@@ -28,25 +28,19 @@ class RestartIT extends ScenarioIT {
     }
 
     private void shutDown() {
-        assertThat(approved(SHUT_DOWN, LabHosts.CLUSTER).end()).isEqualTo("End_EnvironmentIsOff");
+        assertThat(approvedRun(SHUT_DOWN, LabHosts.CLUSTER).end()).isEqualTo("End_EnvironmentIsOff");
     }
 
     private Run restart() {
-        return approved(RESTART, LabHosts.CLUSTER);
+        return approvedRun(RESTART, LabHosts.CLUSTER);
     }
 
-    private List<String> running(LabHosts of) {
-        return of.effects("vm started").stream()
-                .map(effect -> effect.node() + " " + effect.object())
-                .sorted()
-                .toList();
+    private List<String> startedMachines(LabHosts of) {
+        return of.sortedNodesAndObjectsOf("vm started");
     }
 
-    private List<String> stopped(LabHosts of) {
-        return of.effects("vm stopped").stream()
-                .map(effect -> effect.node() + " " + effect.object())
-                .sorted()
-                .toList();
+    private List<String> stoppedMachines(LabHosts of) {
+        return of.sortedNodesAndObjectsOf("vm stopped");
     }
 
     /** Inserts a made-up shutdown record for the restart to compare with. */
@@ -71,15 +65,15 @@ class RestartIT extends ScenarioIT {
     private void comesBack(String cluster) {
         LabHosts lab = new LabHosts(port, cluster);
         lab.reset();
-        assertThat(approved(SHUT_DOWN, cluster).end()).isEqualTo("End_EnvironmentIsOff");
+        assertThat(approvedRun(SHUT_DOWN, cluster).end()).isEqualTo("End_EnvironmentIsOff");
         assertThat(lab.off()).hasSizeGreaterThan(3);
 
-        Run run = approved(RESTART, cluster);
+        Run run = approvedRun(RESTART, cluster);
 
         assertThat(run.end()).isEqualTo("End_EnvironmentIsBack");
         assertThat(run.variable("comparison")).startsWith("Nothing differs");
         assertThat(lab.off()).isEmpty();
-        assertThat(running(lab)).isNotEmpty().isEqualTo(stopped(lab));
+        assertThat(startedMachines(lab)).isNotEmpty().isEqualTo(stoppedMachines(lab));
         assertThat(lab.effects("broker gave up")).isEmpty();
         assertThat(leases()).isZero();
     }
@@ -88,12 +82,12 @@ class RestartIT extends ScenarioIT {
     @Test
     void theMachinesOfAShutdownThatWasAbortedInTheFlushComeBack() {
         hosts.fault("ovs-m2", "frozen-flush", Map.of());
-        Run down = approved(SHUT_DOWN, LabHosts.CLUSTER);
+        Run down = approvedRun(SHUT_DOWN, LabHosts.CLUSTER);
         down.awaitTask("Task_DecideLongFlush");
         assertThat(down.abort("operator", "the power work was called off").status())
                 .isEqualTo(202);
         assertThat(down.end()).isEqualTo("End_ShutdownWasAborted");
-        assertThat(stopped(hosts)).isNotEmpty();
+        assertThat(stoppedMachines(hosts)).isNotEmpty();
         hosts.mend("ovs-m2", "frozen-flush");
 
         Run run = start(RESTART, Map.of("cluster", LabHosts.CLUSTER, "reason", "the work was called off"));
@@ -103,7 +97,7 @@ class RestartIT extends ScenarioIT {
         run.approve();
 
         assertThat(run.end()).isEqualTo("End_EnvironmentIsBack");
-        assertThat(running(hosts)).isEqualTo(stopped(hosts));
+        assertThat(startedMachines(hosts)).isEqualTo(stoppedMachines(hosts));
     }
 
     @Test
@@ -123,7 +117,7 @@ class RestartIT extends ScenarioIT {
         assertThat(run.end()).isEqualTo("End_EnvironmentIsBack");
         assertThat(run.variable("comparison")).startsWith("Nothing differs");
         assertThat(hosts.off()).containsExactly("ovs-e2");
-        assertThat(running(hosts)).isNotEmpty().doesNotContain("ovs-e1 web01");
+        assertThat(startedMachines(hosts)).isNotEmpty().doesNotContain("ovs-e1 web01");
         assertThat(hosts.effects("service started"))
                 .noneMatch(effect -> effect.object().equals("nginx"));
     }

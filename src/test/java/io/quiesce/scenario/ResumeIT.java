@@ -19,8 +19,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** An engine that was killed and is started again goes on within seconds, with its step and with its job. */
 @Tag("matrix")
@@ -49,7 +47,7 @@ class ResumeIT {
     void theWorkOfAKilledEngineGoesOnSoonAfterItsStart() {
         Run run = killedInTheStep();
         Instant killed = lastLine();
-        assertThat(database()
+        assertThat(Forked.jdbc(directory)
                         .sql("select owner from work where state = 'RUNNING' and step = ?")
                         .param(STEP)
                         .query(String.class)
@@ -75,7 +73,7 @@ class ResumeIT {
         assertThat(resumed.end()).isEqualTo("End_ServerIsOff");
         third.close();
 
-        Duration job = Duration.between(up, done(JOB).get(0));
+        Duration job = Duration.between(up, timesOf(JOB).get(0));
         log.info("the locked job was done {} ms after the engine was up", job.toMillis());
         assertThat(job).isLessThan(Promised.withinSeconds(5));
         assertThat(hosts.effects("snapshot made"))
@@ -100,7 +98,7 @@ class ResumeIT {
         fourth.awaitPort();
         await().during(Duration.ofSeconds(20)).atMost(Duration.ofSeconds(40)).until(fourth::isAlive);
         fourth.kill();
-        assertThat(done(JOB)).as("the locked job").isEmpty();
+        assertThat(timesOf(JOB)).as("the locked job").isEmpty();
         assertThat(lockedJobs()).containsExactly("engine-1");
     }
 
@@ -109,7 +107,7 @@ class ResumeIT {
     void theNextEngineRemovesWhatAKilledOneLeftOnHosts() {
         Forked first = engine("NEVER", "");
         hosts.fault("ovs-m1", "service-stopped", Map.of("service", "nginx"));
-        Run run = start(
+        Run run = Run.start(
                 first.awaitPort(),
                 "open-vstorage-health-check",
                 Map.of("cluster", LabHosts.CLUSTER, "reason", "nginx is down", "drainLimit", "PT1S"));
@@ -124,24 +122,16 @@ class ResumeIT {
 
     private Run killedInTheStep() {
         Forked first = engine("SENT", STEP);
-        Run run = start(first.awaitPort(), "open-vstorage-stop-server", STOP);
+        Run run = Run.start(first.awaitPort(), "open-vstorage-stop-server", STOP);
         run.approve();
         first.awaitEnd();
         return run;
     }
 
-    private static Run start(int port, String runbook, Map<String, Object> values) {
-        Desk.Answer answer = new Desk(port, "operator")
-                .post("/engine-rest/process-definition/key/" + runbook + "/start", Desk.variables(values));
-        assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
-        String node = values.containsKey("node") ? "/" + values.get("node") : "";
-        return new Run(port, answer.body().path("id").asText(), LabHosts.CLUSTER + node);
-    }
-
     /** Asserts that each act in flight at the kill was answered later, under its id and with its full output. */
     private void assertReattached(List<String> cut) {
         for (String id : cut) {
-            List<Map<String, Object>> answers = database()
+            List<Map<String, Object>> answers = Forked.jdbc(directory)
                     .sql("select c.exit_code, o.text, o.sha256 from command c"
                             + " left join command_output o on o.command_no = c.no and o.stream = 'out'"
                             + " where c.command_id = ? and c.outcome = 'exited'")
@@ -157,7 +147,7 @@ class ResumeIT {
     }
 
     private List<String> cutActs() {
-        return database()
+        return Forked.jdbc(directory)
                 .sql("select command_id from command where step = ? and kind = 'act' and outcome is null")
                 .param(STEP)
                 .query(String.class)
@@ -165,7 +155,7 @@ class ResumeIT {
     }
 
     private Instant lastLine() {
-        return database()
+        return Forked.jdbc(directory)
                 .sql("select max(sent_at) from command")
                 .query(OffsetDateTime.class)
                 .single()
@@ -177,7 +167,7 @@ class ResumeIT {
     }
 
     private List<Instant> linesAfter(Instant moment) {
-        return database()
+        return Forked.jdbc(directory)
                 .sql("select sent_at from command order by sent_at")
                 .query(OffsetDateTime.class)
                 .list()
@@ -188,15 +178,15 @@ class ResumeIT {
     }
 
     private List<String> lockedJobs() {
-        return database()
+        return Forked.jdbc(directory)
                 .sql("select LOCK_OWNER_ from ACT_RU_JOB where LOCK_EXP_TIME_ > current_timestamp")
                 .query(String.class)
                 .list();
     }
 
     /** When the jobs before this activity were done, as the engine has logged it. */
-    private List<Instant> done(String activity) {
-        return database()
+    private List<Instant> timesOf(String activity) {
+        return Forked.jdbc(directory)
                 .sql("select TIMESTAMP_ from ACT_HI_JOB_LOG where JOB_STATE_ = 2 and ACT_ID_ = ? order by 1")
                 .param(activity)
                 .query(Timestamp.class)
@@ -234,10 +224,5 @@ class ResumeIT {
                 List.of(HookJar.writtenTo(directory)),
                 "--quiesce.drain.stuck-after=60s",
                 "--quiesce.drain.down-within=60s"));
-    }
-
-    /** Opens the engine's database. Use it only while no engine runs. */
-    private JdbcClient database() {
-        return JdbcClient.create(new DriverManagerDataSource(Forked.database(directory), "sa", ""));
     }
 }

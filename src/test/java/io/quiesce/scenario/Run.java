@@ -37,6 +37,14 @@ final class Run {
         this.businessKey = businessKey;
     }
 
+    /** Starts a runbook as the operator. A refusal fails the test. */
+    static Run start(int port, String runbook, Map<String, Object> values) {
+        Desk.Answer answer = new Desk(port, "operator").start(runbook, values);
+        assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
+        String node = values.containsKey("node") ? "/" + values.get("node") : "";
+        return new Run(port, answer.body().path("id").asText(), values.get("cluster") + node);
+    }
+
     String id() {
         return id;
     }
@@ -50,14 +58,20 @@ final class Run {
         return new Run(port, begun.at("/0/id").asText(), businessKey.split("/")[0]);
     }
 
+    /** Asserts that a step has failed with these words, and decides as the operator. */
+    void resolveFailure(String words, String decision) {
+        assertThat(shown("Task_ResolveFailure", "failure").toString()).contains(words);
+        decide("operator", "Task_ResolveFailure", decision);
+    }
+
     /** The tasks of this run that wait now, by their ids in the diagram. */
     List<String> tasks() {
         List<String> keys = new ArrayList<>();
-        open().forEach(task -> keys.add(task.path("taskDefinitionKey").asText()));
+        openTasks().forEach(task -> keys.add(task.path("taskDefinitionKey").asText()));
         return keys;
     }
 
-    private JsonNode open() {
+    private JsonNode openTasks() {
         return new Desk(port, "admin")
                 .get("/engine-rest/task?processInstanceBusinessKey=" + businessKey)
                 .body();
@@ -69,7 +83,7 @@ final class Run {
                 .pollInterval(LOOK_EVERY)
                 .until(
                         () -> {
-                            for (JsonNode task : open()) {
+                            for (JsonNode task : openTasks()) {
                                 if (task.path("taskDefinitionKey").asText().equals(key)) {
                                     return task.path("id").asText();
                                 }
@@ -137,11 +151,13 @@ final class Run {
     /** Returns the failures that the open tasks show. */
     private String failures() {
         StringBuilder failures = new StringBuilder();
-        open().forEach(task -> failures.append(new Desk(port, "admin")
-                .get("/engine-rest/task/" + task.path("id").asText() + "/variables/failure?deserializeValue=false")
-                .body()
-                .path("value")
-                .asText()));
+        openTasks()
+                .forEach(task -> failures.append(new Desk(port, "admin")
+                        .get("/engine-rest/task/" + task.path("id").asText()
+                                + "/variables/failure?deserializeValue=false")
+                        .body()
+                        .path("value")
+                        .asText()));
         return failures.toString();
     }
 

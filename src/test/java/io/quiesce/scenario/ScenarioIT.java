@@ -1,6 +1,5 @@
 package io.quiesce.scenario;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -153,8 +152,7 @@ abstract class ScenarioIT {
     }
 
     Desk.Answer tryToStart(String person, String runbook, Map<String, Object> values) {
-        return new Desk(port, person)
-                .post("/engine-rest/process-definition/key/" + runbook + "/start", Desk.variables(values));
+        return new Desk(port, person).start(runbook, values);
     }
 
     Run start(Map<String, Object> values) {
@@ -162,10 +160,7 @@ abstract class ScenarioIT {
     }
 
     Run start(String runbook, Map<String, Object> values) {
-        Desk.Answer answer = tryToStart("operator", runbook, values);
-        assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
-        String node = values.containsKey("node") ? "/" + values.get("node") : "";
-        return new Run(port, answer.body().path("id").asText(), values.get("cluster") + node);
+        return Run.start(port, runbook, values);
     }
 
     Run startAndApprove() {

@@ -65,8 +65,7 @@ final class SharedDatabase implements AutoCloseable {
     }
 
     static Desk.Answer ask(int port, Map<String, Object> variables) {
-        return new Desk(port, "operator")
-                .post("/engine-rest/process-definition/key/open-vstorage-shutdown/start", Desk.variables(variables));
+        return new Desk(port, "operator").start("open-vstorage-shutdown", variables);
     }
 
     /** Waits until an engine runs this step, and returns that engine's name. */

@@ -14,7 +14,6 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** How long the application takes to start, what memory it needs, and where a shutdown of the lab spends its time. */
 class ShutdownBench {
@@ -54,7 +53,7 @@ class ShutdownBench {
             assertThat(engine.output()).doesNotContain("OutOfMemoryError");
         }
 
-        JdbcClient database = JdbcClient.create(new DriverManagerDataSource(Forked.database(directory), "sa", ""));
+        JdbcClient database = Forked.jdbc(directory);
         Share first = WhereTimeWent.of(database, cold.id());
         Share second = WhereTimeWent.of(database, warm.id());
         System.out.printf(
@@ -111,12 +110,7 @@ class ShutdownBench {
     }
 
     private static Run shutDown(int port) {
-        Desk.Answer answer = new Desk(port, "operator")
-                .post(
-                        "/engine-rest/process-definition/key/open-vstorage-shutdown/start",
-                        Desk.variables(ScenarioIT.SHUTDOWN));
-        assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
-        Run run = new Run(port, answer.body().path("id").asText());
+        Run run = Run.start(port, "open-vstorage-shutdown", ScenarioIT.SHUTDOWN);
         run.approve();
         // polls rarely, because frequent requests would distort the measurement
         await().atMost(Duration.ofMinutes(3))

@@ -3,9 +3,8 @@ package io.quiesce.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.command.Target;
+import io.quiesce.json.Json;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
@@ -55,9 +54,6 @@ class StartMachinesIT extends ScenarioIT {
 
     @Autowired
     Plans plans;
-
-    @Autowired
-    ObjectMapper json;
 
     @Autowired
     PlatformTransactionManager transactions;
@@ -112,7 +108,7 @@ class StartMachinesIT extends ScenarioIT {
                     rootId,
                     LabHosts.CLUSTER,
                     plan.hash(),
-                    written(Map.of("plan", plan, "findings", List.of())),
+                    Json.write(Map.of("plan", plan, "findings", List.of())),
                     "surveyBeforeRestart");
             plans.approve(rootId, "operator");
             return rootId;
@@ -120,15 +116,7 @@ class StartMachinesIT extends ScenarioIT {
         return new Run(port, id);
     }
 
-    private String written(Object value) {
-        try {
-            return json.writeValueAsString(value);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static void ends(Run run, String outcome) {
+    private static void assertOutcome(Run run, String outcome) {
         assertThat(run.end()).isEqualTo("End_Over");
         assertThat(run.variable("machinesOutcome")).isEqualTo(outcome);
     }
@@ -140,16 +128,16 @@ class StartMachinesIT extends ScenarioIT {
                 .list();
     }
 
-    private List<String> started() {
-        return hosts.effects("vm started").stream().map(LabHosts.Effect::object).toList();
+    private List<String> startedMachines() {
+        return hosts.objectsOf("vm started");
     }
 
     @Test
     void startsThoseThatRanBeforeAndOnlyThose() {
         Run run = run(WEB01, FILES01, WEB02);
 
-        ends(run, "done");
-        assertThat(started()).containsExactlyInAnyOrder("web01", "files01", "web02");
+        assertOutcome(run, "done");
+        assertThat(startedMachines()).containsExactlyInAnyOrder("web01", "files01", "web02");
         assertThat(byHand("ovs-m1", "virsh domstate db01")).startsWith("shut off");
     }
 
@@ -159,8 +147,8 @@ class StartMachinesIT extends ScenarioIT {
 
         Run run = run(WEB01, FILES01);
 
-        ends(run, "done");
-        assertThat(started()).containsExactly("web01", "files01");
+        assertOutcome(run, "done");
+        assertThat(startedMachines()).containsExactly("web01", "files01");
         assertThat(acts(run)).isNotEmpty().allSatisfy(id -> assertThat(id).contains(".vm-start-files01-"));
     }
 
@@ -175,8 +163,8 @@ class StartMachinesIT extends ScenarioIT {
         hosts.mend("ovs-e1", "vm-dies-after-start");
         run.decide("operator", "Task_ResolveFailure", "retry");
 
-        ends(run, "done");
-        assertThat(started()).containsExactly("web01", "files01", "web01");
+        assertOutcome(run, "done");
+        assertThat(startedMachines()).containsExactly("web01", "files01", "web01");
     }
 
     @Test
@@ -190,8 +178,8 @@ class StartMachinesIT extends ScenarioIT {
         hosts.mend("ovs-e2", "vpool-not-mounted");
         run.decide("operator", "Task_ResolveFailure", "retry");
 
-        ends(run, "done");
-        assertThat(started()).containsExactly("web01", "web02");
+        assertOutcome(run, "done");
+        assertThat(startedMachines()).containsExactly("web01", "web02");
     }
 
     @Test
@@ -202,8 +190,8 @@ class StartMachinesIT extends ScenarioIT {
                 .until(() -> hosts.journal("ovs-e2").stream().anyMatch(line -> line.contains("list --all")));
         hosts.mend("ovs-e2", "libvirt-down");
 
-        ends(run, "done");
-        assertThat(started()).containsExactly("web02");
+        assertOutcome(run, "done");
+        assertThat(startedMachines()).containsExactly("web02");
     }
 
     @Test
@@ -215,8 +203,8 @@ class StartMachinesIT extends ScenarioIT {
                 .contains("web01 is paused, so it cannot be started");
         run.decide("operator", "Task_ResolveFailure", "skip");
 
-        ends(run, "skipped");
-        assertThat(started()).containsExactly("web01", "files01");
+        assertOutcome(run, "skipped");
+        assertThat(startedMachines()).containsExactly("web01", "files01");
         assertThat(byHand("ovs-e1", "virsh domstate web01")).startsWith("paused");
     }
 
@@ -227,7 +215,7 @@ class StartMachinesIT extends ScenarioIT {
         assertThat(run.shown("Task_ResolveFailure", "failure").asText()).contains("gone01 is not there any more");
         run.decide("operator", "Task_ResolveFailure", "abandon");
 
-        ends(run, "abandoned");
+        assertOutcome(run, "abandoned");
     }
 
     @Test

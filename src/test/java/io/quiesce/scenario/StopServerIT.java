@@ -18,29 +18,29 @@ class StopServerIT extends ScenarioIT {
 
     private static final String STOP = "open-vstorage-stop-server";
 
-    private static Map<String, Object> stopping(String node) {
+    private static Map<String, Object> startValues(String node) {
         return Map.of("cluster", LabHosts.CLUSTER, "node", node, "reason", "a new fan", "vms", "stop");
     }
 
-    private Run approved(String node) {
-        Run run = start(STOP, stopping(node));
+    private Run approvedRun(String node) {
+        Run run = start(STOP, startValues(node));
         run.approve();
         return run;
     }
 
     private List<String> stoppedMachines() {
-        return hosts.effects("vm stopped").stream().map(Effect::object).toList();
+        return hosts.objectsOf("vm stopped");
     }
 
     @Tag("ci")
     @Test
     void stopsOneOfThreeMastersAndRefusesTheSecond() {
-        Run first = approved("ovs-m3");
+        Run first = approvedRun("ovs-m3");
         assertThat(first.end()).isEqualTo("End_ServerIsOff");
         assertThat(hosts.off()).containsExactly("ovs-m3");
         assertThat(notes(first)).anySatisfy(note -> assertThat(note).contains("ovsdb 2 of 3"));
 
-        Run second = start(STOP, stopping("ovs-m2"));
+        Run second = start(STOP, startValues("ovs-m2"));
 
         assertThat(second.end()).isEqualTo("End_ServerWasKeptOnline");
         assertThat(second.variable("keptOnline")).contains("Without ovs-m2, 1 of 3 members", "at least 2");
@@ -51,7 +51,7 @@ class StopServerIT extends ScenarioIT {
     @Tag("ci")
     @Test
     void aServerComesBackByOneClickWithWhatRanThere() {
-        Run stop = approved("ovs-e1");
+        Run stop = approvedRun("ovs-e1");
         assertThat(stop.end()).isEqualTo("End_ServerIsOff");
         assertThat(stoppedMachines()).isNotEmpty();
 
@@ -68,7 +68,7 @@ class StopServerIT extends ScenarioIT {
     @Test
     void keepsAMasterOnlineIfAnotherFailsAfterTheApproval() {
         hosts.fault("ovs-m1", "frozen-flush", Map.of());
-        Run run = approved("ovs-m1");
+        Run run = approvedRun("ovs-m1");
         run.awaitTask("Task_DecideLongFlush");
         hosts.fault("ovs-m2", "arakoon-down", Map.of("database", "voldrv"));
         hosts.mend("ovs-m1", "frozen-flush");
@@ -84,7 +84,7 @@ class StopServerIT extends ScenarioIT {
     @Tag("ci")
     @Test
     void keepsAServerOnlineWhoseMachinesMayNotBeStopped() {
-        Run run = start(STOP, Run.with(stopping("ovs-e1"), "vms", "refuse"));
+        Run run = start(STOP, Run.with(startValues("ovs-e1"), "vms", "refuse"));
 
         assertThat(run.end()).isEqualTo("End_ServerWasKeptOnline");
         assertThat(run.variable("keptOnline")).contains("2 virtual machines run here", "web01");
@@ -95,7 +95,7 @@ class StopServerIT extends ScenarioIT {
     @Tag("ci")
     @Test
     void keepsAServerOnlineIfThePlanIsRejected() {
-        Run run = start(STOP, stopping("ovs-e1"));
+        Run run = start(STOP, startValues("ovs-e1"));
 
         run.decide("operator", "Task_ApprovePlan", "reject");
 
@@ -107,12 +107,12 @@ class StopServerIT extends ScenarioIT {
     @Test
     void leavesTheServerOnIfTheDrainOfItsMachinesOrVolumesIsAbandoned() {
         hosts.fault("ovs-e1", "acpi-deaf-vm", Map.of("vm", "web01"));
-        Run machines = approved("ovs-e1");
+        Run machines = approvedRun("ovs-e1");
         machines.decide("operator", "Task_DecideLongVmDrain", "abandon");
         assertThat(machines.end()).isEqualTo("End_ServerWasKeptOnline");
 
         hosts.fault("ovs-m1", "frozen-flush", Map.of());
-        Run volumes = approved("ovs-m1");
+        Run volumes = approvedRun("ovs-m1");
         volumes.decide("operator", "Task_DecideLongFlush", "abandon");
 
         assertThat(volumes.end()).isEqualTo("End_ServerWasKeptOnline");
@@ -123,7 +123,7 @@ class StopServerIT extends ScenarioIT {
     @Test
     void saysThatTheServerStaysOnIfItIgnoresTheShutdown() {
         hosts.fault("ovs-e2", "ignores-shutdown", Map.of());
-        Run run = approved("ovs-e2");
+        Run run = approvedRun("ovs-e2");
 
         run.decide("operator", "Task_ResolveFailure", "skip");
 
@@ -135,7 +135,7 @@ class StopServerIT extends ScenarioIT {
     @Test
     void doesNotSayThatAServerStaysOnWhichHangsOnItsWayDown() {
         hosts.fault("ovs-e2", "hangs-in-shutdown", Map.of());
-        Run run = approved("ovs-e2");
+        Run run = approvedRun("ovs-e2");
 
         run.decide("operator", "Task_ResolveFailure", "abandon");
 
@@ -146,7 +146,7 @@ class StopServerIT extends ScenarioIT {
     @Tag("ci")
     @Test
     void stopsTheServerOfThePlanWhateverIsWrittenIntoVariables() {
-        Run run = start(STOP, stopping("ovs-m3"));
+        Run run = start(STOP, startValues("ovs-m3"));
 
         run.awaitTask("Task_ApprovePlan");
         run.write(Map.of("node", "ovs-m1", "serverGroup", "extras", "group", "extras"));
@@ -159,9 +159,9 @@ class StopServerIT extends ScenarioIT {
     @Tag("ci")
     @Test
     void letsOnlyOneOfTwoOperatorsStopAMaster() {
-        Run first = start(STOP, stopping("ovs-m1"));
+        Run first = start(STOP, startValues("ovs-m1"));
 
-        Desk.Answer second = tryToStart("operator", STOP, stopping("ovs-m2"));
+        Desk.Answer second = tryToStart("operator", STOP, startValues("ovs-m2"));
 
         assertThat(second.ok()).isFalse();
         assertThat(second.message()).contains("ovs-lab", "Stop one server", first.id(), "operator");
@@ -174,7 +174,7 @@ class StopServerIT extends ScenarioIT {
     @Test
     void anAbortLeavesNothingBehind() {
         hosts.fault("ovs-m1", "frozen-flush", Map.of());
-        Run run = approved("ovs-m1");
+        Run run = approvedRun("ovs-m1");
         run.awaitTask("Task_DecideLongFlush");
 
         assertThat(run.abort("operator", "changed my mind").status()).isEqualTo(202);
@@ -197,7 +197,7 @@ class StopServerIT extends ScenarioIT {
                     vms  | kill   | expected stop or refuse
                     """)
     void aStartWithAWrongVariableIsRefusedWithASentence(String variable, String value, String sentence) {
-        Desk.Answer answer = tryToStart("operator", STOP, Run.with(stopping("ovs-e1"), variable, value));
+        Desk.Answer answer = tryToStart("operator", STOP, Run.with(startValues("ovs-e1"), variable, value));
 
         assertThat(answer.ok()).isFalse();
         assertThat(answer.message()).contains(sentence);
@@ -207,7 +207,7 @@ class StopServerIT extends ScenarioIT {
     @Tag("ci")
     @Test
     void aBackendNodeIsKeptOnline() {
-        Run run = start(STOP, stopping("ovs-b1"));
+        Run run = start(STOP, startValues("ovs-b1"));
 
         assertThat(run.end()).isEqualTo("End_ServerWasKeptOnline");
         assertThat(run.variable("keptOnline")).contains("backend node");

@@ -62,13 +62,13 @@ class SwappedInventoryIT {
     }
 
     /** Returns the inventory with the matches of the pattern {@code what} swapped between two nodes. */
-    private static String swapped(String inventory, String one, String other, String what) {
-        String first = found(inventory, one, what);
-        String second = found(inventory, other, what);
+    private static String swap(String inventory, String one, String other, String what) {
+        String first = settingOf(inventory, one, what);
+        String second = settingOf(inventory, other, what);
         return inventory.replace(first, "\0").replace(second, first).replace("\0", second);
     }
 
-    private static String found(String inventory, String node, String what) {
+    private static String settingOf(String inventory, String node, String what) {
         Matcher found = Pattern.compile("name: " + node + "\\n.*?(" + what + ")", Pattern.DOTALL)
                 .matcher(inventory);
         assertThat(found.find()).isTrue();
@@ -76,14 +76,10 @@ class SwappedInventoryIT {
     }
 
     private Run start(String runbook, Map<String, Object> values) {
-        Desk.Answer answer = new Desk(engine, "operator")
-                .post("/engine-rest/process-definition/key/" + runbook + "/start", Desk.variables(values));
-        assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
-        String node = values.containsKey("node") ? "/" + values.get("node") : "";
-        return new Run(engine, answer.body().path("id").asText(), values.get("cluster") + node);
+        return Run.start(engine, runbook, values);
     }
 
-    private static Map<String, Object> of(String cluster, String node) {
+    private static Map<String, Object> startValues(String cluster, String node) {
         return Map.of("cluster", cluster, "node", node, "reason", "a new memory module");
     }
 
@@ -95,14 +91,14 @@ class SwappedInventoryIT {
 
     @Test
     void noMachineIsTouchedAtAnAddressThatLeadsToAnotherNode() throws IOException {
-        startWith(swapped(swapped(inventory(), "os-e1", "os-m3", PORT), "vx-3", "vx-4", PORT));
+        startWith(swap(swap(inventory(), "os-e1", "os-m3", PORT), "vx-3", "vx-4", PORT));
 
-        Run stop = start(STOP, of("ovs-lab-systemd", "os-e1"));
+        Run stop = start(STOP, startValues("ovs-lab-systemd", "os-e1"));
         assertThat(stop.end()).isEqualTo("End_ServerWasKeptOnline");
         assertThat(stop.variable("keptOnline"))
                 .contains("The machine at this address calls itself os-m3", "os-m3: The machine at");
 
-        Run leave = start("vxvm-clean-leave", of("vx-lab", "vx-3"));
+        Run leave = start("vxvm-clean-leave", startValues("vx-lab", "vx-3"));
         assertThat(leave.shown("Task_ApprovePlan", "planView").asText())
                 .contains("blocks", "The machine at this address calls itself vx-4");
         assertThat(leave.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve", "comment", "go"))
@@ -115,15 +111,16 @@ class SwappedInventoryIT {
     @Test
     void noPowerIsCutThroughTheControllerOfAnotherNode() throws IOException {
         LabHosts hosts = new LabHosts(lab);
-        startWith(swapped(inventory(), "ovs-e1", "ovs-m1", CONTROLLER));
+        startWith(swap(inventory(), "ovs-e1", "ovs-m1", CONTROLLER));
 
-        Run stop = start(STOP, of(LabHosts.CLUSTER, "ovs-e1"));
+        Run stop = start(STOP, startValues(LabHosts.CLUSTER, "ovs-e1"));
         assertThat(stop.shown("Task_ApprovePlan", "planView").asText())
                 .contains("needs consent", "belongs to ovs-m1", "belongs to ovs-e1");
         goesOffWhileItsControllerSaysOn(stop, hosts);
         Run restart = start(RESTART, restart());
 
-        isBlocked(restart, "ovs-m1 answers, and the controller at https://127.0.0.1:", "is the controller of ovs-e1");
+        assertBlocked(
+                restart, "ovs-m1 answers, and the controller at https://127.0.0.1:", "is the controller of ovs-e1");
         assertThat(hosts.cutOff()).isEmpty();
         assertThat(hosts.off()).containsExactly("ovs-e1");
     }
@@ -132,12 +129,12 @@ class SwappedInventoryIT {
     void withoutUuidsAnAnsweringNodeExposesAControllerThatSaysOff() throws IOException {
         LabHosts hosts = new LabHosts(lab);
         hosts.nodes().forEach(node -> hosts.fault(node, "bmc-uuid", Map.of()));
-        startWith(swapped(inventory(), "ovs-e1", "ovs-m1", CONTROLLER));
+        startWith(swap(inventory(), "ovs-e1", "ovs-m1", CONTROLLER));
 
-        goesOffWhileItsControllerSaysOn(start(STOP, of(LabHosts.CLUSTER, "ovs-e1")), hosts);
+        goesOffWhileItsControllerSaysOn(start(STOP, startValues(LabHosts.CLUSTER, "ovs-e1")), hosts);
         Run restart = start(RESTART, restart());
 
-        isBlocked(
+        assertBlocked(
                 restart,
                 "ovs-m1 answers, and the controller at https://127.0.0.1:",
                 "the controller of another machine");
@@ -162,7 +159,7 @@ class SwappedInventoryIT {
                 .ok());
     }
 
-    private static void isBlocked(Run restart, String... why) {
+    private static void assertBlocked(Run restart, String... why) {
         assertThat(restart.shown("Task_ApprovePlan", "planView").asText())
                 .contains("blocks")
                 .contains(why);

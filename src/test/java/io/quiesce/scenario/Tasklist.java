@@ -62,7 +62,7 @@ final class Tasklist {
     /** Opens the start form of a runbook by the link that the front page has for a cluster. */
     void openStartForm(String runbook, String cluster) {
         openStartForm(runbook + "&cluster=" + cluster);
-        see(By.xpath(labelled("Cluster") + "//*[contains(@class,'fjs-select-display')][normalize-space()='" + cluster
+        see(By.xpath(fieldXpath("Cluster") + "//*[contains(@class,'fjs-select-display')][normalize-space()='" + cluster
                 + "']"));
     }
 
@@ -76,10 +76,10 @@ final class Tasklist {
     /** Sends the start form off, which leads to the page of the run. */
     void start() {
         click(text("button", "Start"));
-        leads();
+        awaitRunPage();
     }
 
-    private void leads() {
+    private void awaitRunPage() {
         wait.until(page -> driver.getCurrentUrl().matches(".*/runs/[0-9a-f-]{36}"));
     }
 
@@ -91,15 +91,15 @@ final class Tasklist {
 
     /** Chooses from a list of the open form. */
     void select(String label, String option) {
-        click(By.xpath(labelled(label) + "//*[contains(@class,'fjs-select-display')]"));
+        click(By.xpath(fieldXpath(label) + "//*[contains(@class,'fjs-select-display')]"));
         click(By.xpath("//*[contains(@class,'fjs-dropdownlist-item')][normalize-space()='" + option + "']"));
         see(By.xpath(
-                labelled(label) + "//*[contains(@class,'fjs-select-display')][normalize-space()='" + option + "']"));
+                fieldXpath(label) + "//*[contains(@class,'fjs-select-display')][normalize-space()='" + option + "']"));
     }
 
     /** Fills a text field of the open form. */
     void fill(String label, String text) {
-        type(By.xpath(labelled(label) + "//*[self::textarea or self::input]"), text);
+        type(By.xpath(fieldXpath(label) + "//*[self::textarea or self::input]"), text);
     }
 
     /** Waits for a task in the list, and answers it with the button of this name. */
@@ -183,7 +183,7 @@ final class Tasklist {
     /** Answers the open task, which leads to the page of the run. */
     void complete() {
         send();
-        leads();
+        awaitRunPage();
     }
 
     /** Submits the open task without checking the result. */
@@ -197,7 +197,7 @@ final class Tasklist {
     }
 
     void waitUntilGone(String task) {
-        gone(card(task));
+        awaitGone(card(task));
     }
 
     /** Returns the text of the open task's form. */
@@ -217,7 +217,7 @@ final class Tasklist {
         return By.xpath("//" + element + "[normalize-space()='" + text + "']");
     }
 
-    private static String labelled(String label) {
+    private static String fieldXpath(String label) {
         return "//div[contains(@class,'fjs-form-field')][label[starts-with(normalize-space(),'" + label + "')]]";
     }
 
@@ -228,7 +228,7 @@ final class Tasklist {
         });
     }
 
-    private void gone(By what) {
+    private void awaitGone(By what) {
         wait.until(page -> page.findElements(what).isEmpty());
     }
 

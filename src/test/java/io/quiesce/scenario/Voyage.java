@@ -209,9 +209,9 @@ final class Voyage implements AutoCloseable {
 
     private void look(int port) {
         Desk admin = new Desk(port, "admin");
-        JsonNode runs = known(admin.get(
+        JsonNode runs = bodyOf(admin.get(
                 "/engine-rest/history/process-instance?rootProcessInstances=true" + "&sortBy=startTime&sortOrder=asc"));
-        for (JsonNode incident : known(admin.get("/engine-rest/incident"))) {
+        for (JsonNode incident : bodyOf(admin.get("/engine-rest/incident"))) {
             faults.add("an incident at " + incident.path("activityId").asText() + ": "
                     + incident.path("incidentMessage").asText());
         }
@@ -221,7 +221,7 @@ final class Voyage implements AutoCloseable {
     }
 
     /** Throws on an error response, which a starting or dying engine gives. The caller then retries. */
-    private static JsonNode known(Desk.Answer answer) {
+    private static JsonNode bodyOf(Desk.Answer answer) {
         if (!answer.ok()) {
             throw new UncheckedIOException(new IOException(answer.toString()));
         }
@@ -318,7 +318,7 @@ final class Voyage implements AutoCloseable {
 
         private void decide(int port, Desk admin, Journey journey, String run) {
             for (JsonNode task :
-                    known(admin.get("/engine-rest/task?processInstanceBusinessKey=" + journey.businessKey()))) {
+                    bodyOf(admin.get("/engine-rest/task?processInstanceBusinessKey=" + journey.businessKey()))) {
                 String id = task.path("id").asText();
                 String key = task.path("taskDefinitionKey").asText();
                 Answer answer = journey.answer(key, answered.getOrDefault(key, 0));

@@ -3,13 +3,12 @@ package io.quiesce.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Target;
+import io.quiesce.json.Json;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +53,7 @@ abstract class VxScenarioIT extends ScenarioIT {
 
     /** Returns the object of each occurrence of this effect, oldest first. */
     List<String> happened(String effect) {
-        return hosts.effects(effect).stream().map(LabHosts.Effect::object).toList();
+        return hosts.objectsOf(effect);
     }
 
     /** Counts the command lines with these words that the nodes received. */
@@ -136,10 +135,10 @@ abstract class VxScenarioIT extends ScenarioIT {
 
     /** Whether a node can be logged in to, such as one that boots. */
     boolean answers(String node) {
-        return typed(node, "true") instanceof Exited;
+        return runOn(node, "true") instanceof Exited;
     }
 
-    private CommandResult typed(String node, String line) {
+    private CommandResult runOn(String node, String line) {
         return wire.run(
                 new Target(cluster(), node),
                 Command.read("by-hand-" + UUID.randomUUID(), line, Duration.ofSeconds(30)));
@@ -156,16 +155,8 @@ abstract class VxScenarioIT extends ScenarioIT {
     List<JsonNode> samples(Run run, String drain) {
         return jdbc.sql("select rest from sample where root_id = ? and drain = ? order by no")
                 .params(run.id(), drain)
-                .query((row, index) -> json(row.getString("rest")))
+                .query((row, index) -> Json.readTree("a sample", row.getString("rest")))
                 .list();
-    }
-
-    private static JsonNode json(String text) {
-        try {
-            return new ObjectMapper().readTree(text);
-        } catch (JsonProcessingException e) {
-            throw new AssertionError(text, e);
-        }
     }
 
     void awaitUntil(Callable<Boolean> condition) {

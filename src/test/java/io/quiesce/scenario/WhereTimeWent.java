@@ -68,31 +68,31 @@ final class WhereTimeWent {
     static Share of(JdbcClient database, String rootId) {
         Interval run = run(database, rootId);
         List<Interval> wire = new ArrayList<>();
-        sent(database, rootId).forEach(sent -> wire.add(sent.interval()));
+        commands(database, rootId).forEach(sent -> wire.add(sent.interval()));
         List<Interval> withPauses = new ArrayList<>(wire);
         withPauses.addAll(timers(database, rootId));
-        withPauses.addAll(pauses(sent(database, rootId)));
+        withPauses.addAll(pauses(commands(database, rootId)));
         List<Interval> all = new ArrayList<>(withPauses);
         all.addAll(tasks(database, rootId));
-        double onWire = seconds(united(wire, run));
-        double waited = seconds(united(withPauses, run));
-        return new Share(seconds(List.of(run)), seconds(united(all, run)) - waited, onWire, waited - onWire);
+        double onWire = seconds(union(wire, run));
+        double waited = seconds(union(withPauses, run));
+        return new Share(seconds(List.of(run)), seconds(union(all, run)) - waited, onWire, waited - onWire);
     }
 
     static Nodes onNodes(JdbcClient database, String rootId) {
         Interval run = run(database, rootId);
-        List<Sent> sent = sent(database, rootId);
+        List<Sent> sent = commands(database, rootId);
         Map<String, Double> own = new TreeMap<>();
         sent.stream()
                 .collect(Collectors.groupingBy(Sent::node))
                 .forEach((node, its) -> own.put(
-                        node, seconds(united(its.stream().map(Sent::interval).toList(), run))));
+                        node, seconds(union(its.stream().map(Sent::interval).toList(), run))));
         return new Nodes(seconds(List.of(run)) - betweenSamples(sent, run), own);
     }
 
     /** The sampling step pauses for 2 s. Any further delay does not count as pause. */
     private static double betweenSamples(List<Sent> sent, Interval run) {
-        List<Interval> busy = united(sent.stream().map(Sent::interval).toList(), run);
+        List<Interval> busy = union(sent.stream().map(Sent::interval).toList(), run);
         double longest = 0;
         for (int i = 1; i < busy.size(); i++) {
             Interval gap = new Interval(busy.get(i - 1).to(), busy.get(i).from());
@@ -103,13 +103,13 @@ final class WhereTimeWent {
 
     /** The five longest stretches in which Quiesce itself was busy, and the commands around them. */
     static String gaps(JdbcClient database, String rootId) {
-        List<Sent> sent = sent(database, rootId);
+        List<Sent> sent = commands(database, rootId);
         List<Interval> all = new ArrayList<>();
         sent.forEach(one -> all.add(one.interval()));
         all.addAll(timers(database, rootId));
         all.addAll(pauses(sent));
         all.addAll(tasks(database, rootId));
-        List<Interval> busy = united(all, run(database, rootId));
+        List<Interval> busy = union(all, run(database, rootId));
         List<Interval> gaps = new ArrayList<>();
         for (int i = 1; i < busy.size(); i++) {
             gaps.add(new Interval(busy.get(i - 1).to(), busy.get(i).from()));
@@ -137,7 +137,7 @@ final class WhereTimeWent {
                 .single();
     }
 
-    private static List<Sent> sent(JdbcClient database, String rootId) {
+    private static List<Sent> commands(JdbcClient database, String rootId) {
         return database.sql("select c.work_id, c.step, c.node, w.created_at, c.sent_at, c.ended_at from command c"
                         + " join work w on w.id = c.work_id where c.root_id = ? and c.ended_at is not null"
                         + " order by c.sent_at")
@@ -180,7 +180,7 @@ final class WhereTimeWent {
             List<Sent> looks =
                     sent.stream().filter(one -> one.work().equals(work)).toList();
             List<Interval> rounds =
-                    united(looks.stream().map(Sent::interval).toList(), new Interval(Instant.MIN, Instant.MAX));
+                    union(looks.stream().map(Sent::interval).toList(), new Interval(Instant.MIN, Instant.MAX));
             for (int i = 1; i < rounds.size(); i++) {
                 Instant from = rounds.get(i - 1).to();
                 Instant next = rounds.get(i).from();
@@ -192,7 +192,7 @@ final class WhereTimeWent {
         return pauses;
     }
 
-    private static List<Interval> united(List<Interval> intervals, Interval within) {
+    private static List<Interval> union(List<Interval> intervals, Interval within) {
         List<Interval> united = new ArrayList<>();
         intervals.stream()
                 .map(one -> new Interval(later(one.from(), within.from()), earlier(one.to(), within.to())))
