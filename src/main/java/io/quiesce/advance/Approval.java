@@ -8,7 +8,6 @@ import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,10 +118,7 @@ public record Approval(
         if (grave.isEmpty()) {
             return Optional.empty();
         }
-        String named = grave.stream()
-                .limit(NAMED)
-                .map(finding -> finding.subject() + ": " + finding.text())
-                .collect(Collectors.joining(" "));
+        String named = Finding.sentences(grave, NAMED);
         return Optional.of(grave.size() > NAMED ? "%s And %d more.".formatted(named, grave.size() - NAMED) : named);
     }
 }

@@ -20,8 +20,6 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Approvals {
 
-    private static final int LATEST = 100;
-
     /** How far {@link #lapsed} looks back: longer than an engine is expected to be down. */
     private static final Duration LATELY = Duration.ofDays(7);
 
@@ -36,8 +34,10 @@ public final class Approvals {
     /** @return the number of the request */
     long ask(List<String> clusters, boolean backend, String reason, Instant until, String person) {
         KeyHolder no = new GeneratedKeyHolder();
-        jdbc.sql("insert into approval_in_advance (clusters, backend, reason, until, asked_by, asked_at)"
-                        + " values (?, ?, ?, ?, ?, ?)")
+        jdbc.sql(
+                        """
+                        insert into approval_in_advance (clusters, backend, reason, until, asked_by, asked_at)
+                        values (?, ?, ?, ?, ?, ?)""")
                 .params(String.join(",", clusters), backend, reason, time(until), person, time(Instant.now(clock)))
                 .update(no, "no");
         return Objects.requireNonNull(no.getKey()).longValue();
@@ -45,20 +45,24 @@ public final class Approvals {
 
     /** False if the approval has changed since the person looked at it. */
     boolean approve(long no, String person) {
-        return jdbc.sql("update approval_in_advance set approved_by = ?, approved_at = ?"
-                                + " where no = ? and approved_by is null and withdrawn_by is null and asked_by <> ?")
-                        .params(person, time(Instant.now(clock)), no, person)
-                        .update()
-                == 1;
+        int changed = jdbc.sql(
+                        """
+                        update approval_in_advance set approved_by = ?, approved_at = ?
+                        where no = ? and approved_by is null and withdrawn_by is null and asked_by <> ?""")
+                .params(person, time(Instant.now(clock)), no, person)
+                .update();
+        return changed == 1;
     }
 
     /** Returns false if the approval was already withdrawn. */
     boolean withdraw(long no, String person) {
-        return jdbc.sql("update approval_in_advance set withdrawn_by = ?, withdrawn_at = ?"
-                                + " where no = ? and withdrawn_by is null")
-                        .params(person, time(Instant.now(clock)), no)
-                        .update()
-                == 1;
+        int changed = jdbc.sql(
+                        """
+                        update approval_in_advance set withdrawn_by = ?, withdrawn_at = ?
+                        where no = ? and withdrawn_by is null""")
+                .params(person, time(Instant.now(clock)), no)
+                .update();
+        return changed == 1;
     }
 
     public Optional<Approval> find(long no) {
@@ -70,8 +74,11 @@ public final class Approvals {
 
     /** Returns the newest approvals that have expired or were withdrawn. */
     public List<Approval> past() {
-        return jdbc.sql("select * from approval_in_advance where withdrawn_by is not null or until <= ?"
-                        + " order by no desc fetch first " + LATEST + " rows only")
+        return jdbc.sql(
+                        """
+                        select * from approval_in_advance
+                        where withdrawn_by is not null or until <= ?
+                        order by no desc fetch first 100 rows only""")
                 .param(time(Instant.now(clock)))
                 .query(Approvals::read)
                 .list();
@@ -100,8 +107,10 @@ public final class Approvals {
     /** Returns the numbers of the requests that recently expired without being approved. */
     List<Long> lapsed() {
         Instant now = Instant.now(clock);
-        return jdbc.sql("select no from approval_in_advance where approved_by is null and withdrawn_by is null"
-                        + " and until <= ? and until > ?")
+        return jdbc.sql(
+                        """
+                        select no from approval_in_advance
+                        where approved_by is null and withdrawn_by is null and until <= ? and until > ?""")
                 .params(time(now), time(now.minus(LATELY)))
                 .query(Long.class)
                 .list();

@@ -34,18 +34,21 @@ final class PowerFailureRuns {
     /** Records a report of a power failure for this run. All open questions of the run are then handled again. */
     void report(String run, String cluster, boolean begunByIt, String person) {
         OffsetDateTime now = now();
-        boolean isKnown = jdbc.sql("update power_failure_run set reported_by = ?, reported_at = ?,"
-                                + " failed_at = case when back_at is null then failed_at else ? end,"
-                                + " back_at = null where root_id = ?")
-                        .params(person, now, now, run)
-                        .update()
-                > 0;
-        if (isKnown) {
-            lookAnew(run);
+        int changed = jdbc.sql(
+                        """
+                        update power_failure_run set reported_by = ?, reported_at = ?,
+                            failed_at = case when back_at is null then failed_at else ? end, back_at = null
+                        where root_id = ?""")
+                .params(person, now, now, run)
+                .update();
+        if (changed > 0) {
+            reopenQuestions(run);
         } else {
             jdbc.sql(
-                            "insert into power_failure_run (root_id, cluster, begun_by_it, reported_by, failed_at, reported_at)"
-                                    + " values (?, ?, ?, ?, ?, ?)")
+                            """
+                            insert into power_failure_run
+                                (root_id, cluster, begun_by_it, reported_by, failed_at, reported_at)
+                            values (?, ?, ?, ?, ?, ?)""")
                     .params(run, cluster, begunByIt, person, now, now)
                     .update();
         }
@@ -54,16 +57,17 @@ final class PowerFailureRuns {
     /** Records that the power is back. Returns false if the run has no ongoing power failure. */
     boolean back(String run, String person) {
         // first the update: it waits for an engine that is taking a question just now
-        boolean wasAway = jdbc.sql(
-                                "update power_failure_run set reported_by = ?, back_at = ? where root_id = ? and back_at is null")
-                        .params(person, now(), run)
-                        .update()
-                > 0;
-        lookAnew(run);
-        return wasAway;
+        int changed = jdbc.sql(
+                        """
+                        update power_failure_run set reported_by = ?, back_at = ?
+                        where root_id = ? and back_at is null""")
+                .params(person, now(), run)
+                .update();
+        reopenQuestions(run);
+        return changed > 0;
     }
 
-    private void lookAnew(String run) {
+    private void reopenQuestions(String run) {
         jdbc.sql("delete from power_failure_question where root_id = ?")
                 .param(run)
                 .update();
@@ -71,8 +75,11 @@ final class PowerFailureRuns {
 
     /** Returns the latest run that a power failure started on this cluster; empty once the power is back. */
     Optional<String> latest(String cluster) {
-        return jdbc.sql("select root_id from power_failure_run where cluster = ? and begun_by_it and back_at is null"
-                        + " and reported_at > ? order by reported_at desc fetch first 1 rows only")
+        return jdbc.sql(
+                        """
+                        select root_id from power_failure_run
+                        where cluster = ? and begun_by_it and back_at is null and reported_at > ?
+                        order by reported_at desc fetch first 1 rows only""")
                 .params(cluster, now().minus(LONGEST_FAILURE))
                 .query(String.class)
                 .optional();

@@ -50,23 +50,22 @@ public final class Requests {
     /** False if the approval has changed since the person looked at it. */
     public boolean approve(long no, String person) {
         return Boolean.TRUE.equals(
-                transaction.execute(status -> over(no, approvals.approve(no, person), person + " approved it.")));
+                transaction.execute(status -> closeIf(approvals.approve(no, person), no, person + " approved it.")));
     }
 
     /** Returns false if the approval was already withdrawn. */
     public boolean withdraw(long no, String person) {
         return Boolean.TRUE.equals(
-                transaction.execute(status -> over(no, approvals.withdraw(no, person), person + " withdrew it.")));
+                transaction.execute(status -> closeIf(approvals.withdraw(no, person), no, person + " withdrew it.")));
     }
 
     /** Closes the questions of expired requests, so that the approvers' webhook gets an all-clear. */
     @Scheduled(fixedDelay = 60_000)
     void lapse() {
         try {
-            approvals
-                    .lapsed()
-                    .forEach(no -> transaction.executeWithoutResult(
-                            status -> appeal.over(subject(no), "Its last day is over.")));
+            for (long no : approvals.lapsed()) {
+                transaction.executeWithoutResult(status -> appeal.over(subject(no), "Its last day is over."));
+            }
         } catch (RuntimeException e) {
             // the class Work already logs a database outage, once
             if (DatabaseTrouble.of(e).isEmpty()) {
@@ -75,7 +74,7 @@ public final class Requests {
         }
     }
 
-    private boolean over(long no, boolean isNews, String how) {
+    private boolean closeIf(boolean isNews, long no, String how) {
         if (isNews) {
             appeal.over(subject(no), how);
         }

@@ -16,8 +16,6 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Controllers {
 
-    private static final int LONGEST = 255;
-
     private static final RowMapper<Known> KNOWN = (row, index) -> new Known(
             row.getString("cluster"),
             row.getString("node"),
@@ -46,7 +44,7 @@ public final class Controllers {
         public static final Changed NONE = new Changed("", "");
 
         public Changed {
-            address = cut(address);
+            address = ColumnText.cut(address);
         }
     }
 
@@ -60,12 +58,8 @@ public final class Controllers {
     public record Known(
             String cluster, String node, String address, String machineId, String systemUuid, Changed changed) {
         public Known {
-            machineId = cut(machineId);
+            machineId = ColumnText.cut(machineId);
         }
-    }
-
-    private static String cut(String text) {
-        return text.substring(0, Math.min(text.length(), LONGEST));
     }
 
     public List<Known> all() {
@@ -82,7 +76,7 @@ public final class Controllers {
      */
     public void answered(String cluster, String node, String address, String machineId, String systemUuid) {
         Optional<Known> before =
-                of(cluster, node).filter(known -> known.machineId().equals(cut(machineId)));
+                of(cluster, node).filter(known -> known.machineId().equals(ColumnText.cut(machineId)));
         Known now = new Known(
                 cluster,
                 node,
@@ -113,8 +107,11 @@ public final class Controllers {
         jdbc.sql("delete from controller where cluster = ? and node = ?")
                 .params(known.cluster(), known.node())
                 .update();
-        jdbc.sql("insert into controller (cluster, node, node_address, machine_id, system_uuid, changed_address,"
-                        + " changed_uuid) values (?, ?, ?, ?, ?, ?, ?)")
+        jdbc.sql(
+                        """
+                        insert into controller
+                            (cluster, node, node_address, machine_id, system_uuid, changed_address, changed_uuid)
+                        values (?, ?, ?, ?, ?, ?, ?)""")
                 .params(
                         known.cluster(),
                         known.node(),
@@ -141,9 +138,9 @@ public final class Controllers {
         Map<String, String> power = new TreeMap<>();
         jdbc.sql("select node, power from power_before where root_id = ?")
                 .param(rootId)
-                .query((row, index) -> Map.entry(row.getString("node"), row.getString("power")))
-                .list()
-                .forEach(entry -> power.put(entry.getKey(), entry.getValue()));
+                .query(row -> {
+                    power.put(row.getString("node"), row.getString("power"));
+                });
         return power;
     }
 }

@@ -1,15 +1,12 @@
 package io.quiesce.lease;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import io.quiesce.transcript.Transcript;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.RuntimeService;
@@ -24,19 +21,16 @@ import org.springframework.stereotype.Component;
 public final class Leases {
 
     private final JdbcClient jdbc;
-    private final ObjectMapper json;
     private final Transcript transcript;
     private final ObjectProvider<RuntimeService> runtime;
     private final ObjectProvider<RepositoryService> repository;
 
     Leases(
             JdbcClient jdbc,
-            ObjectMapper json,
             Transcript transcript,
             ObjectProvider<RuntimeService> runtime,
             ObjectProvider<RepositoryService> repository) {
         this.jdbc = jdbc;
-        this.json = json;
         this.transcript = transcript;
         this.runtime = runtime;
         this.repository = repository;
@@ -54,7 +48,7 @@ public final class Leases {
             if (isEffectUnknown(held.rootId())) {
                 throw LeaseHeld.effectUnknown(held, runbookName(held.runbook()));
             }
-            if (exists(held.rootId()) || cleaning(held.rootId())) {
+            if (exists(held.rootId()) || isIn(held.rootId(), "cleaning")) {
                 throw new LeaseHeld(held, runbookName(held.runbook()));
             }
             release(held.rootId());
@@ -71,15 +65,17 @@ public final class Leases {
     }
 
     private void insert(Lease lease) {
-        jdbc.sql("insert into lease (cluster, root_id, runbook, person, reason, settings, taken_at, state)"
-                        + " values (?, ?, ?, ?, ?, ?, ?, 'held')")
+        jdbc.sql(
+                        """
+                        insert into lease (cluster, root_id, runbook, person, reason, settings, taken_at, state)
+                        values (?, ?, ?, ?, ?, ?, ?, 'held')""")
                 .params(
                         lease.cluster(),
                         lease.rootId(),
                         lease.runbook(),
                         lease.person(),
                         lease.reason(),
-                        written(lease.settings()),
+                        Json.write(lease.settings()),
                         lease.takenAt().atOffset(ZoneOffset.UTC))
                 .update();
     }
@@ -160,10 +156,6 @@ public final class Leases {
         return true;
     }
 
-    private boolean cleaning(String rootId) {
-        return isIn(rootId, "cleaning");
-    }
-
     private boolean isIn(String rootId, String state) {
         return jdbc.sql("select count(*) from lease where root_id = ? and state = ?")
                         .params(rootId, state)
@@ -198,23 +190,7 @@ public final class Leases {
                 row.getString("runbook"),
                 row.getString("person"),
                 row.getString("reason"),
-                parsed(row.getString("settings")),
+                Json.readMap("the settings of a lease", row.getString("settings")),
                 row.getObject("taken_at", OffsetDateTime.class).toInstant());
-    }
-
-    private String written(Map<String, String> settings) {
-        try {
-            return json.writeValueAsString(settings);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private Map<String, String> parsed(String settings) {
-        try {
-            return json.readValue(settings, new TypeReference<Map<String, String>>() {});
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("the settings of a lease cannot be read: " + settings, e);
-        }
     }
 }

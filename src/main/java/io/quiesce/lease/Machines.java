@@ -18,8 +18,6 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Machines {
 
-    private static final int LONGEST = 255;
-
     private static final RowMapper<Machine> MACHINE =
             (row, index) -> new Machine(row.getString("node"), row.getString("machine_id"), row.getString("own_name"));
 
@@ -42,8 +40,8 @@ public final class Machines {
      */
     public record Machine(String node, String id, String name) {
         public Machine {
-            id = id.substring(0, Math.min(id.length(), LONGEST));
-            name = name.substring(0, Math.min(name.length(), LONGEST));
+            id = ColumnText.cut(id);
+            name = ColumnText.cut(name);
         }
     }
 
@@ -60,10 +58,10 @@ public final class Machines {
                 .param(rootId)
                 .update();
         for (Machine machine : seen) {
-            int agreed = jdbc.sql("update machine set seen_id = ?, seen_name = ? where root_id = ? and node = ?")
+            int updated = jdbc.sql("update machine set seen_id = ?, seen_name = ? where root_id = ? and node = ?")
                     .params(machine.id(), machine.name(), rootId, machine.node())
                     .update();
-            if (agreed == 0) {
+            if (updated == 0) {
                 jdbc.sql("insert into machine (root_id, cluster, node, machine_id, own_name) values (?, ?, ?, ?, ?)")
                         .params(rootId, cluster, machine.node(), machine.id(), machine.name())
                         .update();
@@ -93,8 +91,11 @@ public final class Machines {
 
     /** Returns the most recently approved machine of each node, across all runs. */
     public Map<String, Machine> known(String cluster) {
-        return byNode(jdbc.sql("select * from machine m where cluster = ? and approved_at = (select max(approved_at)"
-                        + " from machine where cluster = m.cluster and node = m.node)")
+        return byNode(jdbc.sql(
+                        """
+                        select * from machine m
+                        where cluster = ? and approved_at =
+                            (select max(approved_at) from machine where cluster = m.cluster and node = m.node)""")
                 .param(cluster)
                 .query(MACHINE)
                 .list());

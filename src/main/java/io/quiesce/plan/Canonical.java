@@ -1,9 +1,6 @@
 package io.quiesce.plan;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import io.quiesce.basics.Sha256;
 import java.util.List;
 
 /** Joins strings with length prefixes, so that different sequences never give the same text. Not thread-safe. */
@@ -29,12 +26,7 @@ public final class Canonical {
 
     /** The fingerprint of what was added so far: SHA-256 in lower-case hexadecimal. */
     public String sha256() {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            return HexFormat.of().formatHex(digest.digest(text.toString().getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Sha256.of(text.toString());
     }
 
     @Override

@@ -34,6 +34,10 @@ public record Debt(Kind kind, int number, List<String> things) {
             this.ofOne = ofOne;
             this.ofMany = ofMany;
         }
+
+        String phrase(int number) {
+            return Naming.counted(number, thing) + " " + Naming.verb(number, ofOne, ofMany);
+        }
     }
 
     public Debt {
@@ -50,6 +54,6 @@ public record Debt(Kind kind, int number, List<String> things) {
 
     /** Such as {@code 3 volumes were not flushed}. */
     public String words() {
-        return Naming.counted(number, kind.thing) + " " + Naming.verb(number, kind.ofOne, kind.ofMany);
+        return kind.phrase(number);
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.plan;
 
+import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +56,14 @@ public record Finding(Severity severity, String subject, String text, @Nullable 
 
     public static Finding informs(String subject, String text) {
         return new Finding(Severity.INFORMS, subject, text);
+    }
+
+    /** Joins the first {@code most} findings, each with its subject. */
+    public static String sentences(List<Finding> findings, int most) {
+        return findings.stream()
+                .limit(most)
+                .map(finding -> finding.subject + ": " + finding.text)
+                .collect(Collectors.joining(" "));
     }
 
     /** The gravest first, then by subject and text. */

@@ -3,10 +3,13 @@ package io.quiesce.plan;
 import io.quiesce.basics.Durations;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +48,7 @@ public record Remainder(String unit, long total, List<Look> looks, List<Thing> t
      */
     public record Thing(String what, @Nullable String disk, @Nullable String usedBy, @Nullable Long bytes) {
 
-        private String name() {
+        String name() {
             return disk == null ? what : disk;
         }
     }
@@ -56,19 +59,19 @@ public record Remainder(String unit, long total, List<Look> looks, List<Thing> t
      */
     public String sentence(Instant now) {
         boolean inUse = !things.isEmpty()
-                && things.size() == left()
+                && things.size() == numberLeft()
                 && things.stream().allMatch(thing -> thing.usedBy() != null);
-        return (inUse ? users() : amount() + names() + size()) + last(now, inUse ? "let go" : "finished");
+        return (inUse ? users() : amount() + names() + size()) + lastProgress(now, inUse ? "let go" : "finished");
     }
 
-    private long left() {
+    private long numberLeft() {
         return looks.get(looks.size() - 1).left();
     }
 
     private String amount() {
-        return left() == total
+        return numberLeft() == total
                 ? "%d %s left".formatted(total, Naming.unit(total, unit))
-                : "%d of %d %s left".formatted(left(), total, unit);
+                : "%d of %d %s left".formatted(numberLeft(), total, unit);
     }
 
     private String names() {
@@ -78,7 +81,7 @@ public record Remainder(String unit, long total, List<Look> looks, List<Thing> t
                 .distinct()
                 .limit(NAMED)
                 .toList();
-        long more = left() - names.size();
+        long more = numberLeft() - names.size();
         if (names.isEmpty()) {
             return "";
         }
@@ -86,28 +89,26 @@ public record Remainder(String unit, long total, List<Look> looks, List<Thing> t
     }
 
     private String size() {
-        List<Long> sizes = things.stream()
-                .flatMap(thing -> Optional.ofNullable(thing.bytes()).stream())
-                .toList();
+        List<Long> sizes =
+                things.stream().map(Thing::bytes).filter(Objects::nonNull).toList();
         if (sizes.isEmpty()) {
             return "";
         }
         String size = ", up to "
                 + Naming.size(sizes.stream().mapToLong(Long::longValue).sum());
-        return sizes.size() == left() ? size : size + " in " + sizes.size() + " of them";
+        return sizes.size() == numberLeft() ? size : size + " in " + sizes.size() + " of them";
     }
 
     /** Returns a text like {@code 1 program still uses oradg/oravol}. A user of two disks counts once. */
     private String users() {
-        List<String> users = things.stream()
-                .collect(Collectors.groupingBy(
-                        thing -> String.valueOf(thing.usedBy()),
-                        TreeMap::new,
-                        Collectors.mapping(Thing::what, Collectors.toSet())))
-                .entrySet()
-                .stream()
-                .map(kind -> Naming.counted(kind.getValue().size(), kind.getKey()))
-                .toList();
+        Map<String, Set<String>> usersByType = new TreeMap<>();
+        for (Thing thing : things) {
+            usersByType
+                    .computeIfAbsent(String.valueOf(thing.usedBy()), type -> new HashSet<>())
+                    .add(thing.what());
+        }
+        List<String> users = new ArrayList<>();
+        usersByType.forEach((type, ids) -> users.add(Naming.counted(ids.size(), type)));
         long all = things.stream().map(Thing::what).distinct().count();
         return "%s still %s %s"
                 .formatted(
@@ -116,7 +117,7 @@ public record Remainder(String unit, long total, List<Look> looks, List<Thing> t
                         Naming.some(things.stream().map(Thing::name).distinct().toList(), NAMED));
     }
 
-    private String last(Instant now, String done) {
+    private String lastProgress(Instant now, String done) {
         for (int i = looks.size() - 1; i > 0; i--) {
             if (looks.get(i).left() < looks.get(i - 1).left()) {
                 Duration since = Duration.between(looks.get(i).at(), now);

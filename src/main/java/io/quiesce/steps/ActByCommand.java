@@ -36,22 +36,21 @@ import org.springframework.stereotype.Component;
                     kind = InputKind.TEXT,
                     variable = true,
                     pattern = CommandPace.PATTERN,
-                    message = "is neither all, any nor a number",
+                    message = CommandPace.MISMATCH,
                     defaultValue = CommandPace.ALL,
                     ofCall = true),
             @Described.Input(
                     name = "command",
                     label = "Command",
                     group = "What",
-                    text =
-                            "One line for the shell of the node. {{name}} stands for a value: a field of the start form, a "
-                                    + "fact of the inventory, or an answer that an earlier step has kept. After a failure a "
-                                    + "person may send it again, so write a command that may be repeated.",
+                    text = "One line for the shell of the node. "
+                            + CommandInputs.PLACEHOLDERS
+                            + " After a failure a person may send it again, so write a command that may be repeated.",
                     kind = InputKind.TEXT,
                     required = true,
                     variable = true,
-                    pattern = RunCommand.COMMAND,
-                    message = RunCommand.ONE_LINE,
+                    pattern = CommandInputs.COMMAND,
+                    message = CommandInputs.ONE_LINE,
                     ofCall = true),
             @Described.Input(
                     name = "within",

@@ -1,8 +1,6 @@
 package io.quiesce.steps;
 
-import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.NodeSelector;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.plan.Finding;
@@ -10,7 +8,6 @@ import io.quiesce.runbooks.DeployedDiagram;
 import io.quiesce.runbooks.rules.DrawnAct;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.springframework.stereotype.Component;
 
@@ -33,19 +30,15 @@ final class ActsOfDiagram implements DrawnActs {
     @Override
     public DrawnPlan of(String rootId, UnaryOperator<DrawnAct> given) {
         Lease lease = leases.ofRun(rootId);
-        Cluster cluster = inventory.require(lease.cluster());
+        RunScope scope = RunScope.of(lease, inventory);
         List<DrawnAct> acts = diagrams.of(rootId).acts().stream().map(given).toList();
-        DrawnPlan plan = DrawnPlan.of(
-                acts,
-                cluster,
-                Optional.ofNullable(lease.settings().get(NodeSelector.NODE)),
-                values.of(lease, cluster),
-                LeaveOut.of(lease));
+        DrawnPlan plan = DrawnPlanner.plan(acts, scope, values.of(lease, scope.cluster()));
         List<Finding> findings = new ArrayList<>(plan.findings());
-        acts.stream()
-                .filter(act -> act.bean().equals("startApplications"))
-                .forEach(act ->
-                        findings.addAll(values.stillHalted(cluster.name()).findings(act.name())));
+        for (DrawnAct act : acts) {
+            if (act.bean().equals(StartApplications.BEAN)) {
+                findings.addAll(values.stillHalted(scope.cluster().name()).findings(act.name()));
+            }
+        }
         return new DrawnPlan(plan.rows(), findings);
     }
 }

@@ -11,11 +11,9 @@ import org.springframework.stereotype.Component;
 @Component
 final class ActsOfPlan implements PlannedActs {
 
-    private final ApprovedPlan plans;
     private final Map<String, PlanSurvey> surveys;
 
-    ActsOfPlan(ApprovedPlan plans, Map<String, PlanSurvey> surveys) {
-        this.plans = plans;
+    ActsOfPlan(Map<String, PlanSurvey> surveys) {
         this.surveys = Map.copyOf(surveys);
     }
 
@@ -24,6 +22,6 @@ final class ActsOfPlan implements PlannedActs {
         PlanSurvey survey = plan.survey() == null ? null : surveys.get(plan.survey());
         return survey == null
                 ? List.of()
-                : plans.whole(plan.body(), survey.plan()).acts();
+                : PlanBody.wholePlan(plan.body(), survey.plan()).acts();
     }
 }

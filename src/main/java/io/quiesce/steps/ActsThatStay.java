@@ -14,19 +14,18 @@ import org.springframework.stereotype.Component;
 final class ActsThatStay {
 
     private final Plans plans;
-    private final ApprovedPlan approved;
     private final Transcript transcript;
 
-    ActsThatStay(Plans plans, ApprovedPlan approved, Transcript transcript) {
+    ActsThatStay(Plans plans, Transcript transcript) {
         this.plans = plans;
-        this.approved = approved;
         this.transcript = transcript;
     }
 
     /** Returns empty if the run carried out none of these acts. */
     Optional<String> sentence(String rootId) {
-        List<DrawnPlan.Row> rows =
-                plans.of(rootId).flatMap(kept -> approved.drawn(kept.body())).orElse(List.of());
+        List<DrawnPlan.Row> rows = plans.of(rootId)
+                .flatMap(kept -> PlanBody.drawnRows(kept.body()))
+                .orElse(List.of());
         return sentence(rows, transcript.told(rootId));
     }
 
@@ -45,7 +44,7 @@ final class ActsThatStay {
     private static boolean isOf(DrawnPlan.Row row, List<DrawnPlan.Row> rows, Told told) {
         boolean isAlone =
                 rows.stream().filter(other -> other.task().equals(row.task())).count() == 1;
-        String known = row.what().split(DrawnPlan.GAP, 2)[0];
-        return told.task().equals(row.task()) && (isAlone || told.line().startsWith(known));
+        String knownStart = row.what().split(DrawnPlan.GAP, 2)[0];
+        return told.task().equals(row.task()) && (isAlone || told.line().startsWith(knownStart));
     }
 }

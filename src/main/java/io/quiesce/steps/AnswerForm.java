@@ -40,7 +40,7 @@ record AnswerForm(String how) {
         if (how.equals(CODE)) {
             return new Answer(false, List.of(String.valueOf(exited.code())));
         }
-        String said = exited.out().text();
+        String output = exited.out().text();
         if (exited.out().truncated()) {
             throw new IllegalArgumentException("its answer of %d bytes is longer than what is kept of it"
                     .formatted(exited.out().bytes()));
@@ -49,19 +49,19 @@ record AnswerForm(String how) {
             case "lines" ->
                 new Answer(
                         true,
-                        said.lines()
+                        output.lines()
                                 .map(String::strip)
                                 .filter(line -> !line.isEmpty())
                                 .toList());
-            case TEXT -> new Answer(false, said.isBlank() ? List.of() : List.of(said.strip()));
-            default -> of(field(said));
+            case TEXT -> new Answer(false, output.isBlank() ? List.of() : List.of(output.strip()));
+            default -> of(field(output));
         };
     }
 
-    private JsonNode field(String said) {
+    private JsonNode field(String output) {
         JsonNode field;
         try {
-            field = JSON.readTree(said).at(how);
+            field = JSON.readTree(output).at(how);
         } catch (MismatchedInputException e) {
             throw new IllegalArgumentException("its answer has more than one JSON document", e);
         } catch (JsonProcessingException e) {

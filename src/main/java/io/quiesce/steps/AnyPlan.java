@@ -3,7 +3,6 @@ package io.quiesce.steps;
 import io.quiesce.lease.Plans;
 import io.quiesce.steps.DrawnPlan.Row;
 import io.quiesce.work.Assignment;
-import io.quiesce.work.Failure;
 import io.quiesce.work.StepRefused;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +33,7 @@ public final class AnyPlan {
                 .map(Plans.Kept::survey)
                 .map(surveys::get)
                 .<Surveyed>map(survey -> approved.of(rootId, survey.plan()))
-                .orElseThrow(() -> refused("This run has no plan that a person could have approved."));
+                .orElseThrow(() -> ApprovedPlan.refusal("This run has no plan that a person could have approved."));
     }
 
     /**
@@ -45,32 +44,35 @@ public final class AnyPlan {
      * @throws StepRefused if the plan lacks the act or is not approved
      */
     void require(Assignment assignment, String bean) {
-        Optional<List<Row>> agreed = plans.of(assignment.rootId()).flatMap(kept -> approved.drawn(kept.body()));
+        Optional<List<Row>> agreed = plans.of(assignment.rootId()).flatMap(kept -> PlanBody.drawnRows(kept.body()));
         if (agreed.isEmpty()) {
             return;
         }
         of(assignment.rootId());
-        Set<String> its = new TreeSet<>();
+        List<Row> intended = intendedRows(assignment, bean);
+        if (intended.stream().noneMatch(row -> agreed.get().stream().anyMatch(row::doesTheSameAs))) {
+            String detail = intended.isEmpty()
+                    ? ""
+                    : ": %s, on %s"
+                            .formatted(intended.get(0).what(), intended.get(0).where());
+            throw ApprovedPlan.refusal(
+                    "The approved plan does not have what this step is about to do%s. Nothing was sent."
+                            .formatted(detail));
+        }
+    }
+
+    /** Plans the step again, with the inputs that it has now. */
+    private List<Row> intendedRows(Assignment assignment, String bean) {
+        Set<String> elements = new TreeSet<>();
         DrawnPlan all = drawn.of(assignment.rootId(), act -> {
             if (!act.bean().equals(bean) || !act.element().equals(assignment.step())) {
                 return act;
             }
-            its.add(DrawnPlan.element(act));
+            elements.add(DrawnPlanner.element(act));
             return act.with(assignment.inputs());
         });
-        List<Row> now =
-                all.rows().stream().filter(row -> its.contains(row.element())).toList();
-        if (now.stream().noneMatch(row -> agreed.get().stream().anyMatch(row::doesTheSameAs))) {
-            throw refused("The approved plan does not have what this step is about to do%s. Nothing was sent."
-                    .formatted(now.stream()
-                            .findFirst()
-                            .map(row -> ": %s, on %s".formatted(row.what(), row.where()))
-                            .orElse("")));
-        }
-    }
-
-    private static StepRefused refused(String text) {
-        return new StepRefused(
-                new Failure("Check the plan", "", "", "", text, "Nothing can be skipped here.", List.of()));
+        return all.rows().stream()
+                .filter(row -> elements.contains(row.element()))
+                .toList();
     }
 }

@@ -7,7 +7,6 @@ import io.quiesce.runbooks.DecisionRefused;
 import io.quiesce.runbooks.DecisionRule;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /** Refuses to approve a plan with a blocking finding. An approval covers the plan exactly as it was shown. */
@@ -15,15 +14,14 @@ import org.springframework.stereotype.Component;
 final class ApprovePlanRule implements DecisionRule {
 
     private static final String APPROVE = "approve";
+    private static final int NAMED = 5;
     private static final String NO_PLAN = "There is no plan to approve; reject it and start again.";
 
     private final Plans plans;
-    private final ApprovedPlan approved;
     private final SameMachines machines;
 
-    ApprovePlanRule(Plans plans, ApprovedPlan approved, SameMachines machines) {
+    ApprovePlanRule(Plans plans, SameMachines machines) {
         this.plans = plans;
-        this.approved = approved;
         this.machines = machines;
     }
 
@@ -37,15 +35,17 @@ final class ApprovePlanRule implements DecisionRule {
         if (!choice.equals(APPROVE)) {
             return Optional.empty();
         }
-        return plans.of(rootId)
-                .map(kept -> blocking(kept).isEmpty()
-                        ? Optional.<String>empty()
-                        : Optional.of("Something blocks this plan. Reject it, mend that, and start again."))
-                .orElse(Optional.of(NO_PLAN));
+        Optional<Plans.Kept> plan = plans.of(rootId);
+        if (plan.isEmpty()) {
+            return Optional.of(NO_PLAN);
+        }
+        return blocking(plan.get()).isEmpty()
+                ? Optional.empty()
+                : Optional.of("Something blocks this plan. Reject it, mend that, and start again.");
     }
 
-    private List<Finding> blocking(Plans.Kept kept) {
-        return approved.findings(kept.body()).stream()
+    private static List<Finding> blocking(Plans.Kept kept) {
+        return PlanBody.findings(kept.body()).stream()
                 .filter(finding -> finding.severity() == Severity.BLOCKS)
                 .toList();
     }
@@ -54,7 +54,7 @@ final class ApprovePlanRule implements DecisionRule {
     public Optional<String> needsSecondPerson(String rootId, String choice) {
         boolean givesUpFlush = choice.equals(APPROVE)
                 && plans.of(rootId).stream()
-                        .flatMap(kept -> approved.findings(kept.body()).stream())
+                        .flatMap(kept -> PlanBody.findings(kept.body()).stream())
                         .anyMatch(finding -> LeaveOut.NOT_FLUSHED.equals(finding.kind()));
         return givesUpFlush ? Optional.of("The plan leaves volumes unflushed.") : Optional.empty();
     }
@@ -67,12 +67,8 @@ final class ApprovePlanRule implements DecisionRule {
         List<Finding> blocking = blocking(plans.of(rootId).orElseThrow(() -> new DecisionRefused(NO_PLAN)));
         if (!blocking.isEmpty()) {
             throw new DecisionRefused(
-                    "The plan cannot be approved while something blocks it: %s Mend it, reject this plan"
-                                    .formatted(blocking.stream()
-                                            .limit(5)
-                                            .map(finding -> finding.subject() + ": " + finding.text())
-                                            .collect(Collectors.joining(" ")))
-                            + " and start again.");
+                    "The plan cannot be approved while something blocks it: %s Mend it, reject this plan and start again."
+                            .formatted(Finding.sentences(blocking, NAMED)));
         }
         plans.approve(rootId, person);
         machines.agreed(rootId);

@@ -1,17 +1,14 @@
 package io.quiesce.steps;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.json.Json;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
 import io.quiesce.plan.Canonical;
-import io.quiesce.plan.Finding;
 import io.quiesce.plan.Finding.Severity;
-import io.quiesce.steps.DrawnPlan.Row;
 import io.quiesce.work.Failure;
 import io.quiesce.work.StepRefused;
 import java.beans.Introspector;
@@ -28,27 +25,18 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ApprovedPlan {
 
-    /** The JSON field of a stored plan that holds the digest of the view shown to the approver. */
-    private static final String SHOWN = "shownSha256";
-
-    /** The JSON field that holds the diagram's own acts. Plans stored by an earlier release lack it. */
-    private static final String DRAWN = "drawn";
-
     private static final int MOST_ROWS = 200;
 
     private final Leases leases;
     private final Plans plans;
     private final ObjectProvider<RuntimeService> runtime;
     private final DrawnActs drawn;
-    private final ObjectMapper json;
 
-    ApprovedPlan(
-            Leases leases, Plans plans, ObjectProvider<RuntimeService> runtime, DrawnActs drawn, ObjectMapper json) {
+    ApprovedPlan(Leases leases, Plans plans, ObjectProvider<RuntimeService> runtime, DrawnActs drawn) {
         this.leases = leases;
         this.plans = plans;
         this.runtime = runtime;
         this.drawn = drawn;
-        this.json = json;
     }
 
     /**
@@ -61,18 +49,18 @@ public final class ApprovedPlan {
         Lease lease = leases.ofRun(rootId);
         Plans.Kept kept = plans.of(rootId)
                 .filter(plan -> plan.approvedBy() != null)
-                .orElseThrow(() -> refused("Nobody has approved a plan of this run."));
-        T surveyed = read(kept.body(), type);
+                .orElseThrow(() -> refusal("Nobody has approved a plan of this run."));
+        T surveyed = PlanBody.plan(kept.body(), type);
         Object hash = runtime.getObject().getVariable(rootId, "planHash");
-        String found = fingerprint(
-                new WholePlan(surveyed, drawn(kept.body()).orElse(List.of())),
-                tree(kept.body()).path(SHOWN).asText());
-        if (!kept.hash().equals(found) || !kept.hash().equals(hash)) {
-            throw refused("The plan is not the one that %s approved: its fingerprint is %s, expected %s."
+        String actual = fingerprint(
+                new WholePlan(surveyed, PlanBody.drawnRows(kept.body()).orElse(List.of())),
+                PlanBody.viewDigest(kept.body()));
+        if (!kept.hash().equals(actual) || !kept.hash().equals(hash)) {
+            throw refusal("The plan is not the one that %s approved: its fingerprint is %s, expected %s."
                     .formatted(kept.approvedBy(), hash, kept.hash()));
         }
         if (!surveyed.cluster().equals(lease.cluster())) {
-            throw refused("The plan is for the cluster %s, but the run holds %s."
+            throw refusal("The plan is for the cluster %s, but the run holds %s."
                     .formatted(surveyed.cluster(), lease.cluster()));
         }
         return surveyed;
@@ -80,7 +68,7 @@ public final class ApprovedPlan {
 
     /** The plan that a run made last, whether or not a person agreed to it; empty if it made none. */
     public <T extends Surveyed> Optional<T> made(String rootId, Class<T> type) {
-        return plans.of(rootId).map(kept -> read(kept.body(), type));
+        return plans.of(rootId).map(kept -> PlanBody.plan(kept.body(), type));
     }
 
     /**
@@ -100,94 +88,46 @@ public final class ApprovedPlan {
      */
     public Shown keep(String rootId, Surveyed plan, PlanSurvey survey, Object view) {
         DrawnPlan own = drawn.of(rootId, act -> act);
-        ObjectNode read = json.valueToTree(view);
-        show(own, read);
-        String shown = new Canonical(read.toString()).sha256();
-        String hash = fingerprint(new WholePlan(plan, own.rows()), shown);
-        ObjectNode body = json.valueToTree(plan);
-        own.findings().forEach(finding -> body.withArray("findings").add(json.valueToTree(finding)));
-        body.set(DRAWN, json.valueToTree(own.rows()));
+        ObjectNode form = (ObjectNode) Json.treeOf(view);
+        addToForm(own, form);
+        String viewDigest = new Canonical(form.toString()).sha256();
+        String hash = fingerprint(new WholePlan(plan, own.rows()), Optional.of(viewDigest));
         // a step's bean is named after its class
         String bean = Introspector.decapitalize(survey.getClass().getSimpleName());
-        plans.keep(rootId, plan.cluster(), hash, body.put(SHOWN, shown).toString(), bean);
-        return new Shown(hash, read.put("hash", hash));
+        plans.keep(rootId, plan.cluster(), hash, PlanBody.write(plan, own, viewDigest), bean);
+        return new Shown(hash, form.put("hash", hash));
     }
 
     /**
      * Adds the diagram's acts and findings to the lists that the forms of all releases show. If the stack has steps of
      * its own, each act names its predecessor instead of having a number.
      */
-    private void show(DrawnPlan own, ObjectNode read) {
+    private static void addToForm(DrawnPlan own, ObjectNode form) {
         own.findings().forEach(finding -> {
             // the most severe findings come first
-            ArrayNode findings = read.withArray("findings");
+            ArrayNode findings = form.withArray("findings");
             int place = finding.severity() == Severity.INFORMS ? findings.size() : 0;
-            findings.insert(place, json.valueToTree(ShownFinding.of(finding)));
+            findings.insert(place, Json.treeOf(ShownFinding.of(finding)));
         });
-        ArrayNode steps = read.withArray("steps");
+        ArrayNode steps = form.withArray("steps");
         boolean isAlone = steps.isEmpty();
         own.rows().stream().limit(MOST_ROWS).forEach(row -> {
             ObjectNode step = steps.addObject();
             if (isAlone) {
                 step.put("order", steps.size());
             }
-            step.put("node", row.where()).put("what", isAlone ? row.words() : row.wordsWithPlace());
+            step.put("node", row.where()).put("what", isAlone ? row.description() : row.descriptionWithPlace());
         });
     }
 
-    /** @param shown the digest of what a person read; empty if the plan was kept by an earlier release */
-    private static String fingerprint(Surveyed plan, String shown) {
-        return shown.isEmpty()
+    /** Plans of earlier releases have no digest of their view. */
+    private static String fingerprint(Surveyed plan, Optional<String> viewDigest) {
+        return viewDigest.isEmpty()
                 ? plan.hash()
-                : new Canonical(plan.hash()).add(shown).sha256();
+                : new Canonical(plan.hash()).add(viewDigest.get()).sha256();
     }
 
-    /** Returns the findings of a stored plan of any type. */
-    public List<Finding> findings(String body) {
-        try {
-            return List.of(json.treeToValue(tree(body).path("findings"), Finding[].class));
-        } catch (JsonProcessingException e) {
-            throw unreadable(e);
-        }
-    }
-
-    /** Returns the diagram's own acts; empty if an earlier release stored the plan. */
-    Optional<List<Row>> drawn(String body) {
-        JsonNode rows = tree(body).path(DRAWN);
-        try {
-            return rows.isArray() ? Optional.of(List.of(json.treeToValue(rows, Row[].class))) : Optional.empty();
-        } catch (JsonProcessingException e) {
-            throw unreadable(e);
-        }
-    }
-
-    /** Returns a stored plan together with the diagram's own acts. */
-    Surveyed whole(String body, Class<? extends Surveyed> type) {
-        return new WholePlan(read(body, type), drawn(body).orElse(List.of()));
-    }
-
-    private <T> T read(String body, Class<T> type) {
-        try {
-            return json.treeToValue(tree(body).without(List.of(SHOWN, DRAWN)), type);
-        } catch (JsonProcessingException e) {
-            throw unreadable(e);
-        }
-    }
-
-    private ObjectNode tree(String body) {
-        try {
-            return json.readValue(body, ObjectNode.class);
-        } catch (JsonProcessingException e) {
-            throw unreadable(e);
-        }
-    }
-
-    private static IllegalStateException unreadable(JsonProcessingException e) {
-        return new IllegalStateException("the plan of a run cannot be read: " + e.getOriginalMessage(), e);
-    }
-
-    private static StepRefused refused(String text) {
-        return new StepRefused(
-                new Failure("Check the plan", "", "", "", text, "Nothing can be skipped here.", List.of()));
+    static StepRefused refusal(String text) {
+        return new StepRefused(Failure.of("Check the plan", text).skippedBy("Nothing can be skipped here."));
     }
 }

@@ -2,10 +2,7 @@ package io.quiesce.steps;
 
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Application;
-import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.NodeSelector;
-import io.quiesce.inventory.NodeSelector.Selection;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.work.Assignment;
@@ -25,10 +22,9 @@ import org.springframework.stereotype.Component;
                         name = "nodes",
                         label = "Nodes",
                         group = "Where",
-                        text =
-                                "Which nodes are meant. all: every node of the cluster. node: the one that a person chose at "
-                                        + "the start. You can also write roles of the inventory and names, separated by commas. "
-                                        + "Empty: the nodes that the call of this phase names.",
+                        text = "Which nodes are meant. all: every node of the cluster. node: the one that a person"
+                                + " chose at the start. You can also write roles of the inventory and names, "
+                                + "separated by commas. Empty: the nodes that the call of this phase names.",
                         kind = InputKind.NODES,
                         ofCall = true))
 @Component
@@ -50,28 +46,14 @@ final class ChosenNodes {
      * @throws StepRefused if nothing is selected: an empty selection never means all
      */
     List<Target> of(Assignment assignment) {
-        Lease lease = leases.ofRun(assignment.rootId());
-        Cluster cluster = inventory.require(lease.cluster());
-        Selection selection = NodeSelector.select(
-                assignment.inputs().getOrDefault("nodes", ""),
-                cluster,
-                Optional.ofNullable(lease.settings().get(NodeSelector.NODE)));
-        if (selection instanceof Selection.Refused refused) {
-            throw new StepRefused(new Failure(
-                    "Select nodes",
-                    "",
-                    "",
-                    "",
-                    "No node was selected. " + refused.why(),
-                    "Nothing is done.",
-                    List.of()));
+        RunScope scope = RunScope.of(leases.ofRun(assignment.rootId()), inventory);
+        String selector = assignment.inputs().getOrDefault("nodes", "");
+        Optional<String> refusal = scope.refusal(selector);
+        if (refusal.isPresent()) {
+            throw new StepRefused(Failure.of("Select nodes", "No node was selected. " + refusal.get())
+                    .skippedBy("Nothing is done."));
         }
-        LeaveOut leaveOut = LeaveOut.of(lease);
-        return ((Selection.Selected) selection)
-                .nodes().stream()
-                        .filter(node -> !leaveOut.has(node.name()))
-                        .map(node -> new Target(cluster.name(), node.name()))
-                        .toList();
+        return scope.targets(scope.remainingNodes(selector));
     }
 
     /** Like {@link #of}, but also omits the nodes that a person skipped at the given steps. */

@@ -41,26 +41,27 @@ final class CleanUpDeletedRun implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
+        String rootId = assignment.rootId();
         Optional<String> noWayBack = stacks.stream()
-                .flatMap(stack -> stack.noWayBack(assignment.rootId()).stream())
+                .flatMap(stack -> stack.noWayBack(rootId).stream())
                 .findFirst();
         if (noWayBack.isPresent()) {
-            leases.keepAsEffectUnknown(assignment.rootId());
+            leases.keepAsEffectUnknown(rootId);
             transcript.note(
-                    assignment.rootId(),
+                    rootId,
                     noWayBack.get()
                             + ": nothing was ended, and the cluster is kept until an administrator has looked at it.");
             return Outcome.done();
         }
         if (assignment.round() == 0) {
-            transcript.note(assignment.rootId(), "Now its remote work is ended, and what it created is removed.");
+            transcript.note(rootId, "Now its remote work is ended, and what it created is removed.");
         }
         Outcome outcome = cleanUp.run(assignment);
-        debts.over(assignment.rootId());
+        debts.over(rootId);
         if (outcome instanceof Outcome.Done) {
             reportNodeStates.run(assignment);
-            if (!leases.isEffectUnknown(assignment.rootId())) {
-                leases.release(assignment.rootId());
+            if (!leases.isEffectUnknown(rootId)) {
+                leases.release(rootId);
             }
         }
         return outcome;

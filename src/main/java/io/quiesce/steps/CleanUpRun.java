@@ -43,20 +43,21 @@ final class CleanUpRun implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        CleanUp.Report report = cleanUp.run(assignment);
+        String rootId = assignment.rootId();
+        CleanUpReport report = cleanUp.run(assignment);
         if (!report.goingOff().isEmpty()) {
             return waitFor(report.goingOff(), assignment);
         }
         if (!report.left().isEmpty() && assignment.round() < TRIES - 1) {
             return Outcome.again(PAUSE);
         }
-        report.done().forEach(sentence -> transcript.note(assignment.rootId(), sentence));
-        report.left().forEach(sentence -> transcript.note(assignment.rootId(), "Left behind: " + sentence));
-        acts.sentence(assignment.rootId()).ifPresent(sentence -> transcript.note(assignment.rootId(), sentence));
+        report.done().forEach(sentence -> transcript.note(rootId, sentence));
+        report.left().forEach(sentence -> transcript.note(rootId, "Left behind: " + sentence));
+        acts.sentence(rootId).ifPresent(sentence -> transcript.note(rootId, sentence));
         if (!report.unknown().isEmpty()) {
-            leases.keepAsEffectUnknown(assignment.rootId());
+            leases.keepAsEffectUnknown(rootId);
             transcript.note(
-                    assignment.rootId(),
+                    rootId,
                     "What this run began on %s may go on: the cluster is kept until an administrator has looked at it."
                             .formatted(String.join(", ", report.unknown())));
         }

@@ -2,12 +2,29 @@ package io.quiesce.steps;
 
 import io.quiesce.command.FilledLine;
 import io.quiesce.work.InputCheck;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Validates the inputs of a command step together. An act may have a longer time limit than a read. */
+/** The rules and texts that the inputs of all command steps share. Also validates these inputs together. */
 final class CommandInputs implements InputCheck {
+
+    /** Uses only the regex syntax that Java and the Modeler share. */
+    static final String COMMAND = "(?![^\\n\\r]*[$#]\\{)[^\\n\\r]{1,3900}";
+
+    static final String ONE_LINE = "must be one line of 3900 characters at the most, without ${ or #{";
+    static final String EXIT_CODES = "[0-9]{1,3}( *, *[0-9]{1,3})*";
+    static final String PLACEHOLDERS =
+            "{{name}} stands for a value: a field of the start form, a fact of the inventory,"
+                    + " or an answer that an earlier step has kept.";
+
+    private static final Duration LONGEST_READ = Duration.ofMinutes(10);
+    private static final Duration LONGEST_ACT = Duration.ofDays(7);
 
     @Override
     public Optional<String> refusal(Map<String, String> fixed) {
@@ -23,12 +40,48 @@ final class CommandInputs implements InputCheck {
     }
 
     private static Optional<String> fault(Map<String, String> fixed, boolean acts) {
-        return Optional.ofNullable(fixed.get("within"))
-                .flatMap(within -> CommandOrder.withinFault(within, CommandOrder.longest(acts)))
-                .or(() -> Optional.ofNullable(fixed.get("exitCodes")).flatMap(CommandOrder::exitCodeFault))
-                .or(() -> Stream.of("command", "before", "after")
-                        .flatMap(name -> Stream.ofNullable(fixed.get(name)))
-                        .flatMap(line -> FilledLine.of(line).fault().stream())
-                        .findFirst());
+        Function<String, Optional<String>> ofLine = line -> FilledLine.of(line).fault();
+        return faultIn(fixed.get("within"), within -> withinFault(within, acts))
+                .or(() -> faultIn(fixed.get("exitCodes"), CommandInputs::exitCodeFault))
+                .or(() -> faultIn(fixed.get("command"), ofLine))
+                .or(() -> faultIn(fixed.get("before"), ofLine))
+                .or(() -> faultIn(fixed.get("after"), ofLine));
+    }
+
+    private static Optional<String> faultIn(@Nullable String input, Function<String, Optional<String>> rule) {
+        return input == null ? Optional.empty() : rule.apply(input);
+    }
+
+    /** Returns why a time limit is invalid, as a sentence without its full stop. */
+    static Optional<String> withinFault(String text, boolean acts) {
+        Duration within;
+        try {
+            within = Duration.parse(text);
+        } catch (DateTimeParseException e) {
+            return Optional.of("'within' is '%s', expected a duration such as PT1M".formatted(text));
+        }
+        Duration longest = acts ? LONGEST_ACT : LONGEST_READ;
+        if (within.isNegative() || within.isZero() || within.compareTo(longest) > 0) {
+            return Optional.of("'within' is %s, expected more than nothing and %s at the most%s"
+                    .formatted(within, longest, acts ? "" : ", which is the most for a read"));
+        }
+        return Optional.empty();
+    }
+
+    /** Returns why a list of exit codes is invalid, as a sentence without its full stop. */
+    static Optional<String> exitCodeFault(String text) {
+        return numbers(text)
+                .filter(code -> code > 255)
+                .findFirst()
+                .map("'exitCodes' has %d, and no exit code is above 255"::formatted);
+    }
+
+    static Stream<Integer> numbers(String text) {
+        return Arrays.stream(text.split(",")).map(String::strip).map(Integer::valueOf);
+    }
+
+    /** Says why the placeholders of a line cannot be filled in. */
+    static String lineFault(String line, IllegalArgumentException unusable) {
+        return "The command is '%s', and %s.".formatted(line, unusable.getMessage());
     }
 }

@@ -2,20 +2,22 @@ package io.quiesce.steps;
 
 import io.quiesce.command.Target;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The number of nodes that run a command at a time, and the checks before and after it. Pure.
  *
  * @param atOnce {@code all}, {@code any} for the first node that answers, or a number
- * @param before a line that must exit 0 before the command is sent to a node; empty for none
- * @param after a line that is repeated afterwards until it exits 0; empty for none
+ * @param before a line that must exit 0 before the command is sent to a node
+ * @param after a line that is repeated afterwards until it exits 0
  * @param askedOn the nodes that run the checks, tried in order until one answers; empty for the target itself
  */
-record CommandPace(String atOnce, String before, String after, List<Target> askedOn) {
+record CommandPace(String atOnce, Optional<String> before, Optional<String> after, List<Target> askedOn) {
 
     static final String ALL = "all";
     static final String ANY = "any";
     static final String PATTERN = "all|any|[1-9][0-9]{0,3}";
+    static final String MISMATCH = "is neither all, any nor a number";
 
     CommandPace {
         askedOn = List.copyOf(askedOn);
@@ -29,7 +31,7 @@ record CommandPace(String atOnce, String before, String after, List<Target> aske
     /** The nodes whose turn it is; none when all had theirs. */
     List<Target> turn(List<Target> targets, Visit visit) {
         if (isAny()) {
-            return visit.done().isEmpty() ? ofOne(targets, visit) : List.of();
+            return visit.done().isEmpty() ? candidates(targets, visit) : List.of();
         }
         List<Target> left = targets.stream()
                 .filter(target -> !visit.done().contains(target.node()))
@@ -38,7 +40,7 @@ record CommandPace(String atOnce, String before, String after, List<Target> aske
     }
 
     /** An act that may have begun on one node never moves to another, even if the first has left the inventory. */
-    private static List<Target> ofOne(List<Target> targets, Visit visit) {
+    private static List<Target> candidates(List<Target> targets, Visit visit) {
         return visit.begun().isEmpty()
                 ? targets
                 : visit.begun().stream()

@@ -1,8 +1,7 @@
 package io.quiesce.steps;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
@@ -21,20 +20,15 @@ public final class ConfirmedForce {
     static final int ALL = 10_000;
 
     private final Transcript transcript;
-    private final ObjectMapper json;
 
-    ConfirmedForce(Transcript transcript, ObjectMapper json) {
+    ConfirmedForce(Transcript transcript) {
         this.transcript = transcript;
-        this.json = json;
     }
 
     /** Returns the names of the nodes that the confirmation form showed as silent. The force covers only these. */
     public Set<String> silentNodes(String rootId) {
-        try {
-            return silentNodes(json.readTree(transcript.lastShown(rootId).orElse("{}")));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("what a decision was about cannot be read: " + e.getOriginalMessage(), e);
-        }
+        return silentNodes(Json.readTree(
+                "what a decision was about", transcript.lastShown(rootId).orElse("{}")));
     }
 
     static Set<String> silentNodes(JsonNode shown) {
@@ -84,14 +78,8 @@ public final class ConfirmedForce {
     public void mustBeConfirmed(Assignment assignment, String choice) {
         List<Transcript.Decision> last = transcript.lastDecisions(assignment.rootId(), 2);
         if (last.size() < 2 || !isConfirmed(last.get(0), last.get(1), choice)) {
-            throw new StepRefused(new Failure(
-                    assignment.step(),
-                    "",
-                    "",
-                    "",
-                    "Nobody chose '%s' and had it confirmed by a second person.".formatted(choice),
-                    "Nothing is forced.",
-                    List.of()));
+            String text = "Nobody chose '%s' and had it confirmed by a second person.".formatted(choice);
+            throw new StepRefused(Failure.of(assignment.step(), text).skippedBy("Nothing is forced."));
         }
     }
 }

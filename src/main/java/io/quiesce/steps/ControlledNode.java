@@ -33,12 +33,10 @@ record ControlledNode(
 
     /** Whether the node answers and its controller, if any, says "on" or "powering on". Some controllers lag. */
     boolean isOn() {
-        return presence == NodePresence.UP
-                && (!hasController()
-                        || power.filter(state -> state instanceof PowerState.On
-                                        || state instanceof PowerState.Changing changing
-                                                && changing.towards() == PowerState.Towards.ON)
-                                .isPresent());
+        PowerState state = power.orElse(null);
+        boolean hasPower = state instanceof PowerState.On
+                || state instanceof PowerState.Changing changing && changing.towards() == PowerState.Towards.ON;
+        return presence == NodePresence.UP && (!hasController() || hasPower);
     }
 
     /** Whether the node is down and its controller says "off". */

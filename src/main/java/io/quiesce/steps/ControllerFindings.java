@@ -32,22 +32,24 @@ record ControllerFindings(
     /** For a plan that cuts no power, and only asks the controllers whether nodes are off. */
     List<Finding> ofShutdown() {
         List<Finding> findings = new ArrayList<>(contradictions());
-        findings.addAll(unheard("it cannot tell whether the node is off, nor switch it on again"));
-        others().forEach((target, owner) -> findings.add(needsConsent(
-                target.node(),
-                "The controller at %s belongs to %s. Whether this node is off, it cannot tell."
-                        .formatted(places.get(target), owner.node()))));
+        findings.addAll(silentControllers("it cannot tell whether the node is off, nor switch it on again"));
+        otherOwners()
+                .forEach((target, owner) -> findings.add(needsConsent(
+                        target.node(),
+                        "The controller at %s belongs to %s. Whether this node is off, it cannot tell."
+                                .formatted(places.get(target), owner.node()))));
         return findings;
     }
 
     /** For a plan that switches nodes on, and may cut their power. */
     List<Finding> ofRestart() {
         List<Finding> findings = new ArrayList<>(contradictions());
-        findings.addAll(unheard("a person has to switch the node on"));
-        others().forEach((target, owner) -> findings.add(blocks(
-                target.node(),
-                "The controller at %s belongs to %s. Correct the inventory."
-                        .formatted(places.get(target), owner.node()))));
+        findings.addAll(silentControllers("a person has to switch the node on"));
+        otherOwners()
+                .forEach((target, owner) -> findings.add(blocks(
+                        target.node(),
+                        "The controller at %s belongs to %s. Correct the inventory."
+                                .formatted(places.get(target), owner.node()))));
         List<String> proved = nodes(Own.class);
         List<String> unproved = nodes(Unproved.class);
         if (!unproved.isEmpty()) {
@@ -65,11 +67,10 @@ record ControllerFindings(
 
     /** Why the power of a node is not cut through its controller; empty if it may be. */
     Optional<String> notToCut(Target target) {
-        Optional<String> contradiction = contradictions().stream()
-                .map(finding -> "its power is not cut from here. " + finding.text())
-                .findFirst();
-        if (contradiction.isPresent()) {
-            return contradiction;
+        List<Finding> contradictions = contradictions();
+        if (!contradictions.isEmpty()) {
+            return Optional.of(
+                    "its power is not cut from here. " + contradictions.get(0).text());
         }
         Ownership ownership = ownerships.get(target);
         if (ownership instanceof Own) {
@@ -85,18 +86,18 @@ record ControllerFindings(
 
     /** Why a node is not switched on through its controller; empty if it may be. */
     Optional<String> notToSwitchOn(Target target) {
-        return Optional.ofNullable(others().get(target))
+        return Optional.ofNullable(otherOwners().get(target))
                 .map(owner -> "the controller at %s belongs to %s, so a person has to switch %s on"
                         .formatted(places.get(target), owner.node(), target.node()));
     }
 
     /** Reports silent controllers early. A wrong password costs far more time once the nodes are off. */
-    private List<Finding> unheard(String so) {
+    private List<Finding> silentControllers(String consequence) {
         return silent.entrySet().stream()
                 .map(one -> needsConsent(
                                 one.getKey().node(),
                                 "The controller at %s tells nothing: %s. So %s."
-                                        .formatted(places.get(one.getKey()), one.getValue(), so))
+                                        .formatted(places.get(one.getKey()), one.getValue(), consequence))
                         .ofKind("controller"))
                 .toList();
     }
@@ -117,7 +118,7 @@ record ControllerFindings(
         return findings;
     }
 
-    private Map<Target, Target> others() {
+    private Map<Target, Target> otherOwners() {
         return ownerships.entrySet().stream()
                 .filter(entry -> entry.getValue() instanceof OfAnother)
                 .collect(Collectors.toMap(Map.Entry::getKey, entry -> ((OfAnother) entry.getValue()).owner()));

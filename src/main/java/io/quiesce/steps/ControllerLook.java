@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
@@ -59,7 +60,7 @@ final class ControllerLook {
     }
 
     /** The current answers of one node and its controller. */
-    private record Said(CommandResult host, Optional<PowerState> power, Optional<SystemUuid> shown) {}
+    private record NodeAndController(CommandResult host, Optional<PowerState> power, Optional<SystemUuid> shown) {}
 
     /**
      * Probes the given nodes.
@@ -67,20 +68,17 @@ final class ControllerLook {
      * @return all nodes of the inventory; those that were not asked carry only stored facts
      */
     List<ControlledNode> look(Collection<Target> asked, CommandRunner runner) {
-        Map<Target, Said> said = fanOut.over(asked, target -> ask(target, runner));
-        said.forEach((target, each) -> keep(target, each.host()));
+        Map<Target, NodeAndController> answers = fanOut.over(asked, target -> ask(target, runner));
+        answers.forEach((target, each) -> keepIdentity(target, each.host()));
         Map<Target, Known> known = new HashMap<>();
         controllers.all().forEach(each -> known.put(new Target(each.cluster(), each.node()), each));
         List<ControlledNode> nodes = new ArrayList<>();
         for (Cluster cluster : inventory.clusters()) {
             for (Node node : cluster.nodes()) {
                 Target target = new Target(cluster.name(), node.name());
-                nodes.add(seen(
-                        target,
-                        node,
-                        Optional.ofNullable(said.get(target)),
-                        Optional.ofNullable(known.get(target))
-                                .filter(each -> each.address().equals(machine(node)))));
+                Known stored = known.get(target);
+                boolean isSameAddress = stored != null && stored.address().equals(machine(node));
+                nodes.add(controlledNode(target, node, answers.get(target), isSameAddress ? stored : null));
             }
         }
         return nodes;
@@ -88,26 +86,26 @@ final class ControllerLook {
 
     /** Stores the identity of each node that answers, without asking any controller. */
     void remember(Collection<Target> asked, CommandRunner runner) {
-        fanOut.over(asked, target -> who(target, runner)).forEach(this::keep);
+        fanOut.over(asked, target -> askIdentity(target, runner)).forEach(this::keepIdentity);
     }
 
-    private static CommandResult who(Target target, CommandRunner runner) {
+    private static CommandResult askIdentity(Target target, CommandRunner runner) {
         return runner.run(target, Command.read("which-system", WHO, DEADLINE));
     }
 
-    private Said ask(Target target, CommandRunner runner) {
-        boolean readable = node(target).canShowItsPower();
-        Power control = new Power(runner);
-        Optional<PowerState> power = readable ? Optional.of(control.read(target)) : Optional.empty();
-        Optional<SystemUuid> shown =
-                power.filter(state -> !(state instanceof PowerState.Unknown)).flatMap(state -> control.uuid(target));
-        CommandResult host = who(target, runner);
-        if (host instanceof Exited
-                && power.filter(PowerState.Off.class::isInstance).isPresent()) {
-            // the node may have come up between the two queries
-            power = Optional.of(control.read(target));
+    private NodeAndController ask(Target target, CommandRunner runner) {
+        if (!node(target).canShowItsPower()) {
+            return new NodeAndController(askIdentity(target, runner), Optional.empty(), Optional.empty());
         }
-        return new Said(host, power, shown);
+        Power control = new Power(runner);
+        PowerState power = control.read(target);
+        Optional<SystemUuid> shown = power instanceof PowerState.Unknown ? Optional.empty() : control.uuid(target);
+        CommandResult host = askIdentity(target, runner);
+        if (host instanceof Exited && power instanceof PowerState.Off) {
+            // the node may have come up between the two queries
+            power = control.read(target);
+        }
+        return new NodeAndController(host, Optional.of(power), shown);
     }
 
     private Node node(Target target) {
@@ -118,35 +116,30 @@ final class ControllerLook {
         return node.address() + ":" + node.port();
     }
 
-    private void keep(Target target, CommandResult host) {
+    private void keepIdentity(Target target, CommandResult host) {
         if (host instanceof Exited exited && exited.ok()) {
             List<String> lines = exited.out().lines();
-            controllers.answered(
-                    target.cluster(),
-                    target.node(),
-                    machine(node(target)),
-                    lines.isEmpty() ? "" : lines.get(0).strip(),
-                    SystemUuid.in(exited.out()
-                                    .text()
-                                    .substring(
-                                            lines.isEmpty() ? 0 : lines.get(0).length()))
-                            .map(SystemUuid::text)
-                            .orElse(""));
+            String idLine = lines.isEmpty() ? "" : lines.get(0);
+            String rest = exited.out().text().substring(idLine.length());
+            String uuid = SystemUuid.in(rest).map(SystemUuid::text).orElse("");
+            controllers.answered(target.cluster(), target.node(), machine(node(target)), idLine.strip(), uuid);
         }
     }
 
-    private static ControlledNode seen(Target target, Node node, Optional<Said> said, Optional<Known> known) {
-        Optional<SystemUuid> shown = said.flatMap(Said::shown);
+    private static ControlledNode controlledNode(
+            Target target, Node node, @Nullable NodeAndController answers, @Nullable Known stored) {
+        Optional<SystemUuid> shown = answers == null ? Optional.empty() : answers.shown();
         Changed now = new Changed(node.controller(), shown.map(SystemUuid::text).orElse(""));
         return new ControlledNode(
                 target,
                 machine(node),
-                said.map(each -> NodePresence.of(each.host())).orElse(NodePresence.UNKNOWN),
-                known.map(Known::systemUuid).flatMap(SystemUuid::in),
+                answers == null ? NodePresence.UNKNOWN : NodePresence.of(answers.host()),
+                stored == null ? Optional.empty() : SystemUuid.in(stored.systemUuid()),
                 node.controller(),
-                said.flatMap(Said::power),
+                answers == null ? Optional.empty() : answers.power(),
                 shown,
                 !node.controller().isEmpty()
-                        && known.map(Known::changed).filter(now::equals).isPresent());
+                        && stored != null
+                        && stored.changed().equals(now));
     }
 }

@@ -72,16 +72,11 @@ record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter)
         return samples.stream().filter(sample -> !sample.at().isBefore(from)).toList();
     }
 
-    /** How long the recent samples reach back. */
-    Duration recently() {
-        return Duration.between(recent().get(0).at(), latest().at());
-    }
-
     /** Returns the decrease per second over the last five minutes; empty if there was none. */
     Optional<Double> perSecond() {
         Sample latest = latest();
         Sample first = recent().get(0);
-        double seconds = recently().toMillis() / 1000.0;
+        double seconds = Duration.between(first.at(), latest.at()).toMillis() / 1000.0;
         long gone = first.left() - latest.left();
         return seconds <= 0 || gone <= 0 ? Optional.empty() : Optional.of(gone / seconds);
     }
@@ -91,9 +86,9 @@ record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter)
         return perSecond().map(rate -> Duration.ofSeconds((long) Math.ceil(latest().left() / rate)));
     }
 
-    /** Like {@link #pause(Optional)}, using {@link #forecast()}. */
-    Duration pause() {
-        return pause(forecast());
+    /** Returns a copy that counts no time before this moment as lack of progress. */
+    DrainProgress rebasedAt(Instant moment) {
+        return moment.isAfter(rebased) ? new DrainProgress(samples, moment, stuckAfter) : this;
     }
 
     /**
@@ -103,10 +98,6 @@ record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter)
      */
     Duration pause(Optional<Duration> forecast) {
         Duration waited = Duration.between(samples.get(0).at(), latest().at());
-        Duration pause = forecast.orElse(waited).dividedBy(10);
-        if (pause.compareTo(SHORTEST) < 0) {
-            return SHORTEST;
-        }
-        return pause.compareTo(LONGEST) > 0 ? LONGEST : pause;
+        return Pauses.after(forecast.orElse(waited), SHORTEST, LONGEST);
     }
 }

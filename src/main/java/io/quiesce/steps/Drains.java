@@ -2,9 +2,7 @@ package io.quiesce.steps;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.basics.Durations;
+import io.quiesce.json.Json;
 import io.quiesce.plan.Moments;
 import io.quiesce.plan.Naming;
 import io.quiesce.plan.Remainder;
@@ -19,6 +17,7 @@ import io.quiesce.work.Outcome;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +37,8 @@ import org.springframework.stereotype.Component;
                 @Described.Input(
                         name = "drainRebasedAt",
                         label = "Waiting anew since",
-                        text =
-                                "When a person last chose to wait, as the step that arms the limit again writes it. From "
-                                        + "then on the run counts whether anything moves.",
+                        text = "When a person last chose to wait, as the step that arms the limit again writes it."
+                                + " From then on the run counts whether anything moves.",
                         kind = InputKind.TEXT,
                         variable = true),
         sets = {
@@ -61,19 +59,12 @@ public final class Drains {
     private final Transcript transcript;
     private final DrainSettings settings;
     private final ObjectProvider<RuntimeService> runtime;
-    private final ObjectMapper json;
     private final Clock clock;
 
-    Drains(
-            Transcript transcript,
-            DrainSettings settings,
-            ObjectProvider<RuntimeService> runtime,
-            ObjectMapper json,
-            Clock clock) {
+    Drains(Transcript transcript, DrainSettings settings, ObjectProvider<RuntimeService> runtime, Clock clock) {
         this.transcript = transcript;
         this.settings = settings;
         this.runtime = runtime;
-        this.json = json;
         this.clock = clock;
     }
 
@@ -94,6 +85,14 @@ public final class Drains {
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String disk,
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String usedBy,
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long bytes) {
+
+        public Row(String what, String node, String state) {
+            this(what, node, state, "");
+        }
+
+        public Row(String what, String node, String state, String left) {
+            this(what, node, state, left, null);
+        }
 
         public Row(String what, String node, String state, String left, @Nullable Double percent) {
             this(what, node, state, left, percent, null, null, null);
@@ -117,10 +116,6 @@ public final class Drains {
         public static Row ofUser(String what, String node, String disk, String kind, String usedBy) {
             return new Row(what, node, disk, kind, null, disk, usedBy, null);
         }
-
-        public Row(String what, String node, String state, String left) {
-            this(what, node, state, left, null);
-        }
     }
 
     /**
@@ -129,24 +124,6 @@ public final class Drains {
      * @param moving whether the recent samples show progress
      */
     record Outlook(Optional<Duration> forecast, boolean moving) {}
-
-    /**
-     * The drain as its form shows it; see the catalogue of the processes.
-     *
-     * @param trend the progress so far, in one sentence
-     * @param forecast how long the rest will take; empty if unknown
-     */
-    record Shown(
-            String unit,
-            long left,
-            long total,
-            String why,
-            String verdict,
-            String trend,
-            String forecast,
-            String since,
-            String updated,
-            List<Row> rows) {}
 
     /**
      * Stores a sample. The outcome says whether the drain is finished or stuck, and when to sample again.
@@ -174,13 +151,7 @@ public final class Drains {
         List<Look> looks = progress.recent().stream()
                 .map(sample -> new Look(sample.at(), read(sample)))
                 .toList();
-        return outcome(
-                new DrainProgress(
-                        progress.samples(),
-                        changed.isAfter(progress.rebased()) ? changed : progress.rebased(),
-                        progress.stuckAfter()),
-                byPercent(progress, looks),
-                rows);
+        return outcome(progress.rebasedAt(changed), byPercent(progress, looks), rows);
     }
 
     private static Instant lastChange(List<Sample> samples) {
@@ -207,11 +178,7 @@ public final class Drains {
 
     /** Returns the rows stored with a sample, at most {@link #MOST_ROWS}. */
     public List<Row> read(Sample sample) {
-        try {
-            return List.of(json.readValue(sample.rest(), Row[].class));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a sample of a drain cannot be read: " + e.getOriginalMessage(), e);
-        }
+        return List.of(Json.read("a sample of a drain", sample.rest(), Row[].class));
     }
 
     private static Outcome outcome(DrainProgress progress, Outlook outlook, List<Row> rows) {
@@ -221,7 +188,7 @@ public final class Drains {
                         "drained", verdict == Verdict.DRAINED,
                         "drainStuck", verdict == Verdict.STUCK,
                         "nextSample", progress.pause(outlook.forecast()).toString()),
-                Map.of("drain", shown(progress, outlook, bounded(rows))));
+                Map.of("drain", DrainView.of(progress, outlook, bounded(rows))));
     }
 
     /** Stores a sample and returns all samples of the drain, oldest first. */
@@ -232,9 +199,9 @@ public final class Drains {
     private List<Sample> keep(Assignment assignment, String drain, String unit, long left, List<Row> rows) {
         List<Sample> before = transcript.samples(assignment.rootId(), drain);
         long total = before.stream().mapToLong(Sample::total).max().orElse(0);
-        Sample sample = new Sample(Instant.now(clock), left, Math.max(total, left), unit, written(bounded(rows)));
+        Sample sample = new Sample(Instant.now(clock), left, Math.max(total, left), unit, Json.write(bounded(rows)));
         transcript.sampled(assignment.rootId(), drain, sample);
-        List<Sample> samples = new java.util.ArrayList<>(before);
+        List<Sample> samples = new ArrayList<>(before);
         samples.add(sample);
         return samples;
     }
@@ -253,17 +220,12 @@ public final class Drains {
     }
 
     private Stream<String> rebasedNow(Assignment assignment) {
+        RuntimeService engine = runtime.getObject();
         String[] instances =
-                runtime
-                        .getObject()
-                        .createProcessInstanceQuery()
-                        .rootProcessInstanceId(assignment.rootId())
-                        .list()
-                        .stream()
+                engine.createProcessInstanceQuery().rootProcessInstanceId(assignment.rootId()).list().stream()
                         .map(ProcessInstance::getId)
                         .toArray(String[]::new);
-        return runtime
-                .getObject()
+        return engine
                 .createVariableInstanceQuery()
                 .processInstanceIdIn(instances)
                 .variableName("drainRebasedAt")
@@ -274,60 +236,11 @@ public final class Drains {
                 .map(String.class::cast);
     }
 
-    static Shown shown(DrainProgress progress, Outlook outlook, List<Row> rows) {
-        Sample latest = progress.latest();
-        boolean stuck = progress.verdict() == Verdict.STUCK;
-        return new Shown(
-                unit(latest),
-                latest.left(),
-                latest.total(),
-                stuck ? "stuck" : "limit",
-                stuck ? "stuck" : outlook.moving() ? "moving" : "slow",
-                known(progress, rows),
-                forecast(outlook, stuck),
-                moment(progress.samples().get(0).at()),
-                moment(latest.at()),
-                rows);
-    }
-
-    private static String forecast(Outlook outlook, boolean stuck) {
-        return outlook.forecast()
-                .filter(left -> !stuck)
-                .map(left -> "about " + Durations.text(left) + " more, if it goes on like this")
-                .orElse("");
-    }
-
-    private static String unit(Sample sample) {
-        return Naming.unit(sample.total(), sample.unit());
-    }
-
     public static String moment(Instant instant) {
         return Moments.text(instant);
     }
 
-    private static String known(DrainProgress progress, List<Row> rows) {
-        Sample latest = progress.latest();
-        return new Remainder(
-                        latest.unit(),
-                        latest.total(),
-                        progress.samples().stream()
-                                .map(sample -> new Remainder.Look(sample.at(), sample.left()))
-                                .toList(),
-                        rows.stream()
-                                .map(row -> new Remainder.Thing(row.what(), row.disk(), row.usedBy(), row.bytes()))
-                                .toList())
-                .sentence(latest.at());
-    }
-
     private static List<Row> bounded(List<Row> rows) {
         return List.copyOf(rows.subList(0, Math.min(rows.size(), MOST_ROWS)));
-    }
-
-    private String written(List<Row> rows) {
-        try {
-            return json.writeValueAsString(rows);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -1,17 +1,16 @@
 package io.quiesce.steps;
 
 import io.quiesce.command.Target;
-import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
 import io.quiesce.work.Outcome;
+import io.quiesce.work.Step;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
@@ -45,15 +44,11 @@ final class DrawnCommand {
     /** @param bean the bean name of the step in the diagram */
     Outcome run(Assignment assignment, String bean) {
         Lease lease = leases.ofRun(assignment.rootId());
-        Cluster cluster = inventory.require(lease.cluster());
-        CommandOrder order = CommandOrder.of(
-                        assignment,
-                        cluster,
-                        Optional.ofNullable(lease.settings().get("node")),
-                        values.of(lease, cluster))
-                .without(LeaveOut.of(lease));
+        RunScope scope = RunScope.of(lease, inventory);
+        CommandOrder order = CommandOrderReader.read(assignment, scope, values.of(lease, scope.cluster()))
+                .without(scope.leaveOut());
         if (order.targets().isEmpty()) {
-            return told(assignment, order, List.of());
+            return keepAnswer(assignment, order, List.of());
         }
         if (order.acts()) {
             plans.require(assignment, bean);
@@ -68,34 +63,36 @@ final class DrawnCommand {
     }
 
     private Outcome failed(Assignment assignment, CommandOrder order, Failure failure) {
-        stacks.forEach(stack -> stack.sharedStepFailed(assignment.rootId(), CommandOrder.STEP));
-        return Outcome.failed(failure, told(assignment, order, List.of()));
+        stacks.forEach(stack -> stack.sharedStepFailed(assignment.rootId(), Step.nameOf(RunCommand.class)));
+        return Outcome.failed(failure, keepAnswer(assignment, order, List.of()));
     }
 
     private Outcome answered(Assignment assignment, CommandOrder order, Map<String, List<String>> answers) {
         Set<List<String>> different = new HashSet<>(answers.values());
         if (different.size() > 1) {
-            Map<Target, String> why = new TreeMap<>();
-            order.targets().stream()
-                    .filter(target -> answers.containsKey(target.node()))
-                    .forEach(target -> why.put(
-                            target,
-                            "it answered '%s', and the nodes do not agree"
-                                    .formatted(String.join(" ", answers.getOrDefault(target.node(), List.of())))));
-            return failed(
-                    assignment,
-                    order,
-                    Failures.onNodes(CommandOrder.STEP, why, order.line(), "", CommandOrder.SKIPPING));
+            return failed(assignment, order, disagreement(order, answers));
         }
-        return told(assignment, order, different.stream().findFirst().orElse(List.of()));
+        return keepAnswer(assignment, order, different.stream().findFirst().orElse(List.of()));
     }
 
     /** Stores the answer for later commands and the diagram. Even an empty answer must replace the previous one. */
-    private Outcome.Done told(Assignment assignment, CommandOrder order, List<String> answer) {
+    private Outcome.Done keepAnswer(Assignment assignment, CommandOrder order, List<String> answer) {
         if (order.keepAs().isEmpty()) {
             return new Outcome.Done(Map.of(), Map.of());
         }
-        values.keep(assignment.rootId(), order.keepAs(), answer);
-        return new Outcome.Done(Map.of(order.keepAs(), String.join(" ", answer)), Map.of());
+        values.keep(assignment.rootId(), order.keepAs().get(), answer);
+        return new Outcome.Done(Map.of(order.keepAs().get(), String.join(" ", answer)), Map.of());
+    }
+
+    private static Failure disagreement(CommandOrder order, Map<String, List<String>> answers) {
+        Map<Target, String> problems = new TreeMap<>();
+        for (Target target : order.targets()) {
+            List<String> answer = answers.get(target.node());
+            if (answer != null) {
+                problems.put(
+                        target, "it answered '%s', and the nodes do not agree".formatted(String.join(" ", answer)));
+            }
+        }
+        return order.failureOn(problems);
     }
 }

@@ -61,17 +61,17 @@ record DrawnRecord(
         return new DrawnRecord(values, visits, all, halted, started);
     }
 
-    DrawnRecord withHalted(Halted one) {
+    DrawnRecord withHalted(Halted application) {
         Set<Halted> all = new LinkedHashSet<>(halted);
-        all.add(one);
-        List<Halted> still = new ArrayList<>(started);
-        still.removeIf(one::equals);
-        return new DrawnRecord(values, visits, off, List.copyOf(all), still);
+        all.add(application);
+        List<Halted> stillStarted = new ArrayList<>(started);
+        stillStarted.removeIf(application::equals);
+        return new DrawnRecord(values, visits, off, List.copyOf(all), stillStarted);
     }
 
-    DrawnRecord withStarted(List<Halted> some) {
+    DrawnRecord withStarted(List<Halted> applications) {
         List<Halted> all = new ArrayList<>(started);
-        all.addAll(some);
+        all.addAll(applications);
         return new DrawnRecord(values, visits, off, halted, all);
     }
 }

@@ -91,9 +91,10 @@ public final class GoOffRequest {
         if (reading instanceof Reading.NotRead<Answer> lost) {
             return PowerOff.mayHaveBeenHeard(lost.result()) ? Optional.empty() : Optional.of(lost.why());
         }
-        return reading.asOptional()
-                .filter(answer -> answer instanceof Answer.WrongNode)
-                .map(answer -> "another machine answers at this address: '" + ((Answer.WrongNode) answer).found()
-                        + "'; nothing was done to it");
+        if (reading instanceof Reading.Read<Answer> read && read.value() instanceof Answer.WrongNode wrong) {
+            return Optional.of(
+                    "another machine answers at this address: '%s'; nothing was done to it".formatted(wrong.found()));
+        }
+        return Optional.empty();
     }
 }

@@ -23,17 +23,16 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Halt applications",
-        text =
-                "The step halts the applications of the inventory, one after the other in their order, on each of the chosen "
-                        + "nodes where they run. It waits until it sees that they are halted. It remembers which ran where, so that "
-                        + "Start applications starts just these.",
+        text = "The step halts the applications of the inventory, one after the other in their order, on each of "
+                + "the chosen nodes where they run. It waits until it sees that they are halted. It remembers which "
+                + "ran where, so that Start applications starts just these.",
         parts = ChosenNodes.class,
         destructive = true,
         plan = true)
 @Component
 final class HaltApplications implements Step {
 
-    static final String STEP = "Halt applications";
+    static final String BEAN = "haltApplications";
     private static final String SKIPPING = "They go on using the storage while the run goes on.";
     private static final Duration SHORTEST = Duration.ofMillis(500);
     private static final Duration LONGEST = Duration.ofSeconds(5);
@@ -83,7 +82,7 @@ final class HaltApplications implements Step {
                         }
                     });
             if (!silent.isEmpty()) {
-                return Outcome.disturbed(Failures.onNodes(STEP, silent, SKIPPING));
+                return Outcome.disturbed(Failures.onNodes(name(), silent, SKIPPING));
             }
             if (!running.isEmpty()) {
                 return halt(assignment, applications, application, running);
@@ -94,19 +93,19 @@ final class HaltApplications implements Step {
 
     private Outcome halt(
             Assignment assignment, Applications applications, Application application, List<Target> running) {
-        plans.require(assignment, "haltApplications");
+        plans.require(assignment, BEAN);
         running.forEach(target -> records.halted(assignment.rootId(), new Halted(target.node(), application.name())));
         Map<Target, String> refused = new TreeMap<>();
         fanOut.over(running, target -> applications.halt(target, application)).forEach((target, reading) -> {
             if (reading instanceof Reading.Read<Asked> read && !read.value().accepted()) {
                 refused.put(
                         target,
-                        "%s could not be halted: %s"
-                                .formatted(application.name(), read.value().said()));
+                        application.name() + " could not be halted: "
+                                + read.value().said());
             }
         });
         if (!refused.isEmpty()) {
-            return Outcome.failed(Failures.onNodes(STEP, refused, SKIPPING));
+            return Outcome.failed(Failures.onNodes(name(), refused, SKIPPING));
         }
         // applications halt one after the other, and each gets the full timeout
         Instant asked = transcript
@@ -117,6 +116,6 @@ final class HaltApplications implements Step {
             return Outcome.again(Pauses.after(waited, SHORTEST, LONGEST));
         }
         running.forEach(target -> refused.put(target, application.name() + " still runs"));
-        return Outcome.failed(Failures.onNodes(STEP, refused, SKIPPING));
+        return Outcome.failed(Failures.onNodes(name(), refused, SKIPPING));
     }
 }

@@ -82,23 +82,20 @@ final class HostLook {
         if (!clock.firstLine().matches("[0-9]{1,12}")) {
             throw new Unreadable(WHAT, clock.text(), "seconds since 1970");
         }
-        Instant says = Instant.ofEpochSecond(Long.parseLong(clock.firstLine()));
-        return new Seen(
-                new Machine(
-                        node,
-                        sections.get(WHAT, "id").firstLine(),
-                        sections.get(WHAT, "name").firstLine()),
-                skew(says, before, after),
-                sections.all().stream()
-                        .filter(section -> section.name().equals("lacks"))
-                        .flatMap(section -> section.lines().stream())
-                        .toList());
+        Instant hostTime = Instant.ofEpochSecond(Long.parseLong(clock.firstLine()));
+        String id = sections.get(WHAT, "id").firstLine();
+        String name = sections.get(WHAT, "name").firstLine();
+        List<String> lacks = sections.all().stream()
+                .filter(section -> section.name().equals("lacks"))
+                .flatMap(section -> section.lines().stream())
+                .toList();
+        return new Seen(new Machine(node, id, name), skew(hostTime, before, after), lacks);
     }
 
     /** Returns a lower bound. The host reports whole seconds, read at some time between request and response. */
-    private static Duration skew(Instant says, Instant before, Instant after) {
-        Duration late = Duration.between(says.plusSeconds(1), before);
-        Duration early = Duration.between(after, says);
+    private static Duration skew(Instant hostTime, Instant before, Instant after) {
+        Duration late = Duration.between(hostTime.plusSeconds(1), before);
+        Duration early = Duration.between(after, hostTime);
         Duration most = late.compareTo(early) > 0 ? late : early;
         return most.isNegative() ? Duration.ZERO : most;
     }

@@ -49,10 +49,9 @@ public final class HostTools {
     public List<Finding> lacking(Collection<Target> nodes, CommandRunner runner) {
         List<Finding> findings = new ArrayList<>();
         if (!nodes.isEmpty()) {
-            fanOut.over(nodes, target -> look(target, runner))
-                    .forEach((target, reading) -> reading.asOptional().stream()
-                            .flatMap(List::stream)
-                            .forEach(text -> findings.add(Finding.blocks(target.node(), text))));
+            fanOut.over(nodes, target -> look(target, runner)).forEach((target, reading) -> reading.asOptional()
+                    .orElse(List.of())
+                    .forEach(text -> findings.add(Finding.blocks(target.node(), text))));
         }
         return findings;
     }

@@ -5,6 +5,7 @@ import io.quiesce.runbooks.RunOver;
 import io.quiesce.transcript.Debts;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.transcript.Transcript.Decision;
+import io.quiesce.work.Step;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,8 +16,8 @@ import org.springframework.stereotype.Component;
 final class KeepDebts implements RunOver {
 
     /** The steps whose acts the diagram defines. {@link StackSupport} reports the debts of a stack's steps. */
-    private static final Set<String> TOLD_BY_DIAGRAM =
-            Set.of(CommandOrder.STEP, HaltApplications.STEP, StartApplications.STEP);
+    private static final Set<String> TOLD_BY_DIAGRAM = Set.of(
+            Step.nameOf(RunCommand.class), Step.nameOf(HaltApplications.class), Step.nameOf(StartApplications.class));
 
     private final List<StackSupport> stacks;
     private final Skipped skipped;

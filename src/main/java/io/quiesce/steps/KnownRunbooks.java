@@ -32,12 +32,12 @@ final class KnownRunbooks implements Originals {
     private static final Set<String> ALWAYS = Set.of("cluster", "reason");
 
     private final Map<String, Map<String, StartSetting>> settings = new TreeMap<>();
-    private final List<Stack> others;
+    private final List<Stack> stacksWithoutSupport;
 
     KnownRunbooks(List<StackSupport> stacks, Inventory inventory) {
         stacks.forEach(stack -> settings.putAll(stack.runbooks()));
         List<Stack> known = stacks.stream().map(StackSupport::stack).toList();
-        this.others = inventory.clusters().stream()
+        this.stacksWithoutSupport = inventory.clusters().stream()
                 .map(Cluster::stack)
                 .filter(stack -> !known.contains(stack))
                 .distinct()
@@ -46,14 +46,14 @@ final class KnownRunbooks implements Originals {
 
     @Override
     public Optional<String> of(String runbook) {
-        return others.stream().anyMatch(stack -> stack.isOf(runbook))
+        return stacksWithoutSupport.stream().anyMatch(stack -> stack.isOf(runbook))
                 ? Optional.of(runbook)
                 : Originals.super.of(runbook);
     }
 
     @Override
     public Optional<Start> startOf(String runbook) {
-        return of(runbook).map(original -> start(settings.getOrDefault(original, USUAL)));
+        return settingsOf(runbook).map(KnownRunbooks::start);
     }
 
     @Override
@@ -71,9 +71,9 @@ final class KnownRunbooks implements Originals {
 
     /** The variables that some runbook takes beside cluster and reason. */
     Set<String> variables() {
-        return settings.values().stream()
-                .flatMap(each -> each.keySet().stream())
-                .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> names = new TreeSet<>();
+        settings.values().forEach(ofRunbook -> names.addAll(ofRunbook.keySet()));
+        return names;
     }
 
     /**
@@ -91,9 +91,7 @@ final class KnownRunbooks implements Originals {
     /** Returns the start variables that come from the editor's extra fields. */
     Map<String, @Nullable Object> ofTheEditor(String runbook, Map<String, @Nullable Object> given, Set<String> asked) {
         Set<String> known = new TreeSet<>(ALWAYS);
-        of(runbook)
-                .map(original -> settings.getOrDefault(original, USUAL))
-                .ifPresent(its -> known.addAll(its.keySet()));
+        settingsOf(runbook).ifPresent(its -> known.addAll(its.keySet()));
         Map<String, @Nullable Object> further = new TreeMap<>(given);
         further.keySet().removeIf(name -> !asked.contains(name) || known.contains(name));
         return further;
@@ -105,14 +103,19 @@ final class KnownRunbooks implements Originals {
      * @throws StartRefused if one is missing, unknown or wrong
      */
     StartVariables started(String runbook, Map<String, @Nullable Object> given) {
-        Map<String, StartSetting> known = of(runbook)
-                .map(original -> settings.getOrDefault(original, USUAL))
-                .orElseThrow(() -> new StartRefused(
-                        "The runbook '%s' is none of %s, nor by its id a copy of one of them, such as %s-…."
-                                .formatted(
-                                        runbook,
-                                        String.join(", ", settings.keySet()),
-                                        settings.keySet().iterator().next())));
-        return StartVariables.of(runbook, known, given);
+        Optional<Map<String, StartSetting>> known = settingsOf(runbook);
+        if (known.isEmpty()) {
+            Set<String> originals = settings.keySet();
+            throw new StartRefused("The runbook '%s' is none of %s, nor by its id a copy of one of them, such as %s-…."
+                    .formatted(
+                            runbook,
+                            String.join(", ", originals),
+                            originals.iterator().next()));
+        }
+        return StartVariables.of(runbook, known.get(), given);
+    }
+
+    private Optional<Map<String, StartSetting>> settingsOf(String runbook) {
+        return of(runbook).map(original -> settings.getOrDefault(original, USUAL));
     }
 }

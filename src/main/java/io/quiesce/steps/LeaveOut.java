@@ -1,5 +1,6 @@
 package io.quiesce.steps;
 
+import io.quiesce.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
@@ -8,11 +9,13 @@ import io.quiesce.lease.Lease;
 import io.quiesce.plan.Finding;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The names that a person left out at the start of a run. They come from the lease, because users can write process
@@ -27,8 +30,6 @@ public record LeaveOut(Set<String> names) {
 
     /** The kind of a finding that gives up a flush: only an approver who did not start the run can agree to that. */
     public static final String NOT_FLUSHED = "left out, not flushed";
-
-    static final LeaveOut NOTHING = new LeaveOut(Set.of());
 
     public LeaveOut {
         names = Set.copyOf(names);
@@ -52,26 +53,12 @@ public record LeaveOut(Set<String> names) {
      */
     Optional<String> refusal(Cluster cluster, Optional<String> node) {
         List<String> nodes = cluster.nodes().stream().map(Node::name).toList();
-        List<String> vpools = cluster.vpools().stream().map(VPool::name).toList();
-        List<String> applications =
-                cluster.applications().stream().map(Application::name).toList();
-        for (String name : names.stream().sorted().toList()) {
-            long found = Stream.of(nodes, vpools, applications)
-                    .filter(some -> some.contains(name))
+        for (String name : new TreeSet<>(names)) {
+            long matches = candidates(cluster).values().stream()
+                    .filter(ofOneKind -> ofOneKind.contains(name))
                     .count();
-            if (found != 1) {
-                return Optional.of("%s '%s' that could be left out; it has %s."
-                        .formatted(
-                                found == 0
-                                        ? "The cluster '%s' has no".formatted(cluster.name())
-                                        : "The cluster '%s' has more than one".formatted(cluster.name()),
-                                name,
-                                Stream.of(
-                                                known("nodes", nodes),
-                                                known("vPools", vpools),
-                                                known("applications", applications))
-                                        .filter(some -> !some.isEmpty())
-                                        .collect(Collectors.joining("; "))));
+            if (matches != 1) {
+                return Optional.of(unclearName(cluster, name, matches));
             }
         }
         if (node.filter(names::contains).isPresent()) {
@@ -83,8 +70,27 @@ public record LeaveOut(Set<String> names) {
                 : Optional.empty();
     }
 
-    private static String known(String kind, List<String> names) {
-        return names.isEmpty() ? "" : "the %s %s".formatted(kind, String.join(", ", names));
+    /** Lists the names that a person may leave out, by their kind. */
+    private static Map<String, List<String>> candidates(Cluster cluster) {
+        Map<String, List<String>> byKind = new LinkedHashMap<>();
+        byKind.put("nodes", cluster.nodes().stream().map(Node::name).toList());
+        byKind.put("vPools", cluster.vpools().stream().map(VPool::name).toList());
+        byKind.put(
+                "applications",
+                cluster.applications().stream().map(Application::name).toList());
+        byKind.values().removeIf(List::isEmpty);
+        return byKind;
+    }
+
+    private static String unclearName(Cluster cluster, String name, long matches) {
+        List<String> choices = new ArrayList<>();
+        candidates(cluster).forEach((kind, all) -> choices.add("the %s %s".formatted(kind, String.join(", ", all))));
+        return "The cluster '%s' has %s '%s' that could be left out; it has %s."
+                .formatted(cluster.name(), matches == 0 ? "no" : "more than one", name, String.join("; ", choices));
+    }
+
+    List<Target> remainingTargets(List<Target> targets) {
+        return targets.stream().filter(target -> !has(target.node())).toList();
     }
 
     boolean has(String name) {

@@ -31,18 +31,17 @@ final class MachineFindings {
         List<Finding> findings = new ArrayList<>();
         for (Machine machine : seen) {
             Optional<String> other = otherNode(machine, names);
+            Machine before = known.get(machine.node());
             if (other.isPresent()) {
                 findings.add(blocks(
                         machine.node(),
                         "The machine at this address calls itself %s. The inventory has another node of that name: %s."
                                 .formatted(machine.name(), other.get())));
-            } else {
-                Optional.ofNullable(known.get(machine.node()))
-                        .filter(before -> !isSame(machine, before))
-                        .ifPresent(before -> findings.add(needsConsent(
-                                machine.node(),
-                                "Another machine than in the last plan answers at this address: %s, and before %s."
-                                        .formatted(words(machine), words(before)))));
+            } else if (before != null && !isSame(machine, before)) {
+                findings.add(needsConsent(
+                        machine.node(),
+                        "Another machine than in the last plan answers at this address: %s, and before %s."
+                                .formatted(words(machine), words(before))));
             }
         }
         return findings;

@@ -16,11 +16,10 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Notify people",
-        text =
-                "The step tells groups of people something, by mail or by webhook. The message also names the cluster, the "
-                        + "reason, the person who started the run, and the run. The run goes on at once. If a mail server is away, "
-                        + "the message is sent again later. If a group has no address, a note of the run says so. "
-                        + "The groups are also told how the run ends.",
+        text = "The step tells groups of people something, by mail or by webhook. The message also names the "
+                + "cluster, the reason, the person who started the run, and the run. The run goes on at once. If a "
+                + "mail server is away, the message is sent again later. If a group has no address, a note of the run"
+                + " says so. The groups are also told how the run ends.",
         inputs = {
             @Described.Input(
                     name = "groups",
@@ -37,9 +36,9 @@ import org.springframework.stereotype.Component;
                     name = "text",
                     label = "Text",
                     group = "Message",
-                    text = "The first line is the title. {{name}} stands for a value: a field of the start form, a "
-                            + "fact of the inventory, or an answer that an earlier step has kept. A name without a "
-                            + "value stays as it is written.",
+                    text = "The first line is the title. "
+                            + CommandInputs.PLACEHOLDERS
+                            + " A name without a value stays as it is written.",
                     kind = InputKind.TEXT,
                     required = true,
                     pattern = "(?![\\s\\S]*[$#]\\{)[\\s\\S]{1,1000}",

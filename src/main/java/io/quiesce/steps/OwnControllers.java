@@ -101,44 +101,42 @@ public final class OwnControllers {
             return;
         }
         Map<String, String> power = new TreeMap<>();
-        PowerChange.look(in(target.cluster(), look.look(nodes(target.cluster()), runner)))
-                .forEach((node, state) -> power.put(node, state.name()));
+        PowerChange.look(probe(target.cluster(), runner)).forEach((node, state) -> power.put(node, state.name()));
         controllers.keepBefore(rootId, power);
     }
 
     /** Probes again after a node has gone off. Records the proof if the change proves its controller. */
     public void wentOff(String rootId, Target target, CommandRunner runner) {
-        changed(rootId, target, PowerChange.Power.ON, runner);
+        proveByChange(rootId, target, PowerChange.Power.ON, runner);
     }
 
     /** Probes again after a node has come up. Records the proof if the change proves its controller. */
     public void cameUp(String rootId, Target target, CommandRunner runner) {
-        changed(rootId, target, PowerChange.Power.OFF, runner);
+        proveByChange(rootId, target, PowerChange.Power.OFF, runner);
     }
 
-    private void changed(String rootId, Target target, PowerChange.Power was, CommandRunner runner) {
+    private void proveByChange(String rootId, Target target, PowerChange.Power was, CommandRunner runner) {
         Map<String, PowerChange.Power> before = new TreeMap<>();
         controllers.before(rootId).forEach((node, state) -> before.put(node, PowerChange.Power.valueOf(state)));
         if (before.get(target.node()) != was) {
             return;
         }
         controllers.keepBefore(rootId, Map.of());
-        List<ControlledNode> now = in(target.cluster(), look.look(nodes(target.cluster()), runner));
+        List<ControlledNode> now = probe(target.cluster(), runner);
         if (leases.all().size() > 1 || !PowerChange.proves(target, before, PowerChange.look(now))) {
             return;
         }
-        now.stream().filter(node -> node.node().equals(target)).forEach(node -> {
-            controllers.changed(
-                    target.cluster(),
-                    target.node(),
-                    new Changed(
-                            node.controller(),
-                            node.shown().map(SystemUuid::text).orElse("")));
-            transcript.note(
-                    rootId,
-                    "%s: the controller at %s is proved to be its own, since the power there changed with the node alone"
-                            .formatted(target.node(), node.controller()));
-        });
+        now.stream().filter(node -> node.node().equals(target)).forEach(node -> keepProof(rootId, node));
+    }
+
+    private void keepProof(String rootId, ControlledNode node) {
+        Target target = node.node();
+        String uuid = node.shown().map(SystemUuid::text).orElse("");
+        controllers.changed(target.cluster(), target.node(), new Changed(node.controller(), uuid));
+        transcript.note(
+                rootId,
+                "%s: the controller at %s is proved to be its own, since the power there changed with the node alone"
+                        .formatted(target.node(), node.controller()));
     }
 
     private boolean isProved(Target target, CommandRunner runner) {
@@ -153,9 +151,9 @@ public final class OwnControllers {
         Map<Target, String> silent = new TreeMap<>();
         seen.forEach(node -> {
             places.put(node.node(), node.controller());
-            node.power()
-                    .filter(PowerState.Unknown.class::isInstance)
-                    .ifPresent(state -> silent.put(node.node(), ((PowerState.Unknown) state).why()));
+            if (node.power().orElse(null) instanceof PowerState.Unknown unknown) {
+                silent.put(node.node(), unknown.why());
+            }
         });
         ownerships.forEach((target, ownership) -> {
             if (ownership instanceof Ownership.Contradicted) {
@@ -165,8 +163,8 @@ public final class OwnControllers {
         return new ControllerFindings(cluster, ownerships, places, silent);
     }
 
-    private static List<ControlledNode> in(String cluster, List<ControlledNode> nodes) {
-        return nodes.stream()
+    private List<ControlledNode> probe(String cluster, CommandRunner runner) {
+        return look.look(nodes(cluster), runner).stream()
                 .filter(node -> node.node().cluster().equals(cluster))
                 .toList();
     }

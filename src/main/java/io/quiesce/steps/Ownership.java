@@ -46,11 +46,11 @@ sealed interface Ownership {
     private static Ownership of(ControlledNode node, Collection<ControlledNode> all) {
         List<ControlledNode> owners =
                 node.shown().map(uuid -> owners(uuid, all)).orElseGet(List::of);
-        Optional<Target> another = owners.stream()
-                .filter(owner ->
-                        owners.stream().noneMatch(other -> other.machine().equals(node.machine())))
-                .map(ControlledNode::node)
-                .findFirst();
+        boolean isAmongOwners =
+                owners.stream().anyMatch(owner -> owner.machine().equals(node.machine()));
+        Optional<Target> another = isAmongOwners || owners.isEmpty()
+                ? Optional.empty()
+                : Optional.of(owners.get(0).node());
         if (node.isContradictory()) {
             return new Contradicted(another);
         }

@@ -21,7 +21,8 @@ final class PercentForecast {
             rows = List.copyOf(rows);
         }
 
-        private @Nullable Double percent(String what) {
+        @Nullable
+        Double percent(String what) {
             return rows.stream()
                     .filter(row -> row.what().equals(what))
                     .map(Drains.Row::percent)
@@ -40,7 +41,7 @@ final class PercentForecast {
     static Optional<Duration> of(List<Look> looks) {
         Duration longest = Duration.ZERO;
         for (Drains.Row row : looks.get(looks.size() - 1).rows()) {
-            Optional<Duration> left = left(row.what(), looks);
+            Optional<Duration> left = timeLeft(row.what(), looks);
             if (left.isEmpty()) {
                 return Optional.empty();
             }
@@ -49,7 +50,7 @@ final class PercentForecast {
         return Optional.of(longest);
     }
 
-    private static Optional<Duration> left(String what, List<Look> looks) {
+    private static Optional<Duration> timeLeft(String what, List<Look> looks) {
         Look last = looks.get(looks.size() - 1);
         Double now = last.percent(what);
         if (now == null) {

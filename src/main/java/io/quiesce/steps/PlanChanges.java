@@ -1,6 +1,5 @@
 package io.quiesce.steps;
 
-import io.quiesce.plan.Finding;
 import io.quiesce.plan.Finding.Severity;
 import io.quiesce.plan.PlannedAct;
 import java.util.ArrayList;
@@ -24,7 +23,7 @@ final class PlanChanges {
         now.findings().stream()
                 .filter(finding -> finding.severity() != Severity.INFORMS)
                 .filter(finding -> agreed.findings().stream().noneMatch(before -> before.covers(finding)))
-                .forEach(finding -> changes.add(found(finding)));
+                .forEach(finding -> changes.add(new PlanChange(PlanChange.FOUND, finding.subject(), finding.text())));
         if (!agreed.hash().equals(now.hash())) {
             changes.addAll(acts(agreed, now));
         }
@@ -44,10 +43,6 @@ final class PlanChanges {
                     "The same is done, with other details, such as the id of a machine."));
         }
         return changes;
-    }
-
-    private static PlanChange found(Finding finding) {
-        return new PlanChange(PlanChange.FOUND, finding.subject(), finding.text());
     }
 
     private static Set<PlannedAct> without(List<PlannedAct> acts, List<PlannedAct> others) {

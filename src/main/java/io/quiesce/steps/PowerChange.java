@@ -26,9 +26,15 @@ final class PowerChange {
 
     static Map<String, Power> look(Collection<ControlledNode> nodes) {
         Map<String, Power> look = new TreeMap<>();
-        nodes.forEach(node ->
-                look.put(node.node().node(), node.isOn() ? Power.ON : node.isOff() ? Power.OFF : Power.UNCLEAR));
+        nodes.forEach(node -> look.put(node.node().node(), powerOf(node)));
         return look;
+    }
+
+    private static Power powerOf(ControlledNode node) {
+        if (node.isOn()) {
+            return Power.ON;
+        }
+        return node.isOff() ? Power.OFF : Power.UNCLEAR;
     }
 
     /**

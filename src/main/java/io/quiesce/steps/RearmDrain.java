@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Arm the limit of a drain again",
-        text = "A person chose to wait: from now on it counts afresh whether anything moves. It asks no " + "node.",
+        text = "A person chose to wait: from now on it counts afresh whether anything moves. It asks no node.",
         sets = {
             @Described.Sets(name = "drainRebasedAt", text = "now"),
             @Described.Sets(name = "drainStuck", text = "false")

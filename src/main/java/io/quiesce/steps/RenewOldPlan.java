@@ -1,8 +1,8 @@
 package io.quiesce.steps;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.basics.Durations;
+import io.quiesce.json.Json;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.Plans.Agreed;
 import io.quiesce.plan.Naming;
@@ -34,92 +34,92 @@ final class RenewOldPlan implements Step {
     private static final int MOST_ROWS = 200;
 
     private final Plans plans;
-    private final ApprovedPlan approved;
     private final SameMachines machines;
     private final Map<String, PlanSurvey> surveys;
     private final PlanSettings settings;
     private final Transcript transcript;
-    private final ObjectMapper json;
     private final Clock clock;
 
     RenewOldPlan(
             Plans plans,
-            ApprovedPlan approved,
             SameMachines machines,
             Map<String, PlanSurvey> surveys,
             PlanSettings settings,
             Transcript transcript,
-            ObjectMapper json,
             Clock clock) {
         this.plans = plans;
-        this.approved = approved;
         this.machines = machines;
         this.surveys = Map.copyOf(surveys);
         this.settings = settings;
         this.transcript = transcript;
-        this.json = json;
         this.clock = clock;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
         String rootId = assignment.rootId();
-        Plans.Kept kept = kept(rootId);
+        Plans.Kept plan = storedPlan(rootId);
         // the plan is unapproved if the engine was killed between the second survey and the end of this step
-        if (kept.approvedBy() != null && isFresh(kept)) {
+        if (plan.approvedBy() != null && isFresh(plan)) {
             return Outcome.done();
         }
-        Optional<Agreed> agreed = kept.lastAgreed();
+        Optional<Agreed> agreed = plan.lastAgreed();
         if (agreed.isEmpty()) {
             return Outcome.failed(failure("Nobody has approved a plan of this run."));
         }
-        PlanSurvey survey = kept.survey() == null ? null : surveys.get(kept.survey());
+        PlanSurvey survey = plan.survey() == null ? null : surveys.get(plan.survey());
         if (survey == null) {
             transcript.note(rootId, "The plan is old. It was made by an earlier release, and is not surveyed again.");
             return Outcome.done();
         }
-        return survey.run(assignment) instanceof Outcome.Done looked
-                ? compared(rootId, agreed.get(), survey, looked)
+        return survey.run(assignment) instanceof Outcome.Done surveyed
+                ? renew(rootId, agreed.get(), survey, surveyed)
                 : Outcome.again(Duration.ZERO);
     }
 
-    private Plans.Kept kept(String rootId) {
+    private Plans.Kept storedPlan(String rootId) {
         return plans.of(rootId).orElseThrow(() -> new IllegalStateException("the run " + rootId + " has no plan"));
     }
 
-    private boolean isFresh(Plans.Kept kept) {
-        return Duration.between(kept.madeAt(), Instant.now(clock)).compareTo(settings.freshFor()) < 0;
+    private boolean isFresh(Plans.Kept plan) {
+        return Duration.between(plan.madeAt(), Instant.now(clock)).compareTo(settings.freshFor()) < 0;
     }
 
-    private Outcome compared(String rootId, Agreed agreed, PlanSurvey survey, Outcome.Done looked) {
+    private Outcome renew(String rootId, Agreed agreed, PlanSurvey survey, Outcome.Done surveyed) {
         List<PlanChange> changes = PlanChanges.between(
-                approved.whole(agreed.body(), survey.plan()),
-                approved.whole(kept(rootId).body(), survey.plan()));
-        String old = "The plan that %s approved was older than %s, so the cluster was surveyed again. "
-                .formatted(agreed.by(), Durations.text(settings.freshFor()));
+                PlanBody.wholePlan(agreed.body(), survey.plan()),
+                PlanBody.wholePlan(storedPlan(rootId).body(), survey.plan()));
+        String verdict = verdict(agreed, changes.size());
         if (changes.isEmpty()) {
             plans.approve(rootId, agreed.by());
             machines.agreed(rootId);
-            transcript.note(rootId, old + "The plan still holds.");
-            return looked;
+            transcript.note(rootId, verdict);
+            return surveyed;
         }
-        String changed = old + Naming.counted(changes.size(), "thing") + " differ" + (changes.size() == 1 ? "s" : "")
-                + ", so a person decides again.";
-        transcript.note(rootId, changed);
-        return Outcome.failed(failure(changed), withChanges(looked, agreed, changes));
+        transcript.note(rootId, verdict);
+        return Outcome.failed(failure(verdict), withChanges(surveyed, agreed, changes));
     }
 
-    private static Failure failure(String text) {
-        return new Failure("Renew old plan", "", "", "", text, "Nothing can be skipped here.", List.of());
+    private String verdict(Agreed agreed, int changes) {
+        String result = changes == 0
+                ? "The plan still holds."
+                : "%s %s, so a person decides again."
+                        .formatted(Naming.counted(changes, "thing"), Naming.verb(changes, "differs", "differ"));
+        return "The plan that %s approved was older than %s, so the cluster was surveyed again. %s"
+                .formatted(agreed.by(), Durations.text(settings.freshFor()), result);
+    }
+
+    private Failure failure(String text) {
+        return Failure.of(name(), text).skippedBy("Nothing can be skipped here.");
     }
 
     /** Adds the changes to the view of the new plan. */
-    private Outcome.Done withChanges(Outcome.Done looked, Agreed agreed, List<PlanChange> changes) {
-        Map<String, Object> shown = new HashMap<>(looked.shown());
-        ObjectNode view = json.valueToTree(shown.get("planView"));
+    private static Outcome.Done withChanges(Outcome.Done surveyed, Agreed agreed, List<PlanChange> changes) {
+        Map<String, Object> shown = new HashMap<>(surveyed.shown());
+        ObjectNode view = (ObjectNode) Json.treeOf(shown.get("planView"));
         view.put("agreedBy", agreed.by());
-        view.set("changes", json.valueToTree(changes.stream().limit(MOST_ROWS).toList()));
+        view.set("changes", Json.treeOf(changes.stream().limit(MOST_ROWS).toList()));
         shown.put("planView", view);
-        return new Outcome.Done(looked.variables(), shown);
+        return new Outcome.Done(surveyed.variables(), shown);
     }
 }

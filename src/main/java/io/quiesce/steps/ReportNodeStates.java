@@ -11,6 +11,7 @@ import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -64,21 +65,22 @@ final class ReportNodeStates implements Step {
                         target.node(), "not in the inventory any more, so nobody was asked whether it is up"));
         seen.forEach((target, sighting) -> states.put(target.node(), sighting.state()));
         states.forEach((node, state) -> transcript.note(assignment.rootId(), node + " is " + state));
-        Map<String, NodePresence> bySelf = bySelf(seen);
-        debts.keep(assignment.rootId(), Debt.Kind.NODES_OFF, in(NodePresence.DOWN, bySelf));
-        debts.keep(assignment.rootId(), Debt.Kind.NODES_SILENT, in(NodePresence.UNKNOWN, bySelf));
-        debts.keep(
-                assignment.rootId(),
-                Debt.Kind.MACHINES_OFF,
-                stacks.stream()
-                        .flatMap(stack -> stack.machinesOff(assignment, bySelf).stream())
-                        .toList());
+        Map<String, NodePresence> presences = presences(seen);
+        keepDebts(assignment, presences);
         stacks.forEach(stack -> stack.notPutBack(assignment.rootId())
                 .ifPresent(sentence -> transcript.note(assignment.rootId(), sentence)));
         Set<String> asked = transcript.askedToGoOff(assignment.rootId()).keySet();
-        boolean mayBeOff = bySelf.entrySet().stream()
+        boolean mayBeOff = presences.entrySet().stream()
                 .anyMatch(node -> asked.contains(node.getKey()) && node.getValue() != NodePresence.UP);
         return Outcome.done(Map.of("mayBeOff", mayBeOff), Map.of("nodeStates", states));
+    }
+
+    private void keepDebts(Assignment assignment, Map<String, NodePresence> presences) {
+        debts.keep(assignment.rootId(), Debt.Kind.NODES_OFF, nodesThatAre(NodePresence.DOWN, presences));
+        debts.keep(assignment.rootId(), Debt.Kind.NODES_SILENT, nodesThatAre(NodePresence.UNKNOWN, presences));
+        List<String> machinesOff = new ArrayList<>();
+        stacks.forEach(stack -> machinesOff.addAll(stack.machinesOff(assignment, presences)));
+        debts.keep(assignment.rootId(), Debt.Kind.MACHINES_OFF, machinesOff);
     }
 
     /** Returns an empty map if the run never took a lease, or if its cluster has left the inventory. */
@@ -92,17 +94,22 @@ final class ReportNodeStates implements Step {
         return targets.isEmpty() ? Map.of() : stillThere.ask(targets, assignment.runner());
     }
 
-    /** Counts a node as up only if it answers. A node that has power may hang or be shutting down. */
-    private static Map<String, NodePresence> bySelf(Map<Target, Sighting> seen) {
+    private static Map<String, NodePresence> presences(Map<Target, Sighting> seen) {
         Map<String, NodePresence> nodes = new TreeMap<>();
-        seen.forEach((target, sighting) -> nodes.put(
-                target.node(),
-                sighting.answers() ? NodePresence.UP : sighting.isDown() ? NodePresence.DOWN : NodePresence.UNKNOWN));
+        seen.forEach((target, sighting) -> nodes.put(target.node(), presence(sighting)));
         return nodes;
     }
 
-    private static List<String> in(NodePresence presence, Map<String, NodePresence> bySelf) {
-        return bySelf.entrySet().stream()
+    /** Counts a node as up only if it answers. A node that has power may hang or be shutting down. */
+    private static NodePresence presence(Sighting sighting) {
+        if (sighting.answers()) {
+            return NodePresence.UP;
+        }
+        return sighting.isDown() ? NodePresence.DOWN : NodePresence.UNKNOWN;
+    }
+
+    private static List<String> nodesThatAre(NodePresence presence, Map<String, NodePresence> presences) {
+        return presences.entrySet().stream()
                 .filter(node -> node.getValue() == presence)
                 .map(Map.Entry::getKey)
                 .toList();

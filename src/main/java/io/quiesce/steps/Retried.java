@@ -1,8 +1,7 @@
 package io.quiesce.steps;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import io.quiesce.transcript.Transcript;
 import java.util.List;
 import java.util.Set;
@@ -17,11 +16,9 @@ public final class Retried {
     private static final String SAID_EARLIER = "it could not be asked to go off, and whether it is off is not known";
 
     private final Transcript transcript;
-    private final ObjectMapper json;
 
-    Retried(Transcript transcript, ObjectMapper json) {
+    Retried(Transcript transcript) {
         this.transcript = transcript;
-        this.json = json;
     }
 
     /**
@@ -34,11 +31,11 @@ public final class Retried {
         if (last.isEmpty() || !last.get(0).choice().equals("retry")) {
             return Set.of();
         }
-        try {
-            return unclear(json.readTree(transcript.lastShown(rootId).orElse("{}")), step);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("what a decision was about cannot be read: " + e.getOriginalMessage(), e);
-        }
+        return unclear(
+                Json.readTree(
+                        "what a decision was about",
+                        transcript.lastShown(rootId).orElse("{}")),
+                step);
     }
 
     static Set<String> unclear(JsonNode shown, String step) {

@@ -1,12 +1,10 @@
 package io.quiesce.steps;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.command.Target;
+import io.quiesce.json.Json;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.plan.Naming;
-import io.quiesce.runbooks.TaskQuestions;
 import io.quiesce.transcript.Superseded;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
@@ -19,12 +17,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.camunda.bpm.engine.FormService;
-import org.camunda.bpm.engine.IdentityService;
-import org.camunda.bpm.engine.TaskService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -41,47 +35,30 @@ final class RetryOnceMended implements Step {
 
     private static final Logger log = LoggerFactory.getLogger(RetryOnceMended.class);
 
-    /** The user name and the group under which Quiesce answers. */
-    private static final String ITSELF = "Quiesce";
-
-    private static final String OPERATOR = "operator";
-    private static final String RETRY = "retry";
     private static final int MOST_RETRIES = 3;
 
     /** The time limit for automatic retries. Operators do not expect a run to resume by itself hours later. */
     private static final Duration LONGEST = Duration.ofHours(1);
 
-    private final TaskQuestions questions;
+    private final FailureQuestions questions;
     private final Leases leases;
     private final StillThere stillThere;
     private final Transcript transcript;
-    private final TaskService tasks;
-    private final FormService forms;
-    private final IdentityService identity;
     private final DrainSettings settings;
-    private final ObjectMapper json;
     private final Clock clock;
 
     RetryOnceMended(
-            TaskQuestions questions,
+            FailureQuestions questions,
             Leases leases,
             StillThere stillThere,
             Transcript transcript,
-            TaskService tasks,
-            FormService forms,
-            IdentityService identity,
             DrainSettings settings,
-            ObjectMapper json,
             Clock clock) {
         this.questions = questions;
         this.leases = leases;
         this.stillThere = stillThere;
         this.transcript = transcript;
-        this.tasks = tasks;
-        this.forms = forms;
-        this.identity = identity;
         this.settings = settings;
-        this.json = json;
         this.clock = clock;
     }
 
@@ -102,21 +79,24 @@ final class RetryOnceMended implements Step {
 
     private Outcome look(Assignment assignment) {
         String task = assignment.input("task");
-        Failure failure = failure(assignment.input("failure"));
+        Failure failure = Json.read("a failure", assignment.input("failure"), Failure.class);
         Optional<Lease> lease = leases.ofRunIfAny(assignment.rootId());
         Duration waited = Duration.between(assignment.since(), Instant.now(clock));
         if (lease.isEmpty()
                 || waited.compareTo(LONGEST) > 0
-                || !offersRetry(task)
-                || retries(assignment.rootId(), failure.step()) >= MOST_RETRIES) {
+                || !questions.offersRetry(task)
+                || questions.automaticRetries(assignment.rootId(), failure.step()) >= MOST_RETRIES) {
             return Outcome.done();
         }
-        if (assignment.round() == 0 || isClaimed(task)) {
+        if (assignment.round() == 0 || questions.isClaimed(task)) {
             return Outcome.again(settings.lookEvery());
         }
-        List<Target> nodes = Stream.of(failure.silent(), failure.notDown())
-                .flatMap(List::stream)
-                .map(node -> new Target(lease.get().cluster(), node))
+        return retryIfMended(assignment, task, failure, lease.get().cluster());
+    }
+
+    private Outcome retryIfMended(Assignment assignment, String task, Failure failure, String cluster) {
+        List<Target> nodes = Stream.concat(failure.silent().stream(), failure.notDown().stream())
+                .map(node -> new Target(cluster, node))
                 .toList();
         Collection<Sighting> seen = stillThere.ask(nodes, assignment.runner()).values();
         if (seen.stream()
@@ -127,30 +107,8 @@ final class RetryOnceMended implements Step {
         if (!isMended(failure, seen)) {
             return Outcome.again(settings.lookEvery());
         }
-        transcript.write(() -> retry(task, change(failure)));
+        transcript.write(() -> questions.retry(task, change(failure)));
         return Outcome.done();
-    }
-
-    private boolean isClaimed(String task) {
-        return tasks.createTaskQuery().taskId(task).taskAssigned().count() > 0;
-    }
-
-    /** False if the form has extra fields, or if a retry needs a second person. */
-    private boolean offersRetry(String task) {
-        return questions
-                .of(task, "", List.of())
-                .filter(question -> question.fields().isEmpty())
-                .stream()
-                .flatMap(question -> question.choices().stream())
-                .anyMatch(choice -> choice.value().equals(RETRY) && !choice.force());
-    }
-
-    /** Counts the automatic retries of a step. A retry whose form named no step counts for every step. */
-    private long retries(String rootId, String step) {
-        return transcript.shownWhen(rootId, RETRY, ITSELF).stream()
-                .map(this::failureShown)
-                .filter(shown -> shown.isEmpty() || shown.equals(step))
-                .count();
     }
 
     static boolean isMended(Failure failure, Collection<Sighting> seen) {
@@ -163,30 +121,5 @@ final class RetryOnceMended implements Step {
         return off.isEmpty()
                 ? "%s %s again.".formatted(Naming.all(up), Naming.verb(up.size(), "answers", "answer"))
                 : "%s %s off now.".formatted(Naming.all(off), Naming.verb(off.size(), "is", "are"));
-    }
-
-    private void retry(String task, String comment) {
-        identity.setAuthentication(ITSELF, List.of(OPERATOR));
-        try {
-            forms.submitTaskForm(task, Map.of("decision", RETRY, "comment", comment));
-        } finally {
-            identity.clearAuthentication();
-        }
-    }
-
-    private String failureShown(String shown) {
-        try {
-            return json.readTree(shown).path("failure").path("step").asText();
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("what a decision was about cannot be read", e);
-        }
-    }
-
-    private Failure failure(String text) {
-        try {
-            return json.readValue(text, Failure.class);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a failure cannot be read: " + text, e);
-        }
     }
 }

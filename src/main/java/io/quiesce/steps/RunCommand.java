@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
  * step is repeated, and therefore starts at most once per visit of the task.
  */
 @Described(
-        name = CommandOrder.STEP,
+        name = "Run command on nodes",
         version = 4,
         text = "The step runs one command line on nodes of the cluster that the run holds. "
                 + "The step may repeat a read, and kills it when its time is over. "
@@ -39,16 +39,15 @@ import org.springframework.stereotype.Component;
                     name = "command",
                     label = "Command",
                     group = "What",
-                    text =
-                            "One line for the shell of the node. {{name}} stands for a value: a field of the start form, a "
-                                    + "fact of the inventory, or an answer that an earlier step has kept. {{each}} is the node "
-                                    + "that runs the line. Each value arrives as one argument, so write no quotes around it. "
-                                    + "The engine would replace ${...} and #{...}, so they are refused. Write $NAME for a "
-                                    + "variable of the shell. Programs are called by name, not by path.",
+                    text = "One line for the shell of the node. "
+                            + CommandInputs.PLACEHOLDERS
+                            + " {{each}} is the node that runs the line. Each value arrives as one argument, so write"
+                            + " no quotes around it. The engine would replace ${...} and #{...}, so they are refused."
+                            + " Write $NAME for a variable of the shell. Programs are called by name, not by path.",
                     kind = InputKind.TEXT,
                     required = true,
-                    pattern = RunCommand.COMMAND,
-                    message = RunCommand.ONE_LINE),
+                    pattern = CommandInputs.COMMAND,
+                    message = CommandInputs.ONE_LINE),
             @Described.Input(
                     name = "acts",
                     label = "Does it change something?",
@@ -72,7 +71,7 @@ import org.springframework.stereotype.Component;
                     group = "Outcome",
                     text = "Numbers separated by commas.",
                     kind = InputKind.TEXT,
-                    pattern = RunCommand.EXIT_CODES,
+                    pattern = CommandInputs.EXIT_CODES,
                     message = "is not a list of exit codes such as 0, 3",
                     defaultValue = "0"),
             @Described.Input(
@@ -88,33 +87,30 @@ import org.springframework.stereotype.Component;
                     name = "atOnce",
                     label = "On how many nodes at a time",
                     group = "Pace",
-                    text =
-                            "all: on all of them together. 1: on one after the other. 2 or more: on so many at a time. any: "
-                                    + "on one that answers, and on no other.",
+                    text = "all: on all of them together. 1: on one after the other. 2 or more: on so many at a "
+                            + "time. any: on one that answers, and on no other.",
                     kind = InputKind.TEXT,
                     pattern = CommandPace.PATTERN,
-                    message = "is neither all, any nor a number",
+                    message = CommandPace.MISMATCH,
                     defaultValue = CommandPace.ALL),
             @Described.Input(
                     name = "before",
                     label = "Check before each node",
                     group = "Pace",
-                    text =
-                            "A line that has to exit 0 before the command is sent to a node, such as ceph osd ok-to-stop. "
-                                    + "{{each}} is that node. If the line says no, the node is left alone.",
+                    text = "A line that has to exit 0 before the command is sent to a node, such as ceph osd "
+                            + "ok-to-stop. {{each}} is that node. If the line says no, the node is left alone.",
                     kind = InputKind.TEXT,
-                    pattern = RunCommand.COMMAND,
-                    message = RunCommand.ONE_LINE),
+                    pattern = CommandInputs.COMMAND,
+                    message = CommandInputs.ONE_LINE),
             @Described.Input(
                     name = "after",
                     label = "Check after each node",
                     group = "Pace",
-                    text =
-                            "A line that has to exit 0 before the next node may follow. It is run again and again until then, "
-                                    + "within the same time as the command.",
+                    text = "A line that has to exit 0 before the next node may follow. It is run again and again "
+                            + "until then, within the same time as the command.",
                     kind = InputKind.TEXT,
-                    pattern = RunCommand.COMMAND,
-                    message = RunCommand.ONE_LINE),
+                    pattern = CommandInputs.COMMAND,
+                    message = CommandInputs.ONE_LINE),
             @Described.Input(
                     name = "askOn",
                     label = "Where the checks run",
@@ -125,9 +121,9 @@ import org.springframework.stereotype.Component;
                     name = "answer",
                     label = "What is the answer?",
                     group = "Answer",
-                    text =
-                            "text: all that it prints. lines: each line is a value. code: the exit code. /name/of/field: a "
-                                    + "field of the JSON document that it prints; a list has several values.",
+                    text = "text: all that it prints. lines: each line is a value. code: the exit code. "
+                            + "/name/of/field: a field of the JSON document that it prints; a list has several "
+                            + "values.",
                     kind = InputKind.TEXT,
                     pattern = AnswerForm.PATTERN,
                     message = "is neither text, lines, code nor the way to a field such as /a/b",
@@ -136,9 +132,8 @@ import org.springframework.stereotype.Component;
                     name = "keepAs",
                     label = "Keep the answer as",
                     group = "Answer",
-                    text =
-                            "A name for it. Gateways read it as ${name}, and later commands as {{name}}. Several nodes have to "
-                                    + "give the same answer. It is empty if the command fails.",
+                    text = "A name for it. Gateways read it as ${name}, and later commands as {{name}}. Several "
+                            + "nodes have to give the same answer. It is empty if the command fails.",
                     kind = InputKind.NAME)
         },
         destructive = true)
@@ -146,13 +141,6 @@ import org.springframework.stereotype.Component;
 final class RunCommand implements Step {
 
     static final String BEAN = "runCommand";
-
-    /** Uses only the regex syntax that Java and the Modeler share. */
-    static final String COMMAND = "(?![^\\n\\r]*[$#]\\{)[^\\n\\r]{1,3900}";
-
-    static final String ONE_LINE = "must be one line of 3900 characters at the most, without ${ or #{";
-
-    static final String EXIT_CODES = "[0-9]{1,3}( *, *[0-9]{1,3})*";
 
     private final DrawnCommand command;
 

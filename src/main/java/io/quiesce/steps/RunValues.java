@@ -1,9 +1,8 @@
 package io.quiesce.steps;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.inventory.Cluster;
+import io.quiesce.json.Json;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.steps.DrawnRecord.Halted;
@@ -31,13 +30,10 @@ final class RunValues {
 
     private final RunRecords rows;
     private final RecordPerRun<DrawnRecord> records;
-    private final ObjectMapper json;
 
-    RunValues(RunRecords rows, Leases leases, ObjectMapper json) {
+    RunValues(RunRecords rows, Leases leases) {
         this.rows = rows;
-        this.records =
-                new RecordPerRun<>(rows, RunRecords.Kind.DRAWN, leases, json, DrawnRecord.EMPTY, DrawnRecord.class);
-        this.json = json;
+        this.records = new RecordPerRun<>(rows, RunRecords.Kind.DRAWN, leases, DrawnRecord.EMPTY, DrawnRecord.class);
     }
 
     /** Returns all values by name. A start input overrides a cluster fact of the same name. */
@@ -83,8 +79,8 @@ final class RunValues {
         }
     }
 
-    void halted(String rootId, Halted one) {
-        records.change(rootId, record -> record.withHalted(one));
+    void halted(String rootId, Halted application) {
+        records.change(rootId, record -> record.withHalted(application));
     }
 
     /** The applications that runs on a cluster have halted, and that none has started again since. */
@@ -94,9 +90,9 @@ final class RunValues {
                 .toList());
     }
 
-    void started(String rootId, List<Halted> some) {
-        if (!some.isEmpty()) {
-            records.change(rootId, record -> record.withStarted(some));
+    void started(String rootId, List<Halted> applications) {
+        if (!applications.isEmpty()) {
+            records.change(rootId, record -> record.withStarted(applications));
         }
     }
 
@@ -115,9 +111,9 @@ final class RunValues {
     }
 
     /** A multiple choice arrives as a JSON array or as a Java collection. */
-    private List<String> texts(@Nullable Object value) {
+    private static List<String> texts(@Nullable Object value) {
         if (value instanceof SpinJsonNode spin) {
-            return texts(tree(spin.toString()));
+            return texts(Json.readTree("a field of a start form", spin.toString()));
         }
         if (value instanceof Collection<?> several) {
             return several.stream().flatMap(one -> texts(one).stream()).toList();
@@ -135,13 +131,5 @@ final class RunValues {
             texts.add(value.isValueNode() ? value.asText().strip() : value.toString());
         }
         return texts;
-    }
-
-    private JsonNode tree(String text) {
-        try {
-            return json.readTree(text);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a field of a start form cannot be read: " + e.getOriginalMessage(), e);
-        }
     }
 }

@@ -114,26 +114,23 @@ public final class SameMachines implements ActGuard {
             }
             CommandResult result = runner.run(target, Command.read("which-machine", WHO, DEADLINE));
             if (!(result instanceof Exited exited)) {
-                return Optional.of(result instanceof NotStarted ? result : notSent(Reason.BROKEN, Reading.why(result)));
+                return Optional.of(
+                        result instanceof NotStarted ? result : new NotStarted(Reason.BROKEN, Reading.why(result)));
             }
             Machine found = machine(target.node(), exited.out().lines());
             return MachineFindings.isSame(found, meant)
                     ? Optional.empty()
-                    : Optional.of(notSent(
+                    : Optional.of(new NotStarted(
                             Reason.WRONG_MACHINE,
                             "another machine answers at this address: %s, expected %s"
                                     .formatted(MachineFindings.words(found), MachineFindings.words(meant))));
         }
     }
 
-    private static Machine machine(String node, List<String> said) {
+    private static Machine machine(String node, List<String> lines) {
         return new Machine(
                 node,
-                said.size() > 1 ? said.get(1).strip() : "",
-                said.isEmpty() ? "" : said.get(0).strip());
-    }
-
-    private static CommandResult notSent(Reason reason, String why) {
-        return new NotStarted(reason, why);
+                lines.size() > 1 ? lines.get(1).strip() : "",
+                lines.isEmpty() ? "" : lines.get(0).strip());
     }
 }

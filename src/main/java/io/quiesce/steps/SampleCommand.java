@@ -44,23 +44,21 @@ import org.springframework.stereotype.Component;
                     name = "command",
                     label = "Command",
                     group = "What",
-                    text =
-                            "One line for the shell of the node. It only reads, and is run again and again. {{name}} stands "
-                                    + "for a value: a field of the start form, a fact of the inventory, or an answer that an earlier "
-                                    + "step has kept.",
+                    text = "One line for the shell of the node. It only reads, and is run again and again. "
+                            + CommandInputs.PLACEHOLDERS,
                     kind = InputKind.TEXT,
                     required = true,
                     variable = true,
-                    pattern = RunCommand.COMMAND,
-                    message = RunCommand.ONE_LINE,
+                    pattern = CommandInputs.COMMAND,
+                    message = CommandInputs.ONE_LINE,
                     ofCall = true),
             @Described.Input(
                     name = "left",
                     label = "What is left?",
                     group = "What",
-                    text =
-                            "code: nothing once the command exits 0. text: the number that it prints. lines: the lines that it "
-                                    + "prints. /name/of/field: the number or the list in a field of the JSON document that it prints.",
+                    text = "code: nothing once the command exits 0. text: the number that it prints. lines: the "
+                            + "lines that it prints. /name/of/field: the number or the list in a field of the JSON "
+                            + "document that it prints.",
                     kind = InputKind.TEXT,
                     variable = true,
                     pattern = AnswerForm.PATTERN,
@@ -83,7 +81,9 @@ final class SampleCommand implements Step {
 
     static final String BEAN = "sampleCommand";
 
-    private static final String STEP = "Wait until";
+    /** Failures bear the name of the phase that an editor calls, not that of this step. */
+    private static final String PHASE_NAME = "Wait until";
+
     private static final String SKIPPING = "The run goes on without knowing whether anything is left to wait for.";
     private static final Duration DEADLINE = Duration.ofMinutes(1);
 
@@ -107,18 +107,18 @@ final class SampleCommand implements Step {
         Cluster cluster = inventory.require(lease.cluster());
         String how = assignment.inputs().getOrDefault("left", AnswerForm.CODE);
         String line = assignment.input("command");
-        Map<String, List<String>> here = values.of(lease, cluster);
+        Map<String, List<String>> placeholders = values.of(lease, cluster);
         Map<Target, String> silent = new TreeMap<>();
         for (Target target : nodes.of(assignment)) {
-            here.put(CommandOrder.EACH, List.of(target.node()));
+            placeholders.put(CommandOrder.EACH, List.of(target.node()));
             CommandResult result =
-                    assignment.runner().run(target, Command.read("wait-until", filled(line, here), DEADLINE));
+                    assignment.runner().run(target, Command.read("wait-until", filled(line, placeholders), DEADLINE));
             if (result instanceof Exited exited && tells(how, exited)) {
                 return sampled(assignment, target, how, exited);
             }
             silent.put(target, Reading.why(result));
         }
-        return Outcome.disturbed(Failures.onNodes(STEP, silent, line, "", SKIPPING));
+        return Outcome.disturbed(Failures.onNodes(PHASE_NAME, silent, SKIPPING).withCommand(line, ""));
     }
 
     /**
@@ -134,11 +134,11 @@ final class SampleCommand implements Step {
         try {
             Left left = Left.of(how, exited);
             List<Drains.Row> rows = new ArrayList<>();
-            left.names().forEach(name -> rows.add(new Drains.Row(name, target.node(), "", "")));
+            left.names().forEach(name -> rows.add(new Drains.Row(name, target.node(), "")));
             return drains.sampled(assignment, drain, unit, left.number(), rows);
         } catch (IllegalArgumentException unreadable) {
             return Outcome.failed(
-                    Failures.onNodes(STEP, Map.of(target, String.valueOf(unreadable.getMessage())), SKIPPING));
+                    Failures.onNodes(PHASE_NAME, Map.of(target, String.valueOf(unreadable.getMessage())), SKIPPING));
         }
     }
 
@@ -169,14 +169,8 @@ final class SampleCommand implements Step {
         try {
             return FilledLine.of(line).with(values);
         } catch (IllegalArgumentException unusable) {
-            throw new StepRefused(new Failure(
-                    STEP,
-                    "",
-                    line,
-                    "",
-                    "Nothing was sent. The command is '%s', and %s.".formatted(line, unusable.getMessage()),
-                    SKIPPING,
-                    List.of()));
+            Failure failure = Failure.of(PHASE_NAME, "Nothing was sent. " + CommandInputs.lineFault(line, unusable));
+            throw new StepRefused(failure.withCommand(line, "").skippedBy(SKIPPING));
         }
     }
 }

@@ -15,12 +15,12 @@ public record ShownFinding(String severity, String importance, String subject, S
     public static ShownFinding of(Finding finding) {
         return new ShownFinding(
                 finding.severity().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                words(finding.severity()),
+                label(finding.severity()),
                 finding.subject(),
                 finding.text());
     }
 
-    private static String words(Severity severity) {
+    private static String label(Severity severity) {
         return switch (severity) {
             case BLOCKS -> "Must be fixed first";
             case NEEDS_CONSENT -> "You accept this";

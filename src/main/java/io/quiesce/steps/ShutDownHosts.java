@@ -17,9 +17,9 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Shut down hosts",
-        text =
-                "The step tells each of the chosen nodes to shut down. Each has to prove first that it is the machine of the "
-                        + "approved plan. A node of Open vStorage or VxVM goes off only when nothing of it is at stake any more.",
+        text = "The step tells each of the chosen nodes to shut down. Each has to prove first that it is the "
+                + "machine of the approved plan. A node of Open vStorage or VxVM goes off only when nothing of it is "
+                + "at stake any more.",
         parts = ChosenNodes.class,
         destructive = true,
         plan = true,
@@ -27,11 +27,11 @@ import org.springframework.stereotype.Component;
 @Component
 final class ShutDownHosts implements Step {
 
-    static final String STEP = "Shut down hosts";
+    static final String BEAN = "shutDownHosts";
     private static final String SKIPPING = "These nodes stay on; the run goes on with the rest.";
 
     /** The two steps at which a person can skip a host. */
-    static final Set<String> PHASE = Set.of(STEP, WaitUntilHostsAreOff.STEP);
+    static final Set<String> PHASE = Set.of(Step.nameOf(ShutDownHosts.class), Step.nameOf(WaitUntilHostsAreOff.class));
 
     private final AnyPlan plans;
     private final ChosenNodes nodes;
@@ -74,17 +74,22 @@ final class ShutDownHosts implements Step {
         if (owed.isPresent()) {
             // skipping this failure leaves the nodes on; it does not waive the debt
             return Outcome.disturbed(
-                    owed.get().about(STEP, going.stream().map(Target::node).toList()));
+                    owed.get().about(name(), going.stream().map(Target::node).toList()));
         }
-        plans.require(assignment, "shutDownHosts");
+        plans.require(assignment, BEAN);
         controllers.beforeChange(assignment.rootId(), going, assignment.runner());
-        Map<String, Machine> known = machines.of(assignment.rootId());
-        Map<Target, String> machineIds = new TreeMap<>();
-        going.forEach(target -> machineIds.put(
-                target,
-                Optional.ofNullable(known.get(target.node())).map(Machine::id).orElse("")));
-        return request.send(assignment, STEP, machineIds, SKIPPING)
+        return request.send(assignment, name(), machineIds(assignment.rootId(), going), SKIPPING)
                 .map(Outcome::disturbed)
                 .orElseGet(Outcome::done);
+    }
+
+    private Map<Target, String> machineIds(String rootId, List<Target> targets) {
+        Map<String, Machine> approved = machines.of(rootId);
+        Map<Target, String> ids = new TreeMap<>();
+        for (Target target : targets) {
+            Machine machine = approved.get(target.node());
+            ids.put(target, machine == null ? "" : machine.id());
+        }
+        return ids;
     }
 }

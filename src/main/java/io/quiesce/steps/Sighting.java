@@ -97,12 +97,14 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
      * @param waited how long ago the node was asked to go down
      */
     public String notDown(Duration waited) {
-        String since = " " + Durations.text(waited) + " after it was asked to go down";
-        return bothSides()
-                .map(text -> text + " (" + since.strip() + ")")
-                .orElseGet(() -> presence() == NodePresence.UP
-                        ? "it still answers" + since
-                        : "it is not known whether it is down" + since + ": " + Reading.why(probe));
+        String since = Durations.text(waited) + " after it was asked to go down";
+        Optional<String> bothSides = bothSides();
+        if (bothSides.isPresent()) {
+            return bothSides.get() + " (" + since + ")";
+        }
+        return presence() == NodePresence.UP
+                ? "it still answers " + since
+                : "it is not known whether it is down " + since + ": " + Reading.why(probe);
     }
 
     /** Describes a node that does not answer, for the operator. */

@@ -21,17 +21,16 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Start applications",
-        text =
-                "The step starts the applications that earlier runs on this cluster have halted, on the nodes where they ran, "
-                        + "and in the opposite order. Where several runs have halted the same one, the last of them counts. The "
-                        + "step leaves alone what runs already. It starts nothing that did not run before.",
+        text = "The step starts the applications that earlier runs on this cluster have halted, on the nodes where"
+                + " they ran, and in the opposite order. Where several runs have halted the same one, the last of "
+                + "them counts. The step leaves alone what runs already. It starts nothing that did not run before.",
         parts = ChosenNodes.class,
         destructive = true,
         plan = true)
 @Component
 final class StartApplications implements Step {
 
-    static final String STEP = "Start applications";
+    static final String BEAN = "startApplications";
     private static final String SKIPPING = "These applications stay halted.";
 
     private final AnyPlan plans;
@@ -53,7 +52,7 @@ final class StartApplications implements Step {
         if (chosen.isEmpty()) {
             return Outcome.done();
         }
-        plans.require(assignment, "startApplications");
+        plans.require(assignment, BEAN);
         List<Halted> halted = records.stillHalted(cluster).last();
         Applications applications = new Applications(assignment.runner());
         List<Application> order = new ArrayList<>(nodes.applications(assignment.rootId()));
@@ -62,35 +61,41 @@ final class StartApplications implements Step {
             List<Target> ran = chosen.stream()
                     .filter(target -> halted.contains(new Halted(target.node(), application.name())))
                     .toList();
-            Map<Target, String> why = new TreeMap<>();
-            if (!ran.isEmpty()) {
-                fanOut.over(ran, target -> started(applications, target, application))
-                        .forEach((target, text) -> text.ifPresent(problem -> why.put(target, problem)));
-            }
+            Map<Target, String> why = startOn(ran, applications, application);
             if (!why.isEmpty()) {
-                return Outcome.disturbed(Failures.onNodes(STEP, why, SKIPPING));
+                return Outcome.disturbed(Failures.onNodes(name(), why, SKIPPING));
             }
-            records.started(
-                    assignment.rootId(),
-                    ran.stream()
-                            .map(target -> new Halted(target.node(), application.name()))
-                            .toList());
+            records.started(assignment.rootId(), placements(application, ran));
         }
         return Outcome.done();
     }
 
+    /** Returns the problem of each node where the application does not run afterwards. */
+    private Map<Target, String> startOn(List<Target> targets, Applications applications, Application application) {
+        Map<Target, String> problems = new TreeMap<>();
+        if (!targets.isEmpty()) {
+            fanOut.over(targets, target -> start(applications, target, application))
+                    .forEach((target, problem) -> problem.ifPresent(text -> problems.put(target, text)));
+        }
+        return problems;
+    }
+
     /** Starts the application if needed. Returns the problem, or empty once the application runs. */
-    private static Optional<String> started(Applications applications, Target target, Application application) {
+    private static Optional<String> start(Applications applications, Target target, Application application) {
         Reading<Boolean> before = applications.runs(target, application);
         if (before instanceof Reading.NotRead<Boolean> || before.asOptional().orElse(false)) {
             // never start an application that may be running already
             return notRunning(before, application);
         }
         Reading<Asked> asked = applications.start(target, application);
-        return notRunning(applications.runs(target, application), application).map(text -> asked.asOptional()
-                .filter(answer -> !answer.accepted())
-                .map(answer -> "%s could not be started: %s".formatted(application.name(), answer.said()))
-                .orElse(text));
+        Optional<String> problem = notRunning(applications.runs(target, application), application);
+        if (problem.isPresent()
+                && asked instanceof Reading.Read<Asked> read
+                && !read.value().accepted()) {
+            return Optional.of("%s could not be started: %s"
+                    .formatted(application.name(), read.value().said()));
+        }
+        return problem;
     }
 
     private static Optional<String> notRunning(Reading<Boolean> runs, Application application) {
@@ -100,5 +105,11 @@ final class StartApplications implements Step {
         return runs.asOptional().orElse(false)
                 ? Optional.empty()
                 : Optional.of(application.name() + " does not run after its start");
+    }
+
+    private static List<Halted> placements(Application application, List<Target> targets) {
+        return targets.stream()
+                .map(target -> new Halted(target.node(), application.name()))
+                .toList();
     }
 }

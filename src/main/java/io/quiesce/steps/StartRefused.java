@@ -2,6 +2,7 @@ package io.quiesce.steps;
 
 import io.quiesce.runbooks.ForWhoeverAsked;
 import org.camunda.bpm.engine.ProcessEngineException;
+import org.camunda.bpm.engine.repository.ProcessDefinition;
 
 /** Thrown to refuse the start of a run. Nothing is left behind; the message says what was expected. */
 public final class StartRefused extends ProcessEngineException implements ForWhoeverAsked {
@@ -11,17 +12,13 @@ public final class StartRefused extends ProcessEngineException implements ForWho
     private final String wanted;
 
     StartRefused(String sentence) {
-        this(sentence, "");
-    }
-
-    private StartRefused(String sentence, String wanted) {
         super(sentence);
-        this.wanted = wanted;
+        this.wanted = "";
     }
 
-    /** Returns a copy that also names the runbook and the cluster. */
-    StartRefused of(String runbook, String cluster) {
-        return new StartRefused(String.valueOf(getMessage()), "%s, %s".formatted(runbook, cluster));
+    StartRefused(String sentence, ProcessDefinition runbook, String cluster) {
+        super(sentence);
+        this.wanted = "%s, %s".formatted(runbook.getName(), cluster);
     }
 
     @Override

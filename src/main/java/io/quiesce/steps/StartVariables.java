@@ -1,6 +1,8 @@
 package io.quiesce.steps;
 
+import io.quiesce.inventory.NodeSelector;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,10 @@ record StartVariables(String cluster, String reason, Map<String, String> setting
         // drop the optional variables that stayed empty
         settings.values().removeIf(String::isEmpty);
         return new StartVariables(cluster, reason, Map.copyOf(settings));
+    }
+
+    Optional<String> node() {
+        return Optional.ofNullable(settings.get(NodeSelector.NODE));
     }
 
     private static String setting(String name, StartSetting setting, Map<String, @Nullable Object> given) {

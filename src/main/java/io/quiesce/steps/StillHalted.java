@@ -26,15 +26,15 @@ record StillHalted(List<Halted> last, List<Halted> earlier) {
     /** @param runs the records of the runs on one cluster, newest first */
     static StillHalted of(List<DrawnRecord> runs) {
         Set<Halted> started = new HashSet<>();
-        Set<String> told = new HashSet<>();
+        Set<String> haltedLater = new HashSet<>();
         Set<Halted> last = new LinkedHashSet<>();
         Set<Halted> earlier = new LinkedHashSet<>();
         for (DrawnRecord run : runs) {
             started.addAll(run.started());
             List<Halted> halted = new ArrayList<>(run.halted());
             halted.removeAll(started);
-            halted.forEach(one -> (told.contains(one.application()) ? earlier : last).add(one));
-            run.halted().forEach(one -> told.add(one.application()));
+            halted.forEach(one -> (haltedLater.contains(one.application()) ? earlier : last).add(one));
+            run.halted().forEach(one -> haltedLater.add(one.application()));
         }
         earlier.removeAll(last);
         earlier.removeIf(
@@ -50,18 +50,18 @@ record StillHalted(List<Halted> last, List<Halted> earlier) {
                 last.isEmpty()
                         ? "No earlier run has left an application halted."
                         : "Earlier runs have halted %s. Those on the nodes of this step are started."
-                                .formatted(words(last))));
+                                .formatted(listing(last))));
         if (!earlier.isEmpty()) {
             findings.add(Finding.informs(
                     step,
                     "The step does not start %s, since a later run has halted the same on another node. Start it by hand if it belongs on both."
-                            .formatted(words(earlier))));
+                            .formatted(listing(earlier))));
         }
         return findings;
     }
 
-    private static String words(List<Halted> some) {
-        return some.stream()
+    private static String listing(List<Halted> applications) {
+        return applications.stream()
                 .map(one -> "%s on %s".formatted(one.application(), one.node()))
                 .collect(Collectors.joining(", "));
     }

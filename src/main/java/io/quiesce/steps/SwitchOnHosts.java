@@ -14,9 +14,9 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Switch on hosts",
-        text =
-                "The step switches on those of the chosen nodes that have no power. It asks their power controls to do so, and "
-                        + "leaves alone a node that is on. If no power control can do it, the run asks a person to press the button.",
+        text = "The step switches on those of the chosen nodes that have no power. It asks their power controls to"
+                + " do so, and leaves alone a node that is on. If no power control can do it, the run asks a person "
+                + "to press the button.",
         parts = ChosenNodes.class,
         destructive = true,
         plan = true,
@@ -24,10 +24,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class SwitchOnHosts implements Step {
 
-    static final String STEP = "Switch on hosts";
+    static final String BEAN = "switchOnHosts";
 
     /** The two steps at which a person can skip a host. */
-    static final Set<String> PHASE = Set.of(STEP, WaitUntilHostsAnswer.STEP);
+    static final Set<String> PHASE = Set.of(Step.nameOf(SwitchOnHosts.class), Step.nameOf(WaitUntilHostsAnswer.class));
 
     private final AnyPlan plans;
     private final ChosenNodes nodes;
@@ -50,7 +50,7 @@ final class SwitchOnHosts implements Step {
         if (chosen.isEmpty()) {
             return Outcome.done();
         }
-        plans.require(assignment, "switchOnHosts");
+        plans.require(assignment, BEAN);
         // a node may come up even if a person skips it
         chosen.forEach(target -> records.mayComeUp(assignment.rootId(), target.node()));
         Map<Target, String> byHand = new TreeMap<>();
@@ -65,6 +65,6 @@ final class SwitchOnHosts implements Step {
         return byHand.isEmpty()
                 ? Outcome.done()
                 : Outcome.failed(
-                        Failures.onNodes(STEP, byHand, "These nodes may stay off; the run goes on with the rest."));
+                        Failures.onNodes(name(), byHand, "These nodes may stay off; the run goes on with the rest."));
     }
 }

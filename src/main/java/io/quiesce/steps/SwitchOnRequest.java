@@ -12,8 +12,8 @@ import io.quiesce.work.Assignment;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Asks the power controls of nodes that do not answer and have no power to switch them on. */
@@ -42,40 +42,38 @@ public final class SwitchOnRequest {
 
     /** Switches on the nodes that need it and returns an outcome for every target. The targets may be empty. */
     public Map<Target, Progress> send(Assignment assignment, Collection<Target> targets) {
-        Map<Target, Progress> asked = new TreeMap<>();
-        if (!targets.isEmpty()) {
-            Map<Target, Sighting> seen = stillThere.ask(targets, assignment.runner());
-            List<Target> off = seen.entrySet().stream()
-                    .filter(entry -> entry.getValue().isProvedOff())
-                    .map(Map.Entry::getKey)
-                    .toList();
-            controllers.beforeChange(assignment.rootId(), off, assignment.runner());
-            controllers
-                    .notToSwitchOn(off, assignment.runner())
-                    .forEach((target, why) -> asked.put(target, new Progress(false, why)));
-            List<Target> left = targets.stream()
-                    .filter(target -> !asked.containsKey(target))
-                    .toList();
-            if (!left.isEmpty()) {
-                asked.putAll(fanOut.over(
-                        left, target -> asked(target, Optional.ofNullable(seen.get(target)), assignment.runner())));
-            }
+        Map<Target, Progress> progress = new TreeMap<>();
+        if (targets.isEmpty()) {
+            return progress;
         }
-        return asked;
+        CommandRunner runner = assignment.runner();
+        Map<Target, Sighting> sightings = stillThere.ask(targets, runner);
+        List<Target> off = sightings.entrySet().stream()
+                .filter(entry -> entry.getValue().isProvedOff())
+                .map(Map.Entry::getKey)
+                .toList();
+        controllers.beforeChange(assignment.rootId(), off, runner);
+        controllers.notToSwitchOn(off, runner).forEach((target, why) -> progress.put(target, new Progress(false, why)));
+        List<Target> allowed =
+                targets.stream().filter(target -> !progress.containsKey(target)).toList();
+        if (!allowed.isEmpty()) {
+            progress.putAll(fanOut.over(allowed, target -> switchOn(target, sightings.get(target), runner)));
+        }
+        return progress;
     }
 
-    private Progress asked(Target target, Optional<Sighting> seen, CommandRunner runner) {
-        if (seen.filter(sighting -> sighting.presence() == NodePresence.UP).isPresent()) {
-            return new Progress(true, seen.flatMap(Sighting::bothSides).orElse(""));
+    private Progress switchOn(Target target, @Nullable Sighting sighting, CommandRunner runner) {
+        if (sighting != null && sighting.presence() == NodePresence.UP) {
+            return new Progress(true, sighting.bothSides().orElse(""));
         }
         Node node = inventory.require(target.cluster()).node(target.node()).orElseThrow();
         if (!node.canBeSwitchedOn()) {
             return new Progress(false, "no power control switches it on, a person has to");
         }
-        return said(new Power(runner).on(target));
+        return progressAfter(new Power(runner).on(target));
     }
 
-    private static Progress said(Switched switched) {
+    private static Progress progressAfter(Switched switched) {
         if (switched instanceof Switched.Refused refused) {
             return new Progress(false, "its power control refused to switch it on: " + refused.why());
         }

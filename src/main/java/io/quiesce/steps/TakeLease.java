@@ -1,20 +1,13 @@
 package io.quiesce.steps;
 
-import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.Node;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.LeaseHeld;
 import io.quiesce.lease.Leases;
-import io.quiesce.runbooks.DeployedStart;
-import io.quiesce.runbooks.rules.StartConditions;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Described;
 import io.quiesce.work.InputKind;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
@@ -104,9 +97,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class TakeLease implements JavaDelegate {
 
-    private final KnownRunbooks runbooks;
-    private final DeployedStart deployed;
-    private final Inventory inventory;
+    private final StartCheck check;
     private final Leases leases;
     private final RunValues values;
     private final Transcript transcript;
@@ -114,17 +105,13 @@ final class TakeLease implements JavaDelegate {
     private final Clock clock;
 
     TakeLease(
-            KnownRunbooks runbooks,
-            DeployedStart deployed,
-            Inventory inventory,
+            StartCheck check,
             Leases leases,
             RunValues values,
             Transcript transcript,
             ObjectProvider<IdentityService> identity,
             Clock clock) {
-        this.runbooks = runbooks;
-        this.deployed = deployed;
-        this.inventory = inventory;
+        this.check = check;
         this.leases = leases;
         this.values = values;
         this.transcript = transcript;
@@ -141,67 +128,24 @@ final class TakeLease implements JavaDelegate {
             return;
         }
         ProcessDefinition definition = ((ExecutionEntity) execution).getProcessDefinition();
-        String runbook = definition.getKey();
-        StartConditions conditions = deployed.of(definition);
-        StartVariables start = runbooks.started(
-                runbook, runbooks.withoutThoseOfTheEditor(runbook, execution.getVariables(), conditions.fields()));
-        try {
-            take(execution, runbook, start, conditions);
-            values.keepStart(rootId, runbooks.ofTheEditor(runbook, execution.getVariables(), conditions.fields()));
-        } catch (StartRefused refused) {
-            throw refused.of(String.valueOf(definition.getName()), start.cluster());
-        }
+        StartCheck.CheckedStart start = check.check(definition, execution.getVariables());
+        take(execution, definition, start.variables());
+        values.keepStart(rootId, start.furtherFields());
     }
 
-    private void take(DelegateExecution execution, String runbook, StartVariables start, StartConditions conditions) {
+    private void take(DelegateExecution execution, ProcessDefinition runbook, StartVariables start) {
         String rootId = execution.getProcessInstanceId();
-        Cluster cluster = cluster(runbook, start.cluster());
-        conditions.refusal(cluster).ifPresent(why -> {
-            throw new StartRefused(why);
-        });
-        Optional<String> node = Optional.ofNullable(start.settings().get("node"));
-        node.ifPresent(name -> refuseUnlessIn(cluster, name));
-        LeaveOut.of(start.settings().getOrDefault(LeaveOut.SETTING, ""))
-                .refusal(cluster, node)
-                .ifPresent(why -> {
-                    throw new StartRefused(why);
-                });
+        String cluster = start.cluster();
         try {
             leases.take(new Lease(
-                    cluster.name(), rootId, runbook, person(), start.reason(), start.settings(), Instant.now(clock)));
+                    cluster, rootId, runbook.getKey(), person(), start.reason(), start.settings(), Instant.now(clock)));
         } catch (LeaseHeld held) {
-            throw new StartRefused(String.valueOf(held.getMessage()));
+            throw new StartRefused(String.valueOf(held.getMessage()), runbook, cluster);
         }
-        transcript.began(rootId, node.orElse(""), start.reason());
+        transcript.began(rootId, start.node().orElse(""), start.reason());
         execution.setProcessBusinessKey(
-                node.map(name -> cluster.name() + "/" + name).orElse(cluster.name()));
+                start.node().map(node -> cluster + "/" + node).orElse(cluster));
         start.settings().forEach((name, value) -> execution.setVariable(name, typed(value)));
-    }
-
-    private Cluster cluster(String runbook, String name) {
-        Cluster cluster = inventory
-                .cluster(name)
-                .orElseThrow(() ->
-                        new StartRefused("There is no cluster '%s'; the inventory has %s.".formatted(name, names())));
-        if (!cluster.stack().isOf(runbook)) {
-            throw new StartRefused("The cluster '%s' runs %s, and the runbook '%s' is not for that stack."
-                    .formatted(name, cluster.stack().word(), runbook));
-        }
-        return cluster;
-    }
-
-    private static void refuseUnlessIn(Cluster cluster, String node) {
-        if (cluster.node(node).isEmpty()) {
-            throw new StartRefused("The cluster '%s' has no node '%s'; it has %s."
-                    .formatted(
-                            cluster.name(),
-                            node,
-                            cluster.nodes().stream().map(Node::name).collect(Collectors.joining(", "))));
-        }
-    }
-
-    private String names() {
-        return inventory.clusters().stream().map(Cluster::name).collect(Collectors.joining(", "));
     }
 
     private static Object typed(String value) {

@@ -35,12 +35,12 @@ record Visit(Instant since, List<String> begun, List<String> done, Map<String, L
 
     /** Ends the turn of these nodes and starts the next. Other nodes stay in {@link #begun}. */
     Visit ended(Instant now, Collection<String> nodes, Map<String, List<String>> more) {
-        List<String> still = new ArrayList<>(begun);
-        still.removeAll(nodes);
+        List<String> stillBegun = new ArrayList<>(begun);
+        stillBegun.removeAll(nodes);
         List<String> all = new ArrayList<>(done);
         all.addAll(nodes);
-        Map<String, List<String>> said = new HashMap<>(answers);
-        said.putAll(more);
-        return new Visit(now, still, all, said);
+        Map<String, List<String>> allAnswers = new HashMap<>(answers);
+        allAnswers.putAll(more);
+        return new Visit(now, stillBegun, all, allAnswers);
     }
 }

@@ -24,16 +24,13 @@ import org.springframework.stereotype.Component;
                 @Described.Input(
                         name = "within",
                         label = "Within",
-                        text =
-                                "How long that may take, as an ISO-8601 duration. The self-test of a big server alone takes "
-                                        + "minutes.",
+                        text = "How long that may take, as an ISO-8601 duration. The self-test of a big server "
+                                + "alone takes minutes.",
                         kind = InputKind.DURATION,
                         defaultValue = "PT15M"),
         sets = @Described.Sets(name = "hostsLeftOut", text = "true if people went on without some of the chosen nodes"))
 @Component
 final class WaitUntilHostsAnswer implements Step {
-
-    static final String STEP = "Wait until hosts answer";
 
     private static final Duration SHORTEST = Duration.ofMillis(500);
     private static final Duration LONGEST = Duration.ofSeconds(15);
@@ -78,6 +75,6 @@ final class WaitUntilHostsAnswer implements Step {
                 .orElse(Duration.ofMinutes(15));
         return waited.compareTo(within) < 0
                 ? Outcome.again(Pauses.after(waited, SHORTEST, LONGEST))
-                : Outcome.failed(Failures.onNodes(STEP, silent, "The run goes on without these nodes."));
+                : Outcome.failed(Failures.onNodes(name(), silent, "The run goes on without these nodes."));
     }
 }

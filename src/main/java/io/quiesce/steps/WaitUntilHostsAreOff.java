@@ -18,16 +18,14 @@ import org.springframework.stereotype.Component;
 /** Polls at growing intervals. */
 @Described(
         name = "Wait until hosts are off",
-        text =
-                "The step waits until none of the chosen nodes answers any more. If the power control of a node can be read, "
-                        + "its power must be off too. The step waits as long as the setting quiesce.drain.down-within says.",
+        text = "The step waits until none of the chosen nodes answers any more. If the power control of a node can"
+                + " be read, its power must be off too. The step waits as long as the setting "
+                + "quiesce.drain.down-within says.",
         parts = ChosenNodes.class,
         needs = "shutDownHosts",
         sets = @Described.Sets(name = "hostsLeftOut", text = "true if people went on without some of the chosen nodes"))
 @Component
 final class WaitUntilHostsAreOff implements Step {
-
-    static final String STEP = "Wait until hosts are off";
 
     private static final Duration SHORTEST = Duration.ofMillis(200);
     private static final Duration LONGEST = Duration.ofSeconds(2);
@@ -59,17 +57,29 @@ final class WaitUntilHostsAreOff implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        String rootId = assignment.rootId();
         List<Target> left = nodes.left(assignment, ShutDownHosts.PHASE);
         Outcome done = Outcome.done(
                 Map.of("hostsLeftOut", left.size() < nodes.of(assignment).size()));
-        Set<String> off = records.off(rootId);
+        Set<String> off = records.off(assignment.rootId());
         List<Target> waitedFor =
                 left.stream().filter(target -> !off.contains(target.node())).toList();
         if (waitedFor.isEmpty()) {
             return done;
         }
         Duration waited = Duration.between(assignment.since(), Instant.now(clock));
+        Map<Target, String> up = probe(assignment, waitedFor, waited);
+        if (up.isEmpty()) {
+            return done;
+        }
+        return waited.compareTo(settings.downWithin()) < 0
+                ? Outcome.again(Pauses.after(waited, SHORTEST, LONGEST))
+                : Outcome.failed(
+                        Failures.onNodes(name(), up, "These nodes stay as they are; the run goes on with the rest."));
+    }
+
+    /** Records the nodes that are down. Returns why each of the others does not count as down. */
+    private Map<Target, String> probe(Assignment assignment, List<Target> waitedFor, Duration waited) {
+        String rootId = assignment.rootId();
         Map<Target, String> up = new TreeMap<>();
         stillThere.ask(waitedFor, assignment.runner()).forEach((target, seen) -> {
             if (seen.isDown()) {
@@ -80,12 +90,6 @@ final class WaitUntilHostsAreOff implements Step {
                 up.put(target, seen.notDown(waited));
             }
         });
-        if (up.isEmpty()) {
-            return done;
-        }
-        return waited.compareTo(settings.downWithin()) < 0
-                ? Outcome.again(Pauses.after(waited, SHORTEST, LONGEST))
-                : Outcome.failed(
-                        Failures.onNodes(STEP, up, "These nodes stay as they are; the run goes on with the rest."));
+        return up;
     }
 }

@@ -40,7 +40,8 @@ record WholePlan(Surveyed plan, List<Row> drawn) implements Surveyed {
 
     @Override
     public List<PlannedAct> acts() {
-        return Stream.concat(plan.acts().stream(), drawn.stream().map(row -> new PlannedAct(row.where(), row.words())))
+        return Stream.concat(
+                        plan.acts().stream(), drawn.stream().map(row -> new PlannedAct(row.where(), row.description())))
                 .toList();
     }
 

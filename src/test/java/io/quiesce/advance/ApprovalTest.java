@@ -47,6 +47,10 @@ class ApprovalTest {
                 .hasValueSatisfying(why -> assertThat(why).contains("another person than olga"));
         assertThat(asked(false).refusal("omar", List.of("operator"), NOW))
                 .hasValueSatisfying(why -> assertThat(why).contains("the group 'approver'"));
+    }
+
+    @Test
+    void cannotBeApprovedOnceItNoLongerWaits() {
         assertThat(approved(null).refusal("anna", APPROVERS, NOW)).isPresent();
         assertThat(asked(false).refusal("alan", APPROVERS, LATER)).isPresent();
     }

@@ -1,16 +1,13 @@
 package io.quiesce.lease;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.transcript.Transcript;
 import java.time.Clock;
 import java.util.UUID;
+import javax.sql.DataSource;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.RuntimeService;
-import org.flywaydb.core.Flyway;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The stored state of controllers in a database of its own, together with the leases and the transcript. */
 public final class ControllersInMemory {
@@ -19,10 +16,9 @@ public final class ControllersInMemory {
     private final Transcript transcript;
 
     ControllersInMemory(String url) {
-        DriverManagerDataSource database = new DriverManagerDataSource(url);
-        Flyway.configure().dataSource(database).load().migrate();
+        DataSource database = PlansInMemory.migrated(url);
         jdbc = JdbcClient.create(database);
-        transcript = new Transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC());
+        transcript = PlansInMemory.transcript(database, Clock.systemUTC());
     }
 
     public ControllersInMemory() {
@@ -41,7 +37,6 @@ public final class ControllersInMemory {
         DefaultListableBeanFactory noEngine = new DefaultListableBeanFactory();
         return new Leases(
                 jdbc,
-                new ObjectMapper(),
                 transcript,
                 noEngine.getBeanProvider(RuntimeService.class),
                 noEngine.getBeanProvider(RepositoryService.class));

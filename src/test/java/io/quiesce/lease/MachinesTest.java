@@ -3,12 +3,12 @@ package io.quiesce.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.lease.Machines.Machine;
-import java.time.Clock;
 import java.time.Instant;
-import java.time.ZoneId;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class MachinesTest {
@@ -17,27 +17,11 @@ class MachinesTest {
     private static final Machine NEW = new Machine("m1", "id-9", "storage9");
 
     /** Advances by one second each time it is read. */
-    private static final class Ticking extends Clock {
-        private Instant now = Instant.EPOCH;
+    private final AtomicLong seconds = new AtomicLong();
 
-        @Override
-        public Instant instant() {
-            now = now.plusSeconds(1);
-            return now;
-        }
+    private final InstantSource ticking = () -> Instant.ofEpochSecond(seconds.incrementAndGet());
 
-        @Override
-        public ZoneId getZone() {
-            return ZoneOffset.UTC;
-        }
-
-        @Override
-        public Clock withZone(ZoneId zone) {
-            return this;
-        }
-    }
-
-    private final Machines machines = MachinesInMemory.at(new Ticking());
+    private final Machines machines = MachinesInMemory.at(ticking.withZone(ZoneOffset.UTC));
 
     private void agreed(String run, Machine... seen) {
         machines.keep(run, "ovs", List.of(seen));

@@ -1,107 +1,62 @@
 package io.quiesce.steps;
 
+import static io.quiesce.steps.PlanFixtures.TEST_OVS;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.Stacks;
 import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.InventoryFile;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.runbooks.rules.DrawnAct;
 import io.quiesce.work.Assignment;
-import io.quiesce.work.Outcome;
 import io.quiesce.work.StepRefused;
-import java.lang.reflect.Proxy;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
-import org.camunda.bpm.engine.RuntimeService;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** The cluster {@code test-ovs} has a master n1, an extra n2 and a backend n3. */
 class AnyPlanTest {
 
     private static final String RUN = "run of test-ovs";
-    private static final Cluster CLUSTER = InventoryFile.read(
-                    Path.of("src/test/resources/engine/inventory.yml"), Stacks.KNOWN)
-            .cluster("test-ovs")
-            .orElseThrow();
+    private static final PlanSurvey LOOK = new PlanFixtures.Look(SurveyedDiagram.class);
 
-    private final DriverManagerDataSource database =
-            new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
     private final ControllersInMemory kept = new ControllersInMemory();
-    private final Plans plans = PlansInMemory.plans(database, Clock.systemUTC());
+    private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
 
     /** The cluster's values from the inventory and from the answers of hosts. */
     private Map<String, List<String>> values = Map.of("pool", List.of("a"));
 
     private String planHash = "";
 
-    private final DrawnActs drawn = (run, given) -> DrawnPlan.of(
+    private final DrawnActs drawn = (run, given) -> DrawnPlanner.plan(
             List.of(command("Ask", "count", "no", "osds"), command("Stop", "stop {{pool}} {{osds}}", "yes", ""))
                     .stream()
                     .map(given)
                     .toList(),
-            CLUSTER,
-            Optional.empty(),
-            values,
-            LeaveOut.NOTHING);
-    private final ApprovedPlan approved = new ApprovedPlan(
-            kept.leases(),
-            plans,
-            new StaticListableBeanFactory(Map.of("runtime", runtime())).getBeanProvider(RuntimeService.class),
-            drawn,
-            new ObjectMapper());
-    private final AnyPlan any = new AnyPlan(plans, approved, drawn, Map.of("look", new Look()));
-
-    private static final class Look implements PlanSurvey {
-        @Override
-        public Class<SurveyedDiagram> plan() {
-            return SurveyedDiagram.class;
-        }
-
-        @Override
-        public Outcome run(Assignment assignment) {
-            return Outcome.done();
-        }
-    }
+            PlanFixtures.whole(TEST_OVS),
+            values);
+    private final ApprovedPlan approved =
+            new ApprovedPlan(kept.leases(), plans, PlanFixtures.engineWith(() -> this.planHash), drawn);
+    private final AnyPlan any = new AnyPlan(plans, approved, drawn, Map.of("look", LOOK));
 
     private static DrawnAct command(String name, String line, String acts, String keepAs) {
-        return new DrawnAct(
-                "x", "Task_" + name, name, "runCommand", inputs(line, acts, keepAs), List.of(), false, List.of());
+        return PlanFixtures.act(name, "runCommand", inputs(line, acts, keepAs));
     }
 
     private static Map<String, String> inputs(String line, String acts, String keepAs) {
         return Map.of("nodes", "all", "command", line, "acts", acts, "keepAs", keepAs);
     }
 
-    private RuntimeService runtime() {
-        return (RuntimeService) Proxy.newProxyInstance(
-                RuntimeService.class.getClassLoader(),
-                new Class<?>[] {RuntimeService.class},
-                (proxy, method, arguments) -> planHash);
-    }
-
     @BeforeEach
     void holdACluster() {
-        Flyway.configure().dataSource(database).load().migrate();
         kept.hold("test-ovs");
     }
 
     private void plan() {
-        planHash = approved.keep(RUN, new SurveyedDiagram("test-ovs", false, List.of()), new Look(), Map.of())
+        planHash = approved.keep(RUN, new SurveyedDiagram("test-ovs", false, List.of()), LOOK, Map.of())
                 .hash();
     }
 

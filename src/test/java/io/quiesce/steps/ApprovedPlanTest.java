@@ -3,101 +3,49 @@ package io.quiesce.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.PlannedAct;
-import io.quiesce.work.Assignment;
-import io.quiesce.work.Outcome;
+import io.quiesce.steps.PlanFixtures.StopPlan;
 import io.quiesce.work.StepRefused;
-import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import org.camunda.bpm.engine.RuntimeService;
-import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 class ApprovedPlanTest {
 
     private static final String RUN = "run of ovs";
+    private static final PlanSurvey LOOK = new PlanFixtures.Look(StopPlan.class);
 
-    private final DriverManagerDataSource database =
-            new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
     private final ControllersInMemory kept = new ControllersInMemory();
-    private final Plans plans = PlansInMemory.plans(database, Clock.systemUTC());
+    private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
     private final ApprovedPlan approved = new ApprovedPlan(
-            kept.leases(),
-            plans,
-            new StaticListableBeanFactory(Map.of("runtime", runtime())).getBeanProvider(RuntimeService.class),
-            (run, given) -> this.drawn,
-            new ObjectMapper());
+            kept.leases(), plans, PlanFixtures.engineWith(() -> this.planHash), (run, given) -> this.drawn);
 
     /** The acts that the diagram itself defines. */
-    private DrawnPlan drawn = DrawnPlan.NONE;
+    private DrawnPlan drawn = PlanFixtures.NOTHING_DRAWN;
 
     /** Stands for the run's process variable. */
     private String planHash = "";
 
-    record Plan(String machine, List<Finding> findings) implements Surveyed {
-        @Override
-        public String cluster() {
-            return "ovs";
-        }
-
-        @Override
-        public String hash() {
-            return "hash of " + machine;
-        }
-
-        @Override
-        public List<PlannedAct> acts() {
-            return List.of();
-        }
-    }
-
-    private static final class Look implements PlanSurvey {
-        @Override
-        public Class<Plan> plan() {
-            return Plan.class;
-        }
-
-        @Override
-        public Outcome run(Assignment assignment) {
-            return Outcome.done();
-        }
-    }
-
-    private RuntimeService runtime() {
-        return (RuntimeService) Proxy.newProxyInstance(
-                RuntimeService.class.getClassLoader(),
-                new Class<?>[] {RuntimeService.class},
-                (proxy, method, arguments) -> planHash);
-    }
-
     @BeforeEach
     void holdACluster() {
-        Flyway.configure().dataSource(database).load().migrate();
         kept.hold("ovs");
     }
 
     @Test
     void isTheOneThatAPersonHasRead() {
-        Plan plan = new Plan("web", List.of(Finding.blocks("e1", "It is down.")));
+        StopPlan plan = new StopPlan("web", List.of(Finding.blocks("e1", "It is down.")));
 
-        planHash = approved.keep(RUN, plan, new Look(), Map.of("title", "stop web"))
-                .hash();
+        planHash = approved.keep(RUN, plan, LOOK, Map.of("title", "stop web")).hash();
         plans.approve(RUN, "olga");
 
-        assertThat(approved.of(RUN, Plan.class)).isEqualTo(plan);
+        assertThat(approved.of(RUN, StopPlan.class)).isEqualTo(plan);
         planHash = "another";
-        assertThatThrownBy(() -> approved.of(RUN, Plan.class)).isInstanceOf(StepRefused.class);
+        assertThatThrownBy(() -> approved.of(RUN, StopPlan.class)).isInstanceOf(StepRefused.class);
     }
 
     private static DrawnPlan.Row row(String line, String after) {
@@ -109,12 +57,12 @@ class ApprovedPlanTest {
     void tellsWhatAnEditorHasAddedBesideTheStepsOfItsStack() {
         drawn = new DrawnPlan(
                 List.of(row("tell ‹who, from 'Look'›", "Approve plan")), List.of(Finding.blocks("Ask", "No value.")));
-        Plan plan = new Plan("web", List.of(Finding.informs("e1", "It is up.")));
+        StopPlan plan = new StopPlan("web", List.of(Finding.informs("e1", "It is up.")));
 
         ApprovedPlan.Shown shown = approved.keep(
                 RUN,
                 plan,
-                new Look(),
+                LOOK,
                 Map.of("steps", List.of(Map.of("order", 1, "what", "stop web")), "findings", List.of()));
 
         assertThat(shown.view().at("/steps/0/what").asText()).isEqualTo("stop web");
@@ -122,19 +70,26 @@ class ApprovedPlanTest {
                 .isEqualTo("{\"node\":\"e1, m1, one after the other\",\"what\":\"Tell others: tell ‹who, from 'Look'›"
                         + " (after: Approve plan; forceful; only if: Sure? yes)\"}");
         assertThat(shown.view().at("/findings/0/severity").asText()).isEqualTo("blocks");
-        assertThat(approved.findings(plans.of(RUN).orElseThrow().body())).hasSize(2);
-        planHash = shown.hash();
+        assertThat(PlanBody.findings(plans.of(RUN).orElseThrow().body())).hasSize(2);
+    }
+
+    @Test
+    void theApprovalCoversWhatAnEditorHasAdded() {
+        drawn = new DrawnPlan(List.of(row("tell one", "Approve plan")), List.of(Finding.blocks("Ask", "No value.")));
+        StopPlan plan = new StopPlan("web", List.of());
+        planHash = approved.keep(RUN, plan, LOOK, Map.of()).hash();
         plans.approve(RUN, "olga");
-        assertThat(approved.of(RUN, Plan.class).machine()).isEqualTo("web");
+
+        assertThat(approved.of(RUN, StopPlan.class).machine()).isEqualTo("web");
         drawn = new DrawnPlan(List.of(row("tell all", "Approve plan")), drawn.findings());
-        assertThat(approved.keep(RUN, plan, new Look(), Map.of()).hash()).isNotEqualTo(planHash);
+        assertThat(approved.keep(RUN, plan, LOOK, Map.of()).hash()).isNotEqualTo(planHash);
     }
 
     @Test
     void numbersTheStepsOfADiagramThatAloneSaysWhatIsDone() {
         drawn = new DrawnPlan(List.of(row("tell all", "Approve plan")), List.of());
 
-        assertThat(approved.keep(RUN, new Plan("web", List.of()), new Look(), Map.of())
+        assertThat(approved.keep(RUN, new StopPlan("web", List.of()), LOOK, Map.of())
                         .view()
                         .at("/steps/0")
                         .toString())
@@ -148,6 +103,6 @@ class ApprovedPlanTest {
         plans.keep(RUN, "ovs", planHash, "{\"machine\":\"web\",\"findings\":[]}", "look");
         plans.approve(RUN, "olga");
 
-        assertThat(approved.of(RUN, Plan.class).machine()).isEqualTo("web");
+        assertThat(approved.of(RUN, StopPlan.class).machine()).isEqualTo("web");
     }
 }

@@ -1,38 +1,25 @@
 package io.quiesce.steps;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.Stacks;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.InventoryFile;
+import io.quiesce.json.Json;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
-import io.quiesce.plan.Finding;
-import io.quiesce.plan.PlannedAct;
 import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.RunRecordsInMemory;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
-import java.lang.reflect.Proxy;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import org.camunda.bpm.engine.RuntimeService;
-import org.flywaydb.core.Flyway;
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
  * An approved run without an engine, with the collaborators of the stack-independent steps. Its cluster has the nodes
@@ -45,11 +32,7 @@ final class ApprovedRun {
     /** The run id that {@link ControllersInMemory#hold} uses. */
     static final String ID = "run of " + CLUSTER;
 
-    static final Target P1 = new Target(CLUSTER, "p1");
-    static final Target P2 = new Target(CLUSTER, "p2");
-
-    private static final ObjectMapper JSON = new ObjectMapper().findAndRegisterModules();
-    private static final String HASH = "hash";
+    private static final Surveyed PLAN = new SurveyedDiagram(CLUSTER, false, List.of());
 
     final ScriptedCommandRunner hosts = new ScriptedCommandRunner();
     final ControllersInMemory kept = new ControllersInMemory();
@@ -57,8 +40,8 @@ final class ApprovedRun {
     final DrainSettings settings =
             new DrainSettings(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1));
     final Inventory inventory = inventory();
-    final ChosenNodes nodes = new ChosenNodes(kept.leases(), inventory, new Skipped(kept.transcript(), JSON));
-    final RunValues records = new RunValues(RunRecordsInMemory.at(Clock.systemUTC()), kept.leases(), JSON);
+    final ChosenNodes nodes = new ChosenNodes(kept.leases(), inventory, new Skipped(kept.transcript()));
+    final RunValues records = new RunValues(RunRecordsInMemory.at(Clock.systemUTC()), kept.leases());
     final StillThere stillThere = new StillThere(fanOut, inventory, (target, presence) -> {});
     final OwnControllers controllers = new OwnControllers(
             new ControllerLook(kept.controllers(), inventory, fanOut),
@@ -72,38 +55,8 @@ final class ApprovedRun {
         kept.hold(CLUSTER);
     }
 
-    record Plan(String cluster) implements Surveyed {
-        @Override
-        public String hash() {
-            return HASH;
-        }
-
-        @Override
-        public List<PlannedAct> acts() {
-            return List.of();
-        }
-
-        @Override
-        public List<Finding> findings() {
-            return List.of();
-        }
-    }
-
-    private static final class Look implements PlanSurvey {
-        @Override
-        public Class<Plan> plan() {
-            return Plan.class;
-        }
-
-        @Override
-        public Outcome run(Assignment assignment) {
-            return Outcome.done();
-        }
-    }
-
     private static Inventory inventory() {
-        Cluster known = InventoryFile.read(Path.of("src/test/resources/engine/inventory.yml"), Stacks.KNOWN)
-                .require(CLUSTER);
+        Cluster known = PlanFixtures.cluster(CLUSTER);
         return new Inventory(List.of(new Cluster(
                 CLUSTER, known.stack(), known.nodes(), List.of(), List.of(application("db"), application("web")))));
     }
@@ -113,24 +66,13 @@ final class ApprovedRun {
     }
 
     private AnyPlan plans() {
-        DriverManagerDataSource database =
-                new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
-        Flyway.configure().dataSource(database).load().migrate();
-        Plans all = PlansInMemory.plans(database, Clock.systemUTC());
-        all.keep(ID, CLUSTER, HASH, "{\"cluster\": \"%s\"}".formatted(CLUSTER), "look");
+        Plans all = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
+        all.keep(ID, CLUSTER, PLAN.hash(), Json.write(PLAN), "look");
         all.approve(ID, "olga");
-        RuntimeService runtime = (RuntimeService) Proxy.newProxyInstance(
-                RuntimeService.class.getClassLoader(),
-                new Class<?>[] {RuntimeService.class},
-                (proxy, method, arguments) -> HASH);
-        DrawnActs none = (run, given) -> DrawnPlan.NONE;
-        ApprovedPlan approved = new ApprovedPlan(
-                kept.leases(),
-                all,
-                new StaticListableBeanFactory(Map.of("runtime", runtime)).getBeanProvider(RuntimeService.class),
-                none,
-                JSON);
-        return new AnyPlan(all, approved, none, Map.of("look", new Look()));
+
+        DrawnActs none = (run, given) -> PlanFixtures.NOTHING_DRAWN;
+        ApprovedPlan approved = new ApprovedPlan(kept.leases(), all, PlanFixtures.engineWith(PLAN::hash), none);
+        return new AnyPlan(all, approved, none, Map.of("look", new PlanFixtures.Look(SurveyedDiagram.class)));
     }
 
     /** A step that is for all nodes of the cluster. */
@@ -152,7 +94,7 @@ final class ApprovedRun {
     }
 
     /** Records a person's decision to skip the failure. */
-    void skip(Failure failure) throws JsonProcessingException {
+    void skip(Failure failure) {
         kept.transcript()
                 .decided(
                         ID,
@@ -161,6 +103,6 @@ final class ApprovedRun {
                         "olga",
                         "skip",
                         "as the test says",
-                        JSON.writeValueAsString(Map.of("failure", failure)));
+                        Json.write(Map.of("failure", failure)));
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.steps;
 
+import static io.quiesce.steps.PlanFixtures.whole;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -46,7 +47,7 @@ class CommandOrderTest {
     private static final Target M1 = new Target("ovs", "ovs-m1");
     private static final Target M2 = new Target("ovs", "ovs-m2");
     private static final Duration NOTHING = Duration.ZERO;
-    private static final CommandPace TOGETHER = new CommandPace("all", "", "", List.of());
+    private static final CommandPace TOGETHER = new CommandPace("all", Optional.empty(), Optional.empty(), List.of());
 
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
     private Map<String, List<String>> values = Map.of();
@@ -54,7 +55,7 @@ class CommandOrderTest {
     // ---- inputs
 
     @Test
-    void isAReadOfAMinuteThatMustExitWithZeroUnlessTheDiagramSaysOtherwise() {
+    void isByDefaultAReadOfAMinuteThatMustExitWithZero() {
         assertThat(order(Map.of()))
                 .isEqualTo(new CommandOrder(
                         List.of(M1, M2),
@@ -66,7 +67,7 @@ class CommandOrderTest {
                         false,
                         TOGETHER,
                         new AnswerForm("text"),
-                        ""));
+                        Optional.empty()));
     }
 
     @Test
@@ -83,7 +84,7 @@ class CommandOrderTest {
                         true,
                         TOGETHER,
                         new AnswerForm("text"),
-                        ""));
+                        Optional.empty()));
     }
 
     @Test
@@ -101,8 +102,7 @@ class CommandOrderTest {
     @Test
     void noNodesAreNeverAllNodes() {
         assertThat(refusal(Map.of("nodes", ""))).startsWith("Nothing was sent. No nodes are given");
-        assertThatThrownBy(
-                        () -> CommandOrder.of(assignment(Map.of("command", "true")), OVS, Optional.empty(), Map.of()))
+        assertThatThrownBy(() -> CommandOrderReader.read(assignment(Map.of("command", "true")), whole(OVS), Map.of()))
                 .isInstanceOf(StepRefused.class)
                 .hasMessageStartingWith("Nothing was sent. No nodes are given");
     }
@@ -110,8 +110,8 @@ class CommandOrderTest {
     @Test
     void nodeIsTheOneThatTheRunIsAbout() {
         assertThat(order(Map.of("nodes", "node")).targets()).containsExactly(new Target("ovs", "ovs-e1"));
-        assertThatThrownBy(() -> CommandOrder.of(
-                        assignment(Map.of("command", "true", "nodes", "node")), OVS, Optional.empty(), Map.of()))
+        assertThatThrownBy(() -> CommandOrderReader.read(
+                        assignment(Map.of("command", "true", "nodes", "node")), whole(OVS), Map.of()))
                 .isInstanceOf(StepRefused.class)
                 .hasMessageStartingWith("Nothing was sent. The run is about the cluster 'ovs' and not about one node");
     }
@@ -319,7 +319,8 @@ class CommandOrderTest {
     private CommandOrder order(Map<String, String> inputs) {
         Map<String, String> all = new HashMap<>(Map.of("nodes", "master", "command", "sync-state --brief"));
         all.putAll(inputs);
-        return CommandOrder.of(assignment(all), OVS, Optional.of("ovs-e1"), values);
+        return CommandOrderReader.read(
+                assignment(all), new RunScope(OVS, Optional.of("ovs-e1"), LeaveOut.of("")), values);
     }
 
     private static Assignment assignment(Map<String, String> inputs) {

@@ -6,6 +6,7 @@ import io.quiesce.command.Target;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CommandPaceTest {
@@ -19,7 +20,7 @@ class CommandPaceTest {
     private final Visit afterA = fresh.ended(Instant.EPOCH, List.of("a"), Map.of("a", List.of("x")));
 
     private static CommandPace pace(String atOnce) {
-        return new CommandPace(atOnce, "", "", List.of());
+        return new CommandPace(atOnce, Optional.empty(), Optional.empty(), List.of());
     }
 
     @Test
@@ -38,7 +39,7 @@ class CommandPaceTest {
     }
 
     @Test
-    void whatMayHaveBegunOnOneNodeIsForNoOtherEvenIfTheInventoryHasLostIt() {
+    void aBegunActStaysOnItsNodeEvenIfTheInventoryLostIt() {
         Visit begun = fresh.sentTo(List.of("b"));
 
         assertThat(pace("any").turn(ALL, begun)).containsExactly(B);
@@ -48,6 +49,7 @@ class CommandPaceTest {
     @Test
     void asksTheNodeItselfUnlessOthersAreNamed() {
         assertThat(pace("1").askedAbout(A)).containsExactly(A);
-        assertThat(new CommandPace("1", "", "", List.of(B, C)).askedAbout(A)).containsExactly(B, C);
+        assertThat(new CommandPace("1", Optional.empty(), Optional.empty(), List.of(B, C)).askedAbout(A))
+                .containsExactly(B, C);
     }
 }

@@ -1,10 +1,9 @@
 package io.quiesce.steps;
 
+import static io.quiesce.steps.PlanFixtures.TEST_OVS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.quiesce.Stacks;
 import io.quiesce.command.CommandResult.ConnectionLost;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
@@ -12,14 +11,11 @@ import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.InventoryFile;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.steps.CommandTurns.Round;
 import io.quiesce.transcript.RecordsInMemory;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,13 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The cluster {@code test-ovs} has a master n1, an extra n2 and a backend n3. */
 class CommandTurnsTest {
-
-    private static final Cluster CLUSTER = InventoryFile.read(
-                    Path.of("src/test/resources/engine/inventory.yml"), Stacks.KNOWN)
-            .cluster("test-ovs")
-            .orElseThrow();
 
     private static final ConnectionLost LOST = new ConnectionLost("cut", Output.EMPTY, Output.EMPTY);
     private static final NotStarted SILENT = new NotStarted(Reason.UNREACHABLE, "no route");
@@ -48,10 +38,7 @@ class CommandTurnsTest {
     private static final Exited NO = new Exited(1, Output.EMPTY, Output.EMPTY);
 
     private final ControllersInMemory kept = new ControllersInMemory();
-    private final RunValues values = new RunValues(
-            RecordsInMemory.records(),
-            kept.leases(),
-            JsonMapper.builder().findAndAddModules().build());
+    private final RunValues values = new RunValues(RecordsInMemory.records(), kept.leases());
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
     private String work = "work";
 
@@ -73,7 +60,7 @@ class CommandTurnsTest {
                         new FanOut(Runnable::run, 1),
                         kept.transcript(),
                         Clock.fixed(Instant.EPOCH.plus(waited), ZoneOffset.UTC))
-                .next(assignment, CommandOrder.of(assignment, CLUSTER, Optional.empty(), Map.of()));
+                .next(assignment, CommandOrderReader.read(assignment, PlanFixtures.whole(TEST_OVS), Map.of()));
     }
 
     private Round next(String... inputs) {

@@ -2,8 +2,7 @@ package io.quiesce.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import io.quiesce.transcript.Transcript.Decision;
 import java.time.Instant;
 import java.util.List;
@@ -13,31 +12,29 @@ import org.junit.jupiter.api.Test;
 
 class ConfirmedForceTest {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     @Test
-    void isAboutTheNodesThatWereSilentThenAndNoOthers() throws JsonProcessingException {
+    void isAboutTheNodesThatWereSilentThenAndNoOthers() {
         List<NodesView.Row> rows = List.of(
                 new NodesView.Row("node n1", "n1", "it cannot be reached, but its power is still on", false),
                 new NodesView.Row("node n2", "n2", "up, but no disk of it is mounted", true));
-        String shown = JSON.writeValueAsString(Map.of("force", Map.of("choice", "force-off", "what", rows)));
+        String shown = Json.write(Map.of("force", Map.of("choice", "force-off", "what", rows)));
 
-        assertThat(ConfirmedForce.silentNodes(JSON.readTree(shown))).isEqualTo(Set.of("n1"));
+        assertThat(ConfirmedForce.silentNodes(Json.readTree("a form", shown))).isEqualTo(Set.of("n1"));
     }
 
     @Test
-    void isReadFromTheSentencesOfAnEarlierRelease() throws JsonProcessingException {
+    void isReadFromTheSentencesOfAnEarlierRelease() {
         String shown =
                 """
                 {"force": {"what": [{"node": "n1", "state": "it cannot be reached"},
                                     {"node": "n2", "state": "up, but no disk of it is mounted"}]}}""";
 
-        assertThat(ConfirmedForce.silentNodes(JSON.readTree(shown))).isEqualTo(Set.of("n1"));
+        assertThat(ConfirmedForce.silentNodes(Json.readTree("a form", shown))).isEqualTo(Set.of("n1"));
     }
 
     @Test
-    void isAboutNothingWhereNothingWasShown() throws JsonProcessingException {
-        assertThat(ConfirmedForce.silentNodes(JSON.readTree("{}"))).isEmpty();
+    void isAboutNothingWhereNothingWasShown() {
+        assertThat(ConfirmedForce.silentNodes(Json.readTree("a form", "{}"))).isEmpty();
     }
 
     private static Decision decision(int second, String task, String person, String choice) {

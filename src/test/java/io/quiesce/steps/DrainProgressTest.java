@@ -79,9 +79,9 @@ class DrainProgressTest {
 
     @Test
     void samplesOftenNearTheEndAndSeldomFarFromIt() {
-        assertThat(progress(at(0, 100), at(50, 1)).pause()).isEqualTo(DrainProgress.SHORTEST);
-        assertThat(progress(at(0, 100), at(100, 50)).pause()).isEqualTo(Duration.ofSeconds(10));
-        assertThat(progress(at(0, 10_000), at(100, 9_999)).pause()).isEqualTo(DrainProgress.LONGEST);
+        assertThat(pause(progress(at(0, 100), at(50, 1)))).isEqualTo(DrainProgress.SHORTEST);
+        assertThat(pause(progress(at(0, 100), at(100, 50)))).isEqualTo(Duration.ofSeconds(10));
+        assertThat(pause(progress(at(0, 10_000), at(100, 9_999)))).isEqualTo(DrainProgress.LONGEST);
     }
 
     @Test
@@ -89,7 +89,7 @@ class DrainProgressTest {
         List<Sample> samples = new ArrayList<>(List.of(at(0, 5)));
         while (Duration.between(START, samples.get(samples.size() - 1).at()).compareTo(Duration.ofHours(8)) < 0) {
             DrainProgress progress = new DrainProgress(samples, START, STUCK_AFTER);
-            samples.add(new Sample(progress.latest().at().plus(progress.pause()), 5, 5, "volumes", "[]"));
+            samples.add(new Sample(progress.latest().at().plus(pause(progress)), 5, 5, "volumes", "[]"));
         }
 
         assertThat(samples).hasSizeBetween(100, 1000);
@@ -108,5 +108,9 @@ class DrainProgressTest {
 
     private static Sample at(long second, long left) {
         return new Sample(START.plusSeconds(second), left, Math.max(left, 5), "volumes", "[]");
+    }
+
+    private static Duration pause(DrainProgress progress) {
+        return progress.pause(progress.forecast());
     }
 }

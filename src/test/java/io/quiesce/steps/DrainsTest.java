@@ -2,10 +2,8 @@ package io.quiesce.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import io.quiesce.steps.Drains.Row;
-import io.quiesce.steps.Drains.Shown;
 import io.quiesce.steps.PercentForecast.Look;
 import io.quiesce.transcript.Sample;
 import java.time.Duration;
@@ -28,19 +26,19 @@ class DrainsTest {
         return new DrainProgress(List.of(samples), BEGUN, Duration.ofMinutes(10));
     }
 
-    private static Shown byAmount(Sample... samples) {
+    private static DrainView byAmount(Sample... samples) {
         DrainProgress progress = progress(samples);
-        return Drains.shown(progress, Drains.byAmount(progress), List.of());
+        return DrainView.of(progress, Drains.byAmount(progress), List.of());
     }
 
     private static Row done(double percent) {
         return new Row("dg/vol", "task list", "SYNC", percent + " % done", percent);
     }
 
-    private static Shown byPercent(Row first, Row second) {
+    private static DrainView byPercent(Row first, Row second) {
         DrainProgress progress = progress(sample(0, 1, 4, first.left()), sample(40, 1, 4, second.left()));
         List<Look> looks = List.of(new Look(BEGUN, List.of(first)), new Look(BEGUN.plusSeconds(40), List.of(second)));
-        return Drains.shown(progress, Drains.byPercent(progress, looks), List.of(second));
+        return DrainView.of(progress, Drains.byPercent(progress, looks), List.of(second));
     }
 
     @Test
@@ -56,7 +54,7 @@ class DrainsTest {
 
     @Test
     void oneOfOneIsSingular() {
-        Shown shown = byAmount(sample(0, 1, 1, "[]"), sample(40, 1, 1, "[]"));
+        DrainView shown = byAmount(sample(0, 1, 1, "[]"), sample(40, 1, 1, "[]"));
 
         assertThat(shown.unit()).isEqualTo("holder");
         assertThat(byAmount(sample(0, 1, 2, "[]")).unit()).isEqualTo("holders");
@@ -68,7 +66,7 @@ class DrainsTest {
         Row disk = Row.ofDisk("vpool1/5e1c", "ovs-e1", "on its way", "root.raw of web01", OptionalLong.of(700 << 20));
 
         assertThat(disk.left()).isEqualTo("700 MiB");
-        assertThat(Drains.shown(progress, Drains.byAmount(progress), List.of(disk))
+        assertThat(DrainView.of(progress, Drains.byAmount(progress), List.of(disk))
                         .trend())
                 .isEqualTo("1 of 2 holders left, root.raw of web01, up to 700 MiB; the last one finished 58 s ago");
     }
@@ -81,7 +79,7 @@ class DrainsTest {
 
     @Test
     void minutesAreLeftOfAVolumeThatIsNotFarThoughOthersWereQuick() {
-        Shown shown = byPercent(done(2.6), done(12.6));
+        DrainView shown = byPercent(done(2.6), done(12.6));
 
         assertThat(shown.forecast()).isEqualTo("about 5 min more, if it goes on like this");
         assertThat(shown.verdict()).isEqualTo("moving");
@@ -89,7 +87,7 @@ class DrainsTest {
 
     @Test
     void withoutAPercentageThereIsNoForecastThoughItMoves() {
-        Shown shown = byPercent(
+        DrainView shown = byPercent(
                 new Row("dg/vol", "recovery I/O", "SYNC", "10 blocks so far"),
                 new Row("dg/vol", "recovery I/O", "SYNC", "20 blocks so far"));
 
@@ -99,21 +97,19 @@ class DrainsTest {
 
     @Test
     void aPercentageThatStandsStillIsNoForecast() {
-        Shown shown = byPercent(done(12.6), done(12.6));
+        DrainView shown = byPercent(done(12.6), done(12.6));
 
         assertThat(shown.forecast()).isEmpty();
         assertThat(shown.verdict()).isEqualTo("slow");
     }
 
     @Test
-    void aRowIsReadAsItWasWrittenWithItsPercentageOrWithout() throws JsonProcessingException {
-        ObjectMapper json = new ObjectMapper();
+    void aRowIsReadAsItWasWrittenWithItsPercentageOrWithout() {
         Row silent = new Row("dg/vol", "volume state", "NEEDSYNC", "not begun, or nobody says");
 
-        assertThat(json.writeValueAsString(silent)).doesNotContain("percent", "disk", "usedBy", "bytes");
-        assertThat(json.readValue(json.writeValueAsString(silent), Row.class)).isEqualTo(silent);
-        assertThat(json.readValue(json.writeValueAsString(done(58.5)), Row.class))
-                .isEqualTo(done(58.5));
+        assertThat(Json.write(silent)).doesNotContain("percent", "disk", "usedBy", "bytes");
+        assertThat(Json.read("a row", Json.write(silent), Row.class)).isEqualTo(silent);
+        assertThat(Json.read("a row", Json.write(done(58.5)), Row.class)).isEqualTo(done(58.5));
     }
 
     /** The author of a runbook chooses the unit freely. */

@@ -1,27 +1,18 @@
 package io.quiesce.steps;
 
+import static io.quiesce.steps.PlanFixtures.TEST_OVS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quiesce.Stacks;
-import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.InventoryFile;
 import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.rules.DrawnAct;
 import io.quiesce.steps.DrawnPlan.Row;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The cluster {@code test-ovs} has a master n1, an extra n2 and a backend n3. */
 class DrawnPlanTest {
-
-    private static final Cluster CLUSTER = InventoryFile.read(
-                    Path.of("src/test/resources/engine/inventory.yml"), Stacks.KNOWN)
-            .cluster("test-ovs")
-            .orElseThrow();
 
     private static DrawnAct command(String name, Map<String, String> inputs, String... when) {
         return new DrawnAct("x", "Task_" + name, name, "runCommand", inputs, List.of(when), false, List.of("Look"));
@@ -32,12 +23,10 @@ class DrawnPlanTest {
     }
 
     private static DrawnPlan without(String leftOut, DrawnAct... acts) {
-        return DrawnPlan.of(
+        return DrawnPlanner.plan(
                 List.of(acts),
-                CLUSTER,
-                Optional.of("n2"),
-                Map.of("pool", List.of("a b"), "disks", List.of("c", "d")),
-                LeaveOut.of(leftOut));
+                new RunScope(TEST_OVS, Optional.of("n2"), LeaveOut.of(leftOut)),
+                Map.of("pool", List.of("a b"), "disks", List.of("c", "d")));
     }
 
     @Test
@@ -47,14 +36,10 @@ class DrawnPlanTest {
                 command(
                         "Stop",
                         Map.of(
-                                "nodes",
-                                "all",
-                                "command",
-                                "stop {{pool}} {{osds}} {{each}}",
-                                "acts",
-                                "yes",
-                                "atOnce",
-                                "1"),
+                                "nodes", "all",
+                                "command", "stop {{pool}} {{osds}} {{each}}",
+                                "acts", "yes",
+                                "atOnce", "1"),
                         "Any left? yes",
                         "Sure? yes"),
                 command("Set", Map.of("nodes", "node", "command", "set", "acts", "yes", "atOnce", "any")));
@@ -124,25 +109,13 @@ class DrawnPlanTest {
         DrawnAct checked = command(
                 "Stop",
                 Map.of(
-                        "nodes",
-                        "all",
-                        "command",
-                        "stop",
-                        "acts",
-                        "yes",
-                        "before",
-                        "may {{pol}}",
-                        "after",
-                        "is {{pol}}"));
-        DrawnAct wait = new DrawnAct(
-                "wait-until",
-                "Task_SampleCommand",
-                "Wait",
-                "sampleCommand",
-                Map.of("nodes", "all", "command", "left {{pol}} {{each}}"),
-                List.of(),
-                false,
-                List.of());
+                        "nodes", "all",
+                        "command", "stop",
+                        "acts", "yes",
+                        "before", "may {{pol}}",
+                        "after", "is {{pol}}"));
+        DrawnAct wait =
+                PlanFixtures.act("Wait", "sampleCommand", Map.of("nodes", "all", "command", "left {{pol}} {{each}}"));
 
         assertThat(plan(read, checked, wait).findings())
                 .allMatch(finding -> finding.severity() == Finding.Severity.BLOCKS)
@@ -155,16 +128,11 @@ class DrawnPlanTest {
         assertThat(plan(command(
                                 "Stop",
                                 Map.of(
-                                        "nodes",
-                                        "all",
-                                        "command",
-                                        "stop",
-                                        "acts",
-                                        "yes",
-                                        "before",
-                                        "may-go {{each}}",
-                                        "after",
-                                        "is-back {{pool}}")))
+                                        "nodes", "all",
+                                        "command", "stop",
+                                        "acts", "yes",
+                                        "before", "may-go {{each}}",
+                                        "after", "is-back {{pool}}")))
                         .rows())
                 .extracting(Row::what)
                 .containsExactly("stop, if 'may-go ‹node›' exits 0, then wait until 'is-back 'a b'' exits 0");

@@ -3,8 +3,6 @@ package io.quiesce.steps;
 import static io.quiesce.steps.ApprovedRun.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Stack;
@@ -61,7 +59,7 @@ class HostStepsTest {
                 new GoOffRequest(
                         run.stillThere,
                         run.kept.transcript(),
-                        new Retried(run.kept.transcript(), new ObjectMapper()),
+                        new Retried(run.kept.transcript()),
                         new EngineHost(folder.resolve("machine-id")),
                         run.fanOut));
     }
@@ -84,7 +82,7 @@ class HostStepsTest {
     }
 
     @Test
-    void oneHostWithoutAnIdKeepsNoOtherOn() throws JsonProcessingException {
+    void oneHostWithoutAnIdKeepsNoOtherOn() {
         approved(new Machine("p1", "4711", "p1"), new Machine("p2", "", "p2"));
         run.hosts.when(SHUTDOWN).prints("");
 
@@ -116,7 +114,7 @@ class HostStepsTest {
 
     /** The phase comes back to the step after a skip. */
     @Test
-    void whoSkipsWhatIsOwedLeavesTheHostsOn() throws JsonProcessingException {
+    void whoSkipsWhatIsOwedLeavesTheHostsOn() {
         approved(new Machine("p1", "4711", "p1"), new Machine("p2", "4712", "p2"));
         run.hosts.when(SHUTDOWN).prints("");
 
@@ -130,7 +128,7 @@ class HostStepsTest {
     }
 
     @Test
-    void aHostThatMayStayOffIsNotWaitedFor() throws JsonProcessingException {
+    void aHostThatMayStayOffIsNotWaitedFor() {
         SwitchOnHosts switchOn = new SwitchOnHosts(
                 run.plans,
                 run.nodes,

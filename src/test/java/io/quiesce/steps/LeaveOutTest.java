@@ -2,11 +2,8 @@ package io.quiesce.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Stacks;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.InventoryFile;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -14,10 +11,7 @@ import org.junit.jupiter.api.Test;
 /** The cluster {@code test-ovs} has a master n1, an extra n2 and a backend n3. */
 class LeaveOutTest {
 
-    private static final Cluster KNOWN = InventoryFile.read(
-                    Path.of("src/test/resources/engine/inventory.yml"), Stacks.KNOWN)
-            .cluster("test-ovs")
-            .orElseThrow();
+    private static final Cluster KNOWN = PlanFixtures.TEST_OVS;
     private static final Cluster CLUSTER = new Cluster(
             "test-ovs", KNOWN.stack(), KNOWN.nodes(), KNOWN.vpools(), List.of(new Application("web", "a", "b", "c")));
 

@@ -296,7 +296,7 @@ class OwnControllersTest {
     }
 
     @Test
-    void exchangedControllersBlockARestartAndNeedConsentBeforeAShutdown() {
+    void swappedControllersBlockARestartAndNeedConsentToShutDown() {
         exchangeControllers();
 
         assertThat(own.beforeShutdown(CLUSTER, rack))

@@ -80,7 +80,7 @@ class PowerChangeTest {
     }
 
     @Test
-    void provesNoControllerOfAnotherNodeHoweverTheyAreExchangedAndWhateverHappensMeanwhile() {
+    void neverProvesTheControllerOfAnotherNode() {
         List<List<Machine>> moments = moments(List.of());
         int proved = 0;
         List<String> wrong = new ArrayList<>();

@@ -2,7 +2,6 @@ package io.quiesce.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Leases;
@@ -10,36 +9,35 @@ import io.quiesce.lease.Machines.Machine;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.PlannedAct;
+import io.quiesce.steps.PlanFixtures.StopPlan;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Outcome;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
+import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import org.flywaydb.core.Flyway;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 class RenewOldPlanTest {
 
     private static final Assignment RUN =
             new Assignment("run", "work", "step", "olga", Map.of(), 0, Instant.EPOCH, new ScriptedCommandRunner());
 
-    private final DriverManagerDataSource database =
-            new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+    private final DataSource database = PlansInMemory.database();
     private final JdbcClient jdbc = JdbcClient.create(database);
-    private final Watch clock = new Watch();
+    private Instant now = Instant.EPOCH;
+    private final InstantSource time = () -> now;
+    private final Clock clock = time.withZone(ZoneOffset.UTC);
     private final Plans plans = PlansInMemory.plans(database, clock);
     private final SameMachines machines =
             new SameMachines(PlansInMemory.machines(database, clock), new Inventory(List.of()), run -> List.of());
@@ -47,12 +45,11 @@ class RenewOldPlanTest {
             new StaticListableBeanFactory().getBeanProvider(Leases.class).getIfAvailable(),
             plans,
             new StaticListableBeanFactory().getBeanProvider(org.camunda.bpm.engine.RuntimeService.class),
-            (run, given) -> this.drawn,
-            new ObjectMapper());
+            (run, given) -> this.drawn);
     private final Look look = new Look();
 
     /** The acts that the diagram itself defines. */
-    private DrawnPlan drawn = DrawnPlan.NONE;
+    private DrawnPlan drawn = PlanFixtures.NOTHING_DRAWN;
 
     private RenewOldPlan step;
 
@@ -63,8 +60,8 @@ class RenewOldPlanTest {
         private int times;
 
         @Override
-        public Class<Plan> plan() {
-            return Plan.class;
+        public Class<StopPlan> plan() {
+            return StopPlan.class;
         }
 
         @Override
@@ -72,58 +69,19 @@ class RenewOldPlanTest {
             times++;
             List<Finding> findings = machines.look("run", "ovs", List.of(new Machine("e1", id, "e1")));
             ApprovedPlan.Shown shown =
-                    approved.keep("run", new Plan(machine, findings), this, Map.of("title", machine));
+                    approved.keep("run", new StopPlan(machine, findings), this, Map.of("title", machine));
             return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
-        }
-    }
-
-    record Plan(String machine, List<Finding> findings) implements Surveyed {
-        @Override
-        public String cluster() {
-            return "ovs";
-        }
-
-        @Override
-        public String hash() {
-            return "hash of " + machine;
-        }
-
-        @Override
-        public List<PlannedAct> acts() {
-            return List.of(new PlannedAct("e1", "stop " + machine));
-        }
-    }
-
-    private static final class Watch extends Clock {
-        private Instant now = Instant.EPOCH;
-
-        @Override
-        public Instant instant() {
-            return now;
-        }
-
-        @Override
-        public ZoneId getZone() {
-            return ZoneOffset.UTC;
-        }
-
-        @Override
-        public Clock withZone(ZoneId zone) {
-            return this;
         }
     }
 
     @BeforeEach
     void aPersonApprovesAPlan() {
-        Flyway.configure().dataSource(database).load().migrate();
         step = new RenewOldPlan(
                 plans,
-                approved,
                 machines,
                 Map.of("look", look),
                 new PlanSettings(Duration.ofMinutes(15)),
                 new Transcript(jdbc, new DataSourceTransactionManager(database), clock),
-                new ObjectMapper(),
                 clock);
         look.run(RUN);
         approve("olga");
@@ -139,7 +97,7 @@ class RenewOldPlanTest {
     }
 
     private void later(int minutes) {
-        clock.now = clock.now.plus(Duration.ofMinutes(minutes));
+        now = now.plus(Duration.ofMinutes(minutes));
     }
 
     private List<String> notes() {
@@ -208,7 +166,7 @@ class RenewOldPlanTest {
 
     /** The engine died after its survey had replaced the plan, but before the step ended. */
     @Test
-    void anEngineThatIsKilledMeanwhileComparesWithTheSamePlanAfterwards() {
+    void comparesWithTheSamePlanAfterTheEngineWasKilled() {
         later(20);
         look.machine = "mail";
         look.run(RUN);
@@ -222,7 +180,7 @@ class RenewOldPlanTest {
 
     @Test
     void twoPlansThatReadDifferentlyHaveTwoFingerprints() {
-        Plan plan = new Plan("web", List.of());
+        StopPlan plan = new StopPlan("web", List.of());
 
         String first =
                 approved.keep("run", plan, look, Map.of("findings", "none")).hash();

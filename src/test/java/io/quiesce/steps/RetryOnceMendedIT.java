@@ -36,7 +36,7 @@ class RetryOnceMendedIT {
     private static final String SCRIPT = "fails again and again";
     private static final String QUESTION = "Task_ResolveFailure";
     private static final Failure FAILURE =
-            new Failure("Ask nodes", "n1", "", "", "n1: no route.", "It is left out.", List.of("n1"));
+            Failure.of("Ask nodes", "n1: no route.").onNodes(List.of("n1")).skippedBy("It is left out.");
 
     @Autowired
     Runs runs;

@@ -22,7 +22,7 @@ class RetryOnceMendedTest {
     private static final Sighting OFF = new Sighting(SILENCE, Optional.of(new PowerState.Off()));
     private static final Sighting HANGS = new Sighting(SILENCE, Optional.of(new PowerState.On()));
 
-    private final Failure failure = new Failure("Wait", "", "", "", "It failed.", "", List.of("n1", "n2"));
+    private final Failure failure = Failure.of("Wait", "It failed.").withObjects(List.of("n1", "n2"));
 
     @Test
     void silenceIsOverOnceAllNodesAnswer() {

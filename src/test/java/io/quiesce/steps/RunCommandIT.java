@@ -94,7 +94,7 @@ class RunCommandIT {
     }
 
     @Test
-    void whatSomebodyWroteIntoAProcessVariableIsNeitherRunNorSelectsANode() {
+    void aProcessVariableIsNeitherRunNorSelectsANode() {
         nodes.when("written by somebody|echo mine").prints("");
 
         String without = start(Map.of("nodes", "n1"), Map.of("command", "written by somebody", "nodes", "all"));
@@ -113,7 +113,7 @@ class RunCommandIT {
     }
 
     @Test
-    void theNodeThatTheRunIsAboutIsThatOfTheLeaseWhateverAVariableSays() {
+    void theNodeOfTheRunComesFromTheLeaseNotFromAVariable() {
         nodes.when("uptime --here").prints("up\n");
         settings = Map.of("node", "n2");
 

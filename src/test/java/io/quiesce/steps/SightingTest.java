@@ -86,7 +86,7 @@ class SightingTest {
     }
 
     @Test
-    void oneThatAcceptsConnectionsAndSaysNothingIsOffOnlyByTheWordOfItsPowerControl() {
+    void aMuteNodeWithAnOpenPortIsOffOnlyByItsPowerControl() {
         CommandResult hangs = new NotStarted(Reason.SILENT, "n1 accepts connections and then says nothing");
 
         assertThat(seen(hangs).presence()).isEqualTo(NodePresence.UNKNOWN);
@@ -100,7 +100,7 @@ class SightingTest {
     }
 
     @Test
-    void isOutOfReachWhereNothingAnswersAtAllAndNoPowerControlSaysOtherwise() {
+    void isOutOfReachIfNothingAnswersAndNoPowerControlDisagrees() {
         assertThat(seen(NO_ROUTE).isOutOfReach()).isTrue();
         assertThat(seen(NO_ROUTE, new On()).isOutOfReach()).isFalse();
         assertThat(seen(CLOSED).isOutOfReach()).as("something closes its port").isFalse();

@@ -62,7 +62,7 @@ class StartVariablesTest {
     }
 
     @Test
-    void aRunbookOfAStackThatOnlyTheInventoryKnowsIsStartedLikeAllOthers() {
+    void aRunbookOfAStackWithoutJavaStartsLikeAllOthers() {
         KnownRunbooks runbooks = OurRunbooks.with(new Cluster("site", Stack.called("plain"), List.of(), List.of()));
         Map<String, Object> given = Map.of("cluster", "site", "reason", "r");
 
@@ -84,7 +84,7 @@ class StartVariablesTest {
     }
 
     @Test
-    void theRunbooksThatComeWithQuiesceAreKnownButForThoseThatNeedNoJava() throws IOException {
+    void knowsTheShippedRunbooksThatNeedJava() throws IOException {
         Set<String> startable = new TreeSet<>();
         try (Stream<Path> files = Files.list(Path.of("processes"))) {
             for (Path file :

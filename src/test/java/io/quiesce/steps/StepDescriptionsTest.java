@@ -96,7 +96,7 @@ class StepDescriptionsTest {
     }
 
     @Test
-    void everyBeanThatADiagramCouldNameIsDescribedButWhatGoesOnBesideDiagrams() {
+    void everyStepThatIsMeantForDiagramsIsDescribed() {
         Set<String> beans = PRODUCT.stream()
                 .filter(type -> type.getPackageName().endsWith(".steps"))
                 .filter(type -> type.isAssignableTo(Step.class) || type.isAssignableTo(JavaDelegate.class))

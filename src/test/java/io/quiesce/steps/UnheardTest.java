@@ -27,7 +27,7 @@ class UnheardTest {
     }
 
     @Test
-    void oneThatAPersonHasLookedAtCountsAsOffHoweverManyThereAreAndWhicheverFallSilentMeanwhile() {
+    void everyNodeThatAPersonHasLookedAtCountsAsOff() {
         Map<Target, Sighting> silent = new HashMap<>();
         IntStream.rangeClosed(1, 40).forEach(number -> silent.put(node(number), OUT_OF_REACH));
         Unheard first = Unheard.of(silent, Set.of());

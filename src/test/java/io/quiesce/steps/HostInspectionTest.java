@@ -1,9 +1,10 @@
 package io.quiesce.steps;
 
+import static io.quiesce.steps.PlanFixtures.TEST_OVS;
+import static io.quiesce.steps.PlanFixtures.whole;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.Stacks;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
@@ -11,8 +12,6 @@ import io.quiesce.command.Output;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Sections;
 import io.quiesce.command.Unreadable;
-import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.InventoryFile;
 import io.quiesce.lease.Machines.Machine;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.Finding.Severity;
@@ -20,24 +19,17 @@ import io.quiesce.runbooks.rules.DrawnAct;
 import io.quiesce.steps.HostLook.Seen;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The cluster {@code test-ovs} has a master n1, an extra n2 and a backend n3. */
-class SurveyHostsTest {
+class HostInspectionTest {
 
-    private static final Cluster CLUSTER = InventoryFile.read(
-                    Path.of("src/test/resources/engine/inventory.yml"), Stacks.KNOWN)
-            .cluster("test-ovs")
-            .orElseThrow();
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final Machine MACHINE = new Machine("n1", "4711", "n1");
 
@@ -77,18 +69,19 @@ class SurveyHostsTest {
     void aSilentNodeBlocksUnlessTheDiagramSwitchesNodesOn() {
         Reading<Seen> silent = new Reading.NotRead<>("no route", new NotStarted(Reason.UNREACHABLE, "no route"));
 
-        assertThat(SurveyHosts.of("n1", silent, false))
+        assertThat(HostInspection.findingsOf("n1", silent, false))
                 .extracting(Finding::severity)
                 .containsExactly(Severity.BLOCKS);
-        assertThat(SurveyHosts.of("n1", silent, true))
+        assertThat(HostInspection.findingsOf("n1", silent, true))
                 .extracting(Finding::severity)
                 .containsExactly(Severity.INFORMS);
     }
 
     @Test
     void aWrongClockNeedsConsentAndAProgramThatSeemsToBeMissingNone() {
-        assertThat(SurveyHosts.of("n1", read(Duration.ofSeconds(5)), false)).isEmpty();
-        assertThat(SurveyHosts.of("n1", read(Duration.ofSeconds(6), "ceph"), false))
+        assertThat(HostInspection.findingsOf("n1", read(Duration.ofSeconds(5)), false))
+                .isEmpty();
+        assertThat(HostInspection.findingsOf("n1", read(Duration.ofSeconds(6), "ceph"), false))
                 .extracting(Finding::severity)
                 .containsExactly(Severity.NEEDS_CONSENT, Severity.INFORMS);
     }
@@ -99,29 +92,21 @@ class SurveyHostsTest {
 
     @Test
     void onlyNodesThatTheDiagramShutsDownHaveToProveThatTheyMayGoOff() {
-        DrawnAct off = new DrawnAct(
-                "x", "Task_Off", "Off", "shutDownHosts", Map.of("nodes", "extra, n3"), List.of(), false, List.of());
-        DrawnAct on = new DrawnAct(
-                "x", "Task_On", "On", "switchOnHosts", Map.of("nodes", "all"), List.of(), false, List.of());
+        DrawnAct off = PlanFixtures.act("Off", "shutDownHosts", Map.of("nodes", "extra, n3"));
+        DrawnAct on = PlanFixtures.act("On", "switchOnHosts", Map.of("nodes", "all"));
 
-        assertThat(SurveyHosts.goingOff(List.of(off, on), CLUSTER, Optional.empty()))
-                .containsExactly("n2", "n3");
-        assertThat(SurveyHosts.goingOff(List.of(on), CLUSTER, Optional.empty())).isEmpty();
+        assertThat(HostInspection.goingOff(List.of(off, on), whole(TEST_OVS))).containsExactly("n2", "n3");
+        assertThat(HostInspection.goingOff(List.of(on), whole(TEST_OVS))).isEmpty();
     }
 
     @Test
     void eachNodeNeedsWhatItsCommandsCall() {
-        DrawnAct stop = new DrawnAct(
-                "x",
-                "Task_Stop",
+        DrawnAct stop = PlanFixtures.act(
                 "Stop",
                 "runCommand",
-                Map.of("nodes", "extra", "command", "systemctl stop x", "before", "ceph -s", "askOn", "master"),
-                List.of(),
-                false,
-                List.of());
+                Map.of("nodes", "extra", "command", "systemctl stop x", "before", "ceph -s", "askOn", "master"));
 
-        assertThat(SurveyHosts.programs(List.of(stop), CLUSTER, Optional.empty()))
+        assertThat(HostInspection.programs(List.of(stop), whole(TEST_OVS)))
                 .isEqualTo(Map.of("n2", Set.of("systemctl"), "n1", Set.of("ceph")));
     }
 }

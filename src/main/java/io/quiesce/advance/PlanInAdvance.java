@@ -1,0 +1,136 @@
+package io.quiesce.advance;
+
+import io.quiesce.advance.PowerFailureRuns.Question;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Plans;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.Moments;
+import io.quiesce.runbooks.ForWhoeverAsked;
+import io.quiesce.steps.PlanBody;
+import io.quiesce.work.Passing;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.camunda.bpm.engine.FormService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Answers <i>Approve plan</i> during a power failure, on behalf of people who are away. */
+@Component
+final class PlanInAdvance {
+
+    private static final Logger log = LoggerFactory.getLogger(PlanInAdvance.class);
+
+    /** If the last report of the failure is older than this, a person must approve the plan. The power may be back. */
+    private static final Duration FRESH = Duration.ofMinutes(30);
+
+    private final PowerFailureRuns runs;
+    private final Approvals approvals;
+    private final Plans plans;
+    private final FormService forms;
+    private final OnBehalf onBehalf;
+    private final TransactionTemplate transaction;
+    private final Clock clock;
+
+    PlanInAdvance(
+            PowerFailureRuns runs,
+            Approvals approvals,
+            Plans plans,
+            FormService forms,
+            OnBehalf onBehalf,
+            PlatformTransactionManager transactions,
+            Clock clock) {
+        this.runs = runs;
+        this.approvals = approvals;
+        this.plans = plans;
+        this.forms = forms;
+        this.onBehalf = onBehalf;
+        this.transaction = new TransactionTemplate(transactions);
+        this.clock = clock;
+    }
+
+    void reject(Question question) {
+        String comment = "The power is back, as %s reported.".formatted(question.reportedBy());
+        onBehalf.ofOperator(question.reportedBy(), () -> complete(question, "reject", comment));
+    }
+
+    /**
+     * Approves the plan on behalf of the second person of an approval. The usual rules for approving apply.
+     *
+     * @return why the plan was not approved; empty if it was
+     */
+    Optional<String> approve(Question question, Lease lease) {
+        if (question.reported().plus(FRESH).isBefore(Instant.now(clock))) {
+            return Optional.of("Nobody has reported since %s that the power is away."
+                    .formatted(Moments.text(question.reported())));
+        }
+        boolean backendToo = "true".equals(lease.settings().get("powerOffBackend"));
+        // leave two cases to people: a question that an editor added after the approval, and a changed plan
+        Optional<Plans.Kept> plan = plans.of(question.run());
+        if (plan.isEmpty() || plan.get().lastAgreed().isPresent()) {
+            return Optional.of("The plan has changed since it was made.");
+        }
+        List<Finding> findings = PlanBody.findings(plan.get().body());
+        Optional<String> refusal = Optional.of("Nobody has approved the shutdown of this cluster.");
+        for (Approval approval : approvals.of(lease.cluster(), question.failure())) {
+            refusal = onBehalf.lacks(approval)
+                    .or(() -> approval.missing(backendToo, findings))
+                    .or(() -> approveBy(approval, question));
+            if (refusal.isEmpty()) {
+                break;
+            }
+        }
+        return refusal;
+    }
+
+    private Optional<String> approveBy(Approval approval, Question question) {
+        String comment = comment(approval);
+        try {
+            boolean isApproved = onBehalf.of(
+                    String.valueOf(approval.approvedBy()), () -> approveUnlessWithdrawn(approval, question, comment));
+            return isApproved ? Optional.empty() : Optional.of("The approval in advance was withdrawn.");
+        } catch (DuplicateKeyException | OutdatedReport e) {
+            throw e;
+        } catch (RuntimeException e) {
+            if (Passing.is(e)) {
+                throw e;
+            }
+            log.error("the plan of run {} could not be approved as people had agreed", question.run(), e);
+            return Optional.of(ForWhoeverAsked.among(e)
+                    .map(ForWhoeverAsked::getMessage)
+                    .orElse("Quiesce could not approve it: " + e.getMessage()));
+        }
+    }
+
+    private boolean approveUnlessWithdrawn(Approval approval, Question question, String comment) {
+        return Boolean.TRUE.equals(transaction.execute(status -> {
+            boolean stillCounts = approvals.stillCounts(approval.no());
+            if (stillCounts) {
+                complete(question, "approve", comment);
+            }
+            return stillCounts;
+        }));
+    }
+
+    private static String comment(Approval approval) {
+        String approvedAt = Moments.text(Objects.requireNonNull(approval.approvedAt()));
+        String until = Moments.text(approval.until());
+        return "Approved in advance by %s and %s on %s, until %s: %s"
+                .formatted(approval.askedBy(), approval.approvedBy(), approvedAt, until, approval.reason());
+    }
+
+    private void complete(Question question, String decision, String comment) {
+        transaction.executeWithoutResult(status -> {
+            runs.take(question);
+            forms.submitTaskForm(question.task(), Map.of("decision", decision, "comment", comment));
+        });
+    }
+}

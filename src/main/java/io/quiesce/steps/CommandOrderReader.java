@@ -1,0 +1,124 @@
+package io.quiesce.steps;
+
+import static io.quiesce.steps.CommandOrder.refusal;
+
+import io.quiesce.command.Target;
+import io.quiesce.work.Assignment;
+import io.quiesce.work.StepRefused;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Parses the inputs of a command step. Pure. */
+final class CommandOrderReader {
+
+    private static final int LONGEST_LINE = 3900;
+
+    private CommandOrderReader() {}
+
+    /**
+     * Returns the order for all selected nodes, even those that the run leaves out.
+     *
+     * @param values the values of the placeholders, by name
+     * @throws StepRefused if an input is missing or invalid; nothing is sent then
+     */
+    static CommandOrder read(Assignment assignment, RunScope scope, Map<String, List<String>> values) {
+        boolean acts = isFirstOf(assignment.inputs().getOrDefault("acts", "no"), "acts", "yes", "no");
+        String answer = assignment.inputs().getOrDefault("answer", AnswerForm.TEXT);
+        CommandOrder order = new CommandOrder(
+                targets(assignment.inputs().getOrDefault("nodes", ""), scope),
+                line(assignment.inputs().getOrDefault("command", "")),
+                values,
+                within(assignment.inputs().getOrDefault("within", "PT1M"), acts),
+                exitCodes(assignment.inputs().getOrDefault("exitCodes", "0")),
+                isFirstOf(assignment.inputs().getOrDefault("onFailure", "raise"), "onFailure", "raise", "note"),
+                acts,
+                pace(assignment, scope),
+                new AnswerForm(matching("answer", answer, AnswerForm.PATTERN)),
+                unlessBlank(assignment.inputs().get("keepAs")).map(String::strip));
+        // a line that cannot be filled in is refused before the first node gets its command
+        for (Target target : order.targets()) {
+            order.filled(order.line(), target);
+            order.pace().before().ifPresent(check -> order.filled(check, target));
+            order.pace().after().ifPresent(check -> order.filled(check, target));
+        }
+        return order;
+    }
+
+    private static CommandPace pace(Assignment assignment, RunScope scope) {
+        String askOn = assignment.inputs().getOrDefault("askOn", "");
+        return new CommandPace(
+                matching("atOnce", assignment.inputs().getOrDefault("atOnce", CommandPace.ALL), CommandPace.PATTERN),
+                unlessBlank(assignment.inputs().get("before")).map(CommandOrderReader::line),
+                unlessBlank(assignment.inputs().get("after")).map(CommandOrderReader::line),
+                askOn.isBlank() ? List.of() : targets(askOn, scope));
+    }
+
+    private static Optional<String> unlessBlank(@Nullable String text) {
+        return text == null || text.isBlank() ? Optional.empty() : Optional.of(text);
+    }
+
+    private static List<Target> targets(String selector, RunScope scope) {
+        Optional<String> why = scope.refusal(selector);
+        if (why.isPresent()) {
+            throw refusal(why.get());
+        }
+        return scope.targets(scope.selectedNodes(selector));
+    }
+
+    private static Duration within(String text, boolean acts) {
+        refuseIf(CommandInputs.withinFault(text, acts));
+        return Duration.parse(text);
+    }
+
+    private static Set<Integer> exitCodes(String text) {
+        if (!text.matches(CommandInputs.EXIT_CODES)) {
+            throw refusal("'exitCodes' is '%s', expected numbers from 0 to 255 separated by commas.".formatted(text));
+        }
+        refuseIf(CommandInputs.exitCodeFault(text));
+        return CommandInputs.numbers(text).collect(Collectors.toSet());
+    }
+
+    private static void refuseIf(Optional<String> fault) {
+        if (fault.isPresent()) {
+            throw refusal(fault.get() + ".");
+        }
+    }
+
+    private static String line(String line) {
+        if (line.isBlank()) {
+            throw refusal("No command is given.");
+        }
+        if (line.length() > LONGEST_LINE) {
+            throw refusal(
+                    "The command has %d characters, expected %d at the most.".formatted(line.length(), LONGEST_LINE));
+        }
+        if (line.contains("\n") || line.contains("\r")) {
+            throw refusal("The command has several lines, expected one: '%s'.".formatted(line));
+        }
+        if (line.contains("${") || line.contains("#{")) {
+            throw refusal("The command holds '${' or '#{', which the engine would replace: '%s'.".formatted(line));
+        }
+        return line.strip();
+    }
+
+    private static String matching(String name, String given, String pattern) {
+        String value = given.strip();
+        if (!value.matches(pattern)) {
+            throw refusal("'%s' is '%s', expected %s.".formatted(name, value, pattern));
+        }
+        return value;
+    }
+
+    /** Returns true for {@code one} and false for {@code other}, and refuses any other word. */
+    private static boolean isFirstOf(String word, String input, String one, String other) {
+        if (!word.equals(one) && !word.equals(other)) {
+            throw refusal("'%s' is '%s', expected %s or %s.".formatted(input, word, one, other));
+        }
+        return word.equals(one);
+    }
+}

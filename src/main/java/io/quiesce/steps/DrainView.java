@@ -1,0 +1,65 @@
+package io.quiesce.steps;
+
+import io.quiesce.basics.Durations;
+import io.quiesce.plan.Moments;
+import io.quiesce.plan.Naming;
+import io.quiesce.plan.Remainder;
+import io.quiesce.steps.DrainProgress.Verdict;
+import io.quiesce.steps.Drains.Outlook;
+import io.quiesce.steps.Drains.Row;
+import io.quiesce.transcript.Sample;
+import java.util.List;
+
+/**
+ * The drain as its form shows it; see the catalogue of the processes.
+ *
+ * @param trend the progress so far, in one sentence
+ * @param forecast how long the rest will take; empty if unknown
+ */
+record DrainView(
+        String unit,
+        long left,
+        long total,
+        String why,
+        String verdict,
+        String trend,
+        String forecast,
+        String since,
+        String updated,
+        List<Row> rows) {
+
+    static DrainView of(DrainProgress progress, Outlook outlook, List<Row> rows) {
+        Sample latest = progress.latest();
+        boolean stuck = progress.verdict() == Verdict.STUCK;
+        String pace = outlook.moving() ? "moving" : "slow";
+        return new DrainView(
+                Naming.unit(latest.total(), latest.unit()),
+                latest.left(),
+                latest.total(),
+                stuck ? "stuck" : "limit",
+                stuck ? "stuck" : pace,
+                trend(progress, rows),
+                forecast(outlook, stuck),
+                Moments.text(progress.samples().get(0).at()),
+                Moments.text(latest.at()),
+                rows);
+    }
+
+    private static String forecast(Outlook outlook, boolean stuck) {
+        return outlook.forecast()
+                .filter(left -> !stuck)
+                .map(left -> "about " + Durations.text(left) + " more, if it goes on like this")
+                .orElse("");
+    }
+
+    private static String trend(DrainProgress progress, List<Row> rows) {
+        Sample latest = progress.latest();
+        List<Remainder.Look> counts = progress.samples().stream()
+                .map(sample -> new Remainder.Look(sample.at(), sample.left()))
+                .toList();
+        List<Remainder.Thing> items = rows.stream()
+                .map(row -> new Remainder.Thing(row.what(), row.disk(), row.usedBy(), row.bytes()))
+                .toList();
+        return new Remainder(latest.unit(), latest.total(), counts, items).sentence(latest.at());
+    }
+}

@@ -1,0 +1,77 @@
+package io.quiesce.steps;
+
+import io.quiesce.Stacks;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.InventoryFile;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.PlannedAct;
+import io.quiesce.runbooks.rules.DrawnAct;
+import io.quiesce.work.Assignment;
+import io.quiesce.work.Outcome;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.camunda.bpm.engine.RuntimeService;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
+
+/** The parts that tests of plans need, without an engine. */
+final class PlanFixtures {
+
+    /** Has a master n1, an extra n2 and a backend n3. */
+    static final Cluster TEST_OVS = cluster("test-ovs");
+
+    static final DrawnPlan NOTHING_DRAWN = new DrawnPlan(List.of(), List.of());
+
+    private PlanFixtures() {}
+
+    /** A survey that only names the type of its plan. Its bean would be called {@code look}. */
+    record Look(Class<? extends Surveyed> plan) implements PlanSurvey {
+        @Override
+        public Outcome run(Assignment assignment) {
+            return Outcome.done();
+        }
+    }
+
+    record StopPlan(String machine, List<Finding> findings) implements Surveyed {
+        @Override
+        public String cluster() {
+            return "ovs";
+        }
+
+        @Override
+        public String hash() {
+            return "hash of " + machine;
+        }
+
+        @Override
+        public List<PlannedAct> acts() {
+            return List.of(new PlannedAct("e1", "stop " + machine));
+        }
+    }
+
+    static Cluster cluster(String name) {
+        return InventoryFile.read(Path.of("src/test/resources/engine/inventory.yml"), Stacks.KNOWN)
+                .require(name);
+    }
+
+    static DrawnAct act(String name, String bean, Map<String, String> inputs) {
+        return new DrawnAct("x", "Task_" + name, name, bean, inputs, List.of(), false, List.of());
+    }
+
+    static RunScope whole(Cluster cluster) {
+        return new RunScope(cluster, Optional.empty(), LeaveOut.of(""));
+    }
+
+    /** Returns an engine that knows only the process variable {@code planHash}. */
+    static ObjectProvider<RuntimeService> engineWith(Supplier<String> planHash) {
+        Object runtime = Proxy.newProxyInstance(
+                RuntimeService.class.getClassLoader(),
+                new Class<?>[] {RuntimeService.class},
+                (proxy, method, arguments) -> planHash.get());
+        return new StaticListableBeanFactory(Map.of("runtime", runtime)).getBeanProvider(RuntimeService.class);
+    }
+}
