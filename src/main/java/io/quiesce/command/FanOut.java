@@ -47,12 +47,20 @@ public final class FanOut {
         Map<Target, R> results = new LinkedHashMap<>();
         try {
             for (int i = 0; i < Math.min(width, tasks.size()); i++) {
-                executor.execute(() -> oneAfterTheOther(waiting));
+                executor.execute(() -> runUntilEmpty(waiting));
             }
-            for (Map.Entry<Target, FutureTask<R>> entry : tasks.entrySet()) {
-                results.put(entry.getKey(), entry.getValue().get());
-            }
+            tasks.forEach((target, task) -> results.put(target, await(task)));
             return results;
+        } finally {
+            // clear the queue first, so that an interrupted worker cannot pick up the next task
+            waiting.clear();
+            tasks.values().forEach(task -> task.cancel(true));
+        }
+    }
+
+    private static <R> R await(FutureTask<R> task) {
+        try {
+            return task.get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException cause) {
                 throw cause;
@@ -61,14 +69,10 @@ public final class FanOut {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw (CancellationException) new CancellationException("stopped while waiting for nodes").initCause(e);
-        } finally {
-            // clear the queue first, so that an interrupted worker cannot pick up the next task
-            waiting.clear();
-            tasks.values().forEach(task -> task.cancel(true));
         }
     }
 
-    private static <R> void oneAfterTheOther(Queue<FutureTask<R>> waiting) {
+    private static <R> void runUntilEmpty(Queue<FutureTask<R>> waiting) {
         for (FutureTask<R> task = waiting.poll(); task != null; task = waiting.poll()) {
             task.run();
         }

@@ -24,15 +24,7 @@ public final class FilledLine {
     private static final Pattern PLACE = Pattern.compile("\\{\\{ *([A-Za-z][A-Za-z0-9_]{0,63}) *}}");
 
     /** Inside quotes these names are not placeholders but keywords of a Go template, as in Docker's output formats. */
-    private static final Set<String> OF_GO = Set.of("break", "continue", "else", "end");
-
-    /** Characters that end a word of the shell. */
-    private static final String ENDS = " \t;&|()<>\n";
-
-    private static final char NONE = '\0';
-
-    /** Stands for the second parenthesis of {@code ((…))}. */
-    private static final char SUM = '\1';
+    private static final Set<String> GO_KEYWORDS = Set.of("break", "continue", "else", "end");
 
     private final String line;
     private final List<Place> places;
@@ -60,18 +52,19 @@ public final class FilledLine {
 
     /** Returns the names of the placeholders, in order of appearance. */
     public Set<String> names() {
-        return ofShell().stream().map(Place::name).collect(Collectors.toCollection(LinkedHashSet::new));
+        return shellPlaces().stream().map(Place::name).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    private List<Place> ofShell() {
+    private List<Place> shellPlaces() {
         return places.stream()
-                .filter(place -> !OF_GO.contains(place.name()) || fault(place).isEmpty())
+                .filter(place ->
+                        !GO_KEYWORDS.contains(place.name()) || fault(place).isEmpty())
                 .toList();
     }
 
     /** Describes the first unsafely placed placeholder, in a sentence without a full stop; empty if all are safe. */
     public Optional<String> fault() {
-        return ofShell().stream().flatMap(place -> fault(place).stream()).findFirst();
+        return shellPlaces().stream().flatMap(place -> fault(place).stream()).findFirst();
     }
 
     private Optional<String> fault(Place place) {
@@ -80,47 +73,8 @@ public final class FilledLine {
             return Optional.of("'%s' stands behind '%s', expected a blank or the beginning of an argument"
                     .formatted(written, line.charAt(place.from() - 1)));
         }
-        return around(line.substring(0, place.from()))
+        return ShellNesting.unsafeContextAfter(line.substring(0, place.from()))
                 .map(what -> "'%s' stands within %s; write it outside, it is quoted anyway".formatted(written, what));
-    }
-
-    /** Names the unsafe context at the end of the text, if any. Quoting starts afresh inside {@code $(…)}. */
-    private static Optional<String> around(String text) {
-        StringBuilder open = new StringBuilder();
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            char before = i == 0 ? ' ' : text.charAt(i - 1);
-            char in = open.isEmpty() ? NONE : open.charAt(open.length() - 1);
-            if (in == '\'') {
-                if (c == '\'') {
-                    open.setLength(open.length() - 1);
-                }
-            } else if (c == '\\') {
-                i++;
-            } else if (c == '\'' && before == '$' && in != '"') {
-                return Optional.of("what follows $'");
-            } else if (in == '(' && text.startsWith("case ", i) && ENDS.indexOf(before) >= 0) {
-                // case patterns end with an unmatched parenthesis
-                return Optional.of("'case' within '(…)'");
-            } else if (c == in && c != '(' || c == ')' && (in == '(' || in == SUM)) {
-                open.setLength(open.length() - 1);
-            } else if (c == '`' || c == '"' || c == '\'' && in != '"') {
-                open.append(c);
-            } else if (c == '(' && (in != '"' || before == '$')) {
-                open.append(before == '(' ? SUM : c);
-            } else if (c == '#' && in != '"' && in != '`' && ENDS.indexOf(before) >= 0) {
-                return Optional.of("a comment");
-            }
-        }
-        char in = open.isEmpty() ? NONE : open.charAt(open.length() - 1);
-        return switch (in) {
-            case '\'' -> Optional.of("single quotes");
-            case '"' -> Optional.of("double quotes");
-            default ->
-                open.indexOf("`") >= 0
-                        ? Optional.of("backquotes")
-                        : open.indexOf(String.valueOf(SUM)) >= 0 ? Optional.of("'((…))'") : Optional.empty();
-        };
     }
 
     /**
@@ -145,7 +99,7 @@ public final class FilledLine {
         fault().ifPresent(why -> {
             throw new IllegalArgumentException(why);
         });
-        return filled(ofShell(), place -> {
+        return filled(shellPlaces(), place -> {
             List<String> known = values.getOrDefault(place.name(), List.of());
             return known.isEmpty() ? gap.apply(place.name()) : quoted(place, known);
         });
@@ -159,10 +113,10 @@ public final class FilledLine {
                         ", ", values.getOrDefault(place.name(), List.of(line.substring(place.from(), place.to())))));
     }
 
-    private String filled(List<Place> some, Function<Place, String> value) {
+    private String filled(List<Place> toFill, Function<Place, String> value) {
         StringBuilder filled = new StringBuilder();
         int done = 0;
-        for (Place place : some) {
+        for (Place place : toFill) {
             filled.append(line, done, place.from()).append(value.apply(place));
             done = place.to();
         }
@@ -185,7 +139,7 @@ public final class FilledLine {
     }
 
     private boolean standsAlone(Place place) {
-        return (place.from() == 0 || ENDS.indexOf(line.charAt(place.from() - 1)) >= 0)
-                && (place.to() == line.length() || ENDS.indexOf(line.charAt(place.to())) >= 0);
+        return (place.from() == 0 || ShellNesting.endsWord(line.charAt(place.from() - 1)))
+                && (place.to() == line.length() || ShellNesting.endsWord(line.charAt(place.to())));
     }
 }

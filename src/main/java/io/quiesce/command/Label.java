@@ -1,9 +1,6 @@
 package io.quiesce.command;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import io.quiesce.basics.Sha256;
 
 /** Short names for commands that act on a named thing: readable, unique, and within the grammar of a command's id. */
 public final class Label {
@@ -18,15 +15,10 @@ public final class Label {
         if (readable.length() > READABLE) {
             readable = readable.substring(0, READABLE);
         }
-        return verb + "-" + readable + "-" + sha256(name).substring(0, 8);
+        return verb + "-" + readable + "-" + Sha256.of(name).substring(0, 8);
     }
 
     public static String sha256(String text) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            return HexFormat.of().formatHex(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Sha256.of(text);
     }
 }

@@ -1,9 +1,7 @@
 package io.quiesce.command;
 
+import io.quiesce.basics.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -28,12 +26,7 @@ public record Output(String text, long bytes, String sha256, boolean truncated) 
     /** Creates a complete output, as needed by a scripted runner or a test. */
     public static Output of(String text) {
         byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(encoded);
-            return new Output(text, encoded.length, HexFormat.of().formatHex(digest));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return new Output(text, encoded.length, Sha256.of(encoded));
     }
 
     /** The lines of {@link #text}, without line ends. */

@@ -27,17 +27,18 @@ public final class Programs {
     private static final Pattern PLACE = Pattern.compile("\\{\\{ *\\w+ *}}");
 
     /** Shell keywords that are followed by a command. */
-    private static final Set<String> BEFORE = Set.of("!", "if", "then", "elif", "else", "while", "until", "do");
+    private static final Set<String> KEYWORDS_BEFORE_COMMAND =
+            Set.of("!", "if", "then", "elif", "else", "while", "until", "do");
 
     /** Shell keywords that are not followed by a command. */
-    private static final Set<String> OTHER = Set.of("for", "case", "in", "esac", "fi", "done", "function");
+    private static final Set<String> OTHER_KEYWORDS = Set.of("for", "case", "in", "esac", "fi", "done", "function");
 
     /** Programs that run another program, given as their argument. */
     private static final Set<String> CALLERS =
             Set.of("sudo", "env", "nohup", "exec", "command", "time", "timeout", "nice", "xargs");
 
     /** Options of the {@link #CALLERS} whose value is not a program, such as a user name. */
-    private static final Pattern NAMING = Pattern.compile("-[A-Za-z]*[aCDgUu]|--(user|group|chdir)");
+    private static final Pattern OPTION_WITH_VALUE = Pattern.compile("-[A-Za-z]*[aCDgUu]|--(user|group|chdir)");
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_./\\[][A-Za-z0-9_.+/-]*");
 
@@ -61,25 +62,27 @@ public final class Programs {
     }
 
     private static void add(List<String> words, Set<String> programs) {
-        boolean called = false;
-        boolean named = false;
+        boolean afterCaller = false;
+        boolean isOptionValue = false;
         for (String word : words) {
-            boolean passes = named
-                    || BEFORE.contains(word)
+            boolean precedesProgram = isOptionValue
+                    || KEYWORDS_BEFORE_COMMAND.contains(word)
                     || word.matches("\\w+=.*|" + REDIRECTION)
-                    || called && word.matches("-.*|[0-9.]+[smhd]?|[A-Z]+");
-            named = called && !named && NAMING.matcher(word).matches();
-            if (passes) {
+                    || afterCaller && word.matches("-.*|[0-9.]+[smhd]?|[A-Z]+");
+            isOptionValue = afterCaller
+                    && !isOptionValue
+                    && OPTION_WITH_VALUE.matcher(word).matches();
+            if (precedesProgram) {
                 continue;
             }
-            if (OTHER.contains(word) || !NAME.matcher(word).matches()) {
+            if (OTHER_KEYWORDS.contains(word) || !NAME.matcher(word).matches()) {
                 return;
             }
             programs.add(word);
             if (!CALLERS.contains(word)) {
                 return;
             }
-            called = true;
+            afterCaller = true;
         }
     }
 }

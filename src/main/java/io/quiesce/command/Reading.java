@@ -83,8 +83,8 @@ public sealed interface Reading<T> {
             return "the connection broke before the answer: " + lost.why();
         }
         Exited exited = (Exited) result;
-        String said = lastLine(exited);
-        return "exit code " + exited.code() + (said.isEmpty() ? "" : ": " + said);
+        String lastLine = lastLine(exited);
+        return "exit code " + exited.code() + (lastLine.isEmpty() ? "" : ": " + lastLine);
     }
 
     /** The last line with text on it, of standard error or else of standard output; empty when there is none. */

@@ -77,10 +77,10 @@ public record Sections(List<Section> all) {
         }
         header.ifPresent(h -> sections.add(section(h, lines)));
         if (sections.isEmpty() || !sections.get(sections.size() - 1).name().equals("end")) {
-            String said = exited.err().text().isBlank()
+            String output = exited.err().text().isBlank()
                     ? exited.out().text()
                     : exited.err().text();
-            throw new Unreadable(what, said.strip(), "an answer that is complete up to '@end 0'");
+            throw new Unreadable(what, output.strip(), "an answer that is complete up to '@end 0'");
         }
         return new Sections(sections);
     }

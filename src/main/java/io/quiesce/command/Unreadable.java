@@ -11,10 +11,10 @@ public final class Unreadable extends RuntimeException {
      * @param expected what would have been understood
      */
     public Unreadable(String what, String line, String expected) {
-        super("%s printed '%s', expected %s".formatted(what, shown(line), expected));
+        super("%s printed '%s', expected %s".formatted(what, excerpt(line), expected));
     }
 
-    private static String shown(String line) {
+    private static String excerpt(String line) {
         return line.length() <= 300 ? line : line.substring(0, 300) + "…";
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.ssh;
 
+import io.quiesce.basics.DaemonThreads;
+import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -9,9 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import net.schmizz.sshj.connection.channel.direct.Session;
@@ -23,9 +23,9 @@ final class Connections implements AutoCloseable {
     private final Consumer<Endpoint> beforeIdleClose;
     private final Runnable atSweep;
     private final ConcurrentHashMap<Endpoint, Line> lines = new ConcurrentHashMap<>();
-    private final ExecutorService background = Executors.newCachedThreadPool(daemons("quiesce-ssh-"));
+    private final ExecutorService background = Executors.newCachedThreadPool(DaemonThreads.named("quiesce-ssh"));
     private final ScheduledExecutorService watch =
-            Executors.newSingleThreadScheduledExecutor(daemons("quiesce-ssh-watch-"));
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("quiesce-ssh-watch"));
     private final Connector connector;
     private final Room room = Room.ofTheHeap();
 
@@ -70,7 +70,7 @@ final class Connections implements AutoCloseable {
         Session session = line.open(patience);
         if (!may.getAsBoolean()) {
             Exec.giveBack(line, session, background);
-            throw new NotConnected(new Refusal(
+            throw new NotConnected(new NotStarted(
                     Reason.BROKEN,
                     "%s: not sent, since another engine may be at it by now: this one stood still or cannot reach the database"
                             .formatted(endpoint)));
@@ -83,7 +83,7 @@ final class Connections implements AutoCloseable {
     }
 
     private Line line(Endpoint endpoint) {
-        return lines.computeIfAbsent(endpoint, e -> new Line(e, connector, settings.channelsPerConnection()));
+        return lines.computeIfAbsent(endpoint, e -> new Line(e, connector, SshSettings.CHANNELS_PER_CONNECTION));
     }
 
     private void cutSilent() {
@@ -110,7 +110,7 @@ final class Connections implements AutoCloseable {
         lines.values().forEach(Line::close);
         background.shutdown();
         try {
-            if (!background.awaitTermination(settings.close().toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!background.awaitTermination(SshSettings.CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 background.shutdownNow();
             }
         } catch (InterruptedException e) {
@@ -118,14 +118,5 @@ final class Connections implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         watch.shutdownNow();
-    }
-
-    private static ThreadFactory daemons(String prefix) {
-        AtomicInteger count = new AtomicInteger();
-        return task -> {
-            Thread thread = new Thread(task, prefix + count.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        };
     }
 }

@@ -1,25 +1,19 @@
 package io.quiesce.ssh;
 
 import com.hierynomus.sshj.userauth.certificate.Certificate;
+import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.ssh.Connection.Tunnel;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.net.ConnectException;
-import java.net.NoRouteToHostException;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import net.schmizz.keepalive.KeepAliveProvider;
@@ -27,8 +21,6 @@ import net.schmizz.keepalive.KeepAliveRunner;
 import net.schmizz.sshj.Config;
 import net.schmizz.sshj.DefaultConfig;
 import net.schmizz.sshj.SSHClient;
-import net.schmizz.sshj.common.DisconnectReason;
-import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.connection.ConnectionException;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 import net.schmizz.sshj.userauth.UserAuthException;
@@ -44,7 +36,7 @@ final class Connector {
     private static final Logger log = LoggerFactory.getLogger(Connector.class);
 
     // An attempt that takes longer is waiting for its peer and uses no CPU. It must not block other attempts.
-    private static final Duration PERMIT = Duration.ofMillis(500);
+    private static final Duration LONGEST_PERMIT = Duration.ofMillis(500);
 
     private final SshSettings settings;
     private final Function<Endpoint, Line> lines;
@@ -96,19 +88,9 @@ final class Connector {
                 endpoint.via().isPresent() ? tunnel(endpoint, endpoint.via().get()) : null;
         Connection connection = new Connection(client, tunnel);
         try {
-            Permit permit = new Permit();
-            AtomicBoolean givenUp = new AtomicBoolean();
-            Future<?> watchdog = giveUpAfter(settings.untilLoggedIn(endpoint.connectTimeout()), connection, givenUp);
-            try {
-                logIn(client, endpoint, tunnel);
-                open = true;
-                return connection;
-            } catch (IOException e) {
-                throw refused(endpoint, client, hostKey, givenUp.get(), e);
-            } finally {
-                watchdog.cancel(false);
-                permit.giveBack();
-            }
+            attempt(endpoint, connection, hostKey);
+            open = true;
+            return connection;
         } finally {
             if (!open) {
                 close(connection);
@@ -116,14 +98,31 @@ final class Connector {
         }
     }
 
-    /** A slot for one connection attempt. Released automatically after {@link #PERMIT}. */
+    /** Logs in while it holds a permit. A watchdog cuts an attempt that takes too long. */
+    private void attempt(Endpoint endpoint, Connection connection, HostKeyCheck hostKey)
+            throws NotConnected, InterruptedException {
+        Permit permit = new Permit();
+        AtomicBoolean givenUp = new AtomicBoolean();
+        Future<?> watchdog =
+                giveUpAfter(settings.timeouts().untilLoggedIn(endpoint.connectTimeout()), connection, givenUp);
+        try {
+            logIn(connection.client(), endpoint, connection.tunnel());
+        } catch (IOException e) {
+            throw ConnectFailures.explain(endpoint, connection.client(), hostKey, givenUp.get(), e);
+        } finally {
+            watchdog.cancel(false);
+            permit.giveBack();
+        }
+    }
+
+    /** A slot for one connection attempt. Released automatically after {@link #LONGEST_PERMIT}. */
     private final class Permit {
         private final AtomicBoolean held = new AtomicBoolean(true);
         private final Future<?> end;
 
         Permit() throws InterruptedException {
             connects.acquire();
-            end = watch.schedule(this::release, PERMIT.toMillis(), TimeUnit.MILLISECONDS);
+            end = watch.schedule(this::release, LONGEST_PERMIT.toMillis(), TimeUnit.MILLISECONDS);
         }
 
         void giveBack() {
@@ -152,11 +151,11 @@ final class Connector {
     void close(Connection connection) {
         background.execute(() -> {
             Future<?> cut =
-                    watch.schedule(() -> cut(connection), settings.close().toMillis(), TimeUnit.MILLISECONDS);
+                    watch.schedule(() -> cut(connection), SshSettings.CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             try {
                 connection.client().close();
             } catch (IOException e) {
-                log.debug("closing a connection: {}", said(e));
+                log.debug("closing a connection: {}", ConnectFailures.message(e));
             } finally {
                 cut.cancel(false);
                 close(connection.tunnel());
@@ -171,7 +170,7 @@ final class Connector {
         try {
             tunnel.channel().close();
         } catch (IOException e) {
-            log.debug("closing a tunnel: {}", said(e));
+            log.debug("closing a tunnel: {}", ConnectFailures.message(e));
         } finally {
             tunnel.jump().releaseTunnel();
         }
@@ -186,18 +185,18 @@ final class Connector {
             }
             if (tunnel != null) {
                 // closing the channel blocks until the jump host answers
-                background.execute(() -> quietly(tunnel.channel()));
+                background.execute(() -> closeQuietly(tunnel.channel()));
             }
         } catch (IOException e) {
-            log.debug("cutting a connection: {}", said(e));
+            log.debug("cutting a connection: {}", ConnectFailures.message(e));
         }
     }
 
-    private static void quietly(Closeable channel) {
+    private static void closeQuietly(Closeable channel) {
         try {
             channel.close();
         } catch (IOException e) {
-            log.debug("cutting a tunnel: {}", said(e));
+            log.debug("cutting a tunnel: {}", ConnectFailures.message(e));
         }
     }
 
@@ -206,8 +205,8 @@ final class Connector {
             return new HostKeyCheck(endpoint, knownHosts.hosts(endpoint.knownHosts()), endpoint.knownHosts());
         } catch (IOException e) {
             String why = "the host key of %s cannot be checked, for %s cannot be read: %s; nothing was sent"
-                    .formatted(endpoint, endpoint.knownHosts(), said(e));
-            throw new NotConnected(new Refusal(Reason.HOST_KEY_UNKNOWN, why), e);
+                    .formatted(endpoint, endpoint.knownHosts(), ConnectFailures.message(e));
+            throw new NotConnected(new NotStarted(Reason.HOST_KEY_UNKNOWN, why), e);
         }
     }
 
@@ -215,9 +214,9 @@ final class Connector {
         SSHClient client = new SSHClient(config);
         client.addHostKeyVerifier(hostKey);
         client.setSocketFactory(sockets);
-        client.setTimeout(millis(settings.banner()));
-        client.getTransport().setTimeoutMs(millis(settings.keyExchange()));
-        client.getConnection().setTimeoutMs(millis(settings.reply()));
+        client.setTimeout(millis(settings.timeouts().banner()));
+        client.getTransport().setTimeoutMs(millis(settings.timeouts().keyExchange()));
+        client.getConnection().setTimeoutMs(millis(settings.timeouts().reply()));
         KeepAliveRunner keepAlive = (KeepAliveRunner) client.getConnection().getKeepAlive();
         keepAlive.setKeepAliveInterval(
                 Math.toIntExact(settings.keepAliveInterval().toSeconds()));
@@ -239,7 +238,7 @@ final class Connector {
         } else {
             client.connectVia(tunnel.channel());
         }
-        client.getTransport().setTimeoutMs(millis(settings.login()));
+        client.getTransport().setTimeoutMs(millis(settings.timeouts().login()));
         try {
             client.authPublickey(endpoint.user(), identity);
         } catch (IllegalStateException e) {
@@ -259,7 +258,8 @@ final class Connector {
             identity.getPrivate();
             return identity;
         } catch (IOException e) {
-            throw new UserAuthException("the identity " + endpoint.identity() + " cannot be read: " + said(e), e);
+            throw new UserAuthException(
+                    "the identity " + endpoint.identity() + " cannot be read: " + ConnectFailures.message(e), e);
         }
     }
 
@@ -271,89 +271,6 @@ final class Connector {
                 },
                 patience.toMillis(),
                 TimeUnit.MILLISECONDS);
-    }
-
-    private NotConnected refused(
-            Endpoint endpoint, SSHClient client, HostKeyCheck hostKey, boolean givenUp, IOException e)
-            throws InterruptedException {
-        Refusal refusal = hostKey.refusal();
-        if (refusal != null) {
-            if (refusal.reason() == Reason.HOST_KEY_CHANGED) {
-                log.warn("{}", refusal.why());
-            }
-            return new NotConnected(refusal, e);
-        }
-        if (interrupted(e)) {
-            throw (InterruptedException) new InterruptedException().initCause(e);
-        }
-        Reason reason = reason(client, givenUp, e);
-        String what =
-                switch (reason) {
-                    case REFUSED -> "%s refuses connections: nothing listens on its SSH port";
-                    case LOGIN_REFUSED -> "%s did not let '" + endpoint.user() + "' in";
-                    case UNREACHABLE -> "%s cannot be reached";
-                    case SILENT -> "%s accepts connections and then says nothing";
-                    case NO_WAY -> "%s cannot be asked, for its name is not known here";
-                    default -> "the connection to %s broke before the login was complete";
-                };
-        return new NotConnected(new Refusal(reason, what.formatted(endpoint) + " (" + said(e) + ")"), e);
-    }
-
-    private static Reason reason(SSHClient client, boolean givenUp, IOException e) {
-        if (e instanceof SSHException ssh
-                && ssh.getDisconnectReason() == DisconnectReason.NO_MORE_AUTH_METHODS_AVAILABLE) {
-            return Reason.LOGIN_REFUSED;
-        }
-        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-            if (cause instanceof SocketTimeoutException) {
-                return isAccepted(client) ? Reason.SILENT : Reason.UNREACHABLE;
-            }
-            if (cause instanceof NoRouteToHostException) {
-                return Reason.UNREACHABLE;
-            }
-            if (cause instanceof UnknownHostException) {
-                // DNS may be down, which says nothing about the host
-                return Reason.NO_WAY;
-            }
-            if (cause instanceof TimeoutException) {
-                return Reason.SILENT;
-            }
-            if (cause instanceof ConnectException) {
-                boolean closed = String.valueOf(cause.getMessage())
-                        .toLowerCase(Locale.ROOT)
-                        .contains("refused");
-                return closed ? Reason.REFUSED : Reason.UNREACHABLE;
-            }
-        }
-        if (givenUp && isAccepted(client)) {
-            return Reason.SILENT;
-        }
-        boolean loginAnswered =
-                e instanceof UserAuthException && (client.getTransport().isRunning() || !client.isConnected());
-        return loginAnswered ? Reason.LOGIN_REFUSED : Reason.BROKEN;
-    }
-
-    /** Whether the peer accepted the TCP connection. Always true for a tunnel, which has no socket of its own. */
-    private static boolean isAccepted(SSHClient client) {
-        Socket socket = client.getSocket();
-        return socket == null || socket.isConnected();
-    }
-
-    /** Whether the failure was caused by an interrupt of the waiting thread. */
-    static boolean interrupted(Throwable e) {
-        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-            if (cause instanceof InterruptedException
-                    || cause instanceof InterruptedIOException && !(cause instanceof SocketTimeoutException)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Returns the exception's message, or its class name if it has no message. */
-    static String said(Throwable e) {
-        String message = e.getMessage();
-        return message == null || message.isBlank() ? e.getClass().getSimpleName() : message;
     }
 
     private static int millis(Duration duration) {

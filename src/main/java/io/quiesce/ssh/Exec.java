@@ -56,8 +56,8 @@ final class Exec implements AutoCloseable {
         try {
             sent = session.exec(request.line());
         } catch (SSHException e) {
-            why = Connector.said(e);
-            interrupted = Connector.interrupted(e);
+            why = ConnectFailures.message(e);
+            interrupted = ConnectFailures.isInterrupt(e);
         }
         command = sent;
         failure = why;
@@ -65,8 +65,8 @@ final class Exec implements AutoCloseable {
             out = null;
             err = null;
         } else {
-            out = new Tally(sent.getInputStream(), request.cap(), room, request.begin(), this::progressed);
-            err = new Tally(sent.getErrorStream(), request.cap(), room, request.begin(), this::progressed);
+            out = new Tally(sent.getInputStream(), request.cap(), room, request.startMarker(), this::progressed);
+            err = new Tally(sent.getErrorStream(), request.cap(), room, request.startMarker(), this::progressed);
             background.execute(out);
             background.execute(err);
             feed(sent.getOutputStream(), request.input().getBytes(StandardCharsets.UTF_8));
@@ -85,7 +85,7 @@ final class Exec implements AutoCloseable {
         try (stdin) {
             stdin.write(input);
         } catch (IOException e) {
-            log.debug("a command did not read all of its input: {}", Connector.said(e));
+            log.debug("a command did not read all of its input: {}", ConnectFailures.message(e));
         }
     }
 
@@ -104,24 +104,26 @@ final class Exec implements AutoCloseable {
         if (interrupted || Thread.interrupted()) {
             throw new InterruptedException();
         }
-        Session.Command running = command;
-        Tally stdout = out;
-        Tally stderr = err;
-        if (running == null || stdout == null || stderr == null) {
+        if (command == null || out == null || err == null) {
             return new Ending.Broken(String.valueOf(failure));
         }
-        long seen = -1;
+        return poll(command, out, err, deadline);
+    }
+
+    private Ending poll(Session.Command running, Tally stdout, Tally stderr, long deadline)
+            throws InterruptedException {
+        long lastLength = -1;
         long quietSince = 0;
         while (true) {
             long now = System.nanoTime();
-            boolean read = stdout.ended() && stderr.ended();
-            if (read && (answered(running) || !running.isOpen())) {
+            boolean streamsEnded = stdout.ended() && stderr.ended();
+            if (streamsEnded && (hasExited(running) || !running.isOpen())) {
                 return ending(running, stdout, stderr);
             }
-            if (answered(running)) {
+            if (hasExited(running)) {
                 long length = stdout.length() + stderr.length();
-                if (length != seen) {
-                    seen = length;
+                if (length != lastLength) {
+                    lastLength = length;
                     quietSince = now;
                 } else if (now - quietSince > QUIET_NANOS) {
                     return ending(running, stdout, stderr);
@@ -130,19 +132,17 @@ final class Exec implements AutoCloseable {
             if (now >= deadline) {
                 return new Ending.Running();
             }
-            pause(running, read, Math.min(LOOK_MILLIS, 1 + TimeUnit.NANOSECONDS.toMillis(deadline - now)));
+            pause(running, streamsEnded, Math.min(LOOK_MILLIS, 1 + TimeUnit.NANOSECONDS.toMillis(deadline - now)));
         }
     }
 
-    private void pause(Session.Command running, boolean read, long millis) throws InterruptedException {
-        if (read) {
+    private void pause(Session.Command running, boolean streamsEnded, long millis) throws InterruptedException {
+        if (streamsEnded) {
             // only the status is missing: it arrives with the close
             try {
                 running.join(millis, TimeUnit.MILLISECONDS);
             } catch (ConnectionException e) {
-                if (Connector.interrupted(e)) {
-                    throw (InterruptedException) new InterruptedException().initCause(e);
-                }
+                ConnectFailures.throwIfInterrupt(e);
             }
         } else {
             synchronized (progress) {
@@ -151,14 +151,14 @@ final class Exec implements AutoCloseable {
         }
     }
 
-    private static boolean answered(Session.Command command) {
+    private static boolean hasExited(Session.Command command) {
         return command.getExitStatus() != null || command.getExitSignal() != null;
     }
 
     private static Ending ending(Session.Command command, Tally out, Tally err) {
         IOException cut = out.failure() != null ? out.failure() : err.failure();
         if (cut != null) {
-            return new Ending.Broken(Connector.said(cut));
+            return new Ending.Broken(ConnectFailures.message(cut));
         }
         Signal signal = command.getExitSignal();
         Integer status = command.getExitStatus();
@@ -223,7 +223,7 @@ final class Exec implements AutoCloseable {
             try {
                 session.close();
             } catch (IOException e) {
-                log.debug("closing a channel: {}", Connector.said(e));
+                log.debug("closing a channel: {}", ConnectFailures.message(e));
             } finally {
                 line.release(session);
             }

@@ -1,6 +1,7 @@
 package io.quiesce.ssh;
 
 import com.hierynomus.sshj.userauth.certificate.Certificate;
+import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.ssh.KnownHosts.HostKey;
 import io.quiesce.ssh.KnownHosts.Verdict;
@@ -18,7 +19,7 @@ final class HostKeyCheck implements HostKeyVerifier {
     private final Endpoint endpoint;
     private final KnownHosts known;
     private final Path file;
-    private volatile @Nullable Refusal refusal;
+    private volatile @Nullable NotStarted refusal;
 
     HostKeyCheck(Endpoint endpoint, KnownHosts known, Path file) {
         this.endpoint = endpoint;
@@ -28,7 +29,7 @@ final class HostKeyCheck implements HostKeyVerifier {
 
     /** Why the key was refused; null if it was not. */
     @Nullable
-    Refusal refusal() {
+    NotStarted refusal() {
         return refusal;
     }
 
@@ -44,7 +45,7 @@ final class HostKeyCheck implements HostKeyVerifier {
             String expected = changed.revoked()
                     ? "which %s says is revoked".formatted(file)
                     : "but %s knows it by %s".formatted(file, String.join(", ", changed.expected()));
-            refusal = new Refusal(
+            refusal = new NotStarted(
                     Reason.HOST_KEY_CHANGED,
                     "the host key of %s has changed: it shows the %s, %s; nothing was sent"
                             .formatted(endpoint, key256, expected));
@@ -53,7 +54,7 @@ final class HostKeyCheck implements HostKeyVerifier {
                     ? ""
                     : " (certificates are not supported, so its @cert-authority in line %d does not help)"
                             .formatted(unknown.authorities().get(0));
-            refusal = new Refusal(
+            refusal = new NotStarted(
                     Reason.HOST_KEY_UNKNOWN,
                     "the host key of %s is unknown: it shows the %s, and %s has no key for %s%s; nothing was sent"
                             .formatted(endpoint, key256, file, endpoint.knownHostsName(), authorities));

@@ -1,9 +1,9 @@
 package io.quiesce.ssh;
 
+import io.quiesce.basics.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -45,12 +45,8 @@ final class KnownHosts {
 
         /** {@code SHA256:…}, as OpenSSH prints it. */
         String fingerprint() {
-            try {
-                byte[] hash = MessageDigest.getInstance("SHA-256").digest(blob);
-                return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(hash);
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("every JDK has SHA-256", e);
-            }
+            byte[] hash = Sha256.newDigest().digest(blob);
+            return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(hash);
         }
 
         boolean same(HostKey other) {
@@ -91,7 +87,7 @@ final class KnownHosts {
     private final List<Patterns> patterns = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
     // cached per host, because trying every salt of a large file takes tens of milliseconds
-    private final Map<String, List<Entry>> found = new ConcurrentHashMap<>();
+    private final Map<String, List<Entry>> entriesByHost = new ConcurrentHashMap<>();
 
     private KnownHosts() {}
 
@@ -177,7 +173,7 @@ final class KnownHosts {
     }
 
     private List<Entry> entries(String name) {
-        return found.computeIfAbsent(name.toLowerCase(Locale.ROOT), this::search);
+        return entriesByHost.computeIfAbsent(name.toLowerCase(Locale.ROOT), this::search);
     }
 
     private List<Entry> search(String name) {
@@ -247,7 +243,11 @@ final class KnownHosts {
     private static Pattern glob(String glob) {
         StringBuilder regex = new StringBuilder();
         for (char c : glob.toCharArray()) {
-            regex.append(c == '*' ? ".*" : c == '?' ? "." : Pattern.quote(String.valueOf(c)));
+            switch (c) {
+                case '*' -> regex.append(".*");
+                case '?' -> regex.append('.');
+                default -> regex.append(Pattern.quote(String.valueOf(c)));
+            }
         }
         return Pattern.compile(regex.toString());
     }

@@ -1,5 +1,6 @@
 package io.quiesce.ssh;
 
+import io.quiesce.basics.Sha256;
 import io.quiesce.command.Output;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -30,37 +31,35 @@ sealed interface LaunchReply {
     /** The bytes reserved for the script's status lines and for any earlier output of the login shell. */
     int ROOM = 16 * 1024;
 
-    Pattern WORD = Pattern.compile("(?md)^quiesce (started|attached|refused|running|lost|gone|exited)(?: (.*))?$");
+    Pattern STATUS_LINE =
+            Pattern.compile("(?md)^quiesce (started|attached|refused|running|lost|gone|exited)(?: (.*))?$");
     Pattern END = Pattern.compile("(\\d{1,3}) (\\d+) ([0-9a-f]{64}|-) (\\d+) ([0-9a-f]{64}|-)");
 
     /** Reads the beginning of both streams. */
     static LaunchReply of(byte[] out, byte[] err) {
         // ISO 8859-1 maps each byte to one character, so text offsets equal byte offsets
         String text = new String(out, StandardCharsets.ISO_8859_1);
-        Matcher word = WORD.matcher(text);
+        Matcher status = STATUS_LINE.matcher(text);
         LaunchReply reply = new Silent();
-        while (word.find()) {
-            String rest = word.group(2) == null ? "" : word.group(2);
-            switch (word.group(1)) {
-                case "started", "attached" -> reply = new Started();
-                case "refused" -> {
-                    return new Refused(new String(rest.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
-                }
-                case "lost" -> {
-                    return new Lost();
-                }
-                case "gone" -> {
-                    return new Gone();
-                }
-                case "exited" -> {
-                    return ended(rest, out, word.end() + 1, err);
-                }
-                default -> {
-                    return new Started();
-                }
+        while (status.find()) {
+            if (!status.group(1).equals("started") && !status.group(1).equals("attached")) {
+                return ofLastStatus(status, out, err);
             }
+            reply = new Started();
         }
         return reply;
+    }
+
+    private static LaunchReply ofLastStatus(Matcher status, byte[] out, byte[] err) {
+        String rest = status.group(2) == null ? "" : status.group(2);
+        return switch (status.group(1)) {
+            case "refused" ->
+                new Refused(new String(rest.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
+            case "lost" -> new Lost();
+            case "gone" -> new Gone();
+            case "exited" -> ended(rest, out, status.end() + 1, err);
+            default -> new Started();
+        };
     }
 
     private static LaunchReply ended(String words, byte[] out, int from, byte[] err) {
@@ -84,6 +83,6 @@ sealed interface LaunchReply {
         byte[] kept = Arrays.copyOfRange(bytes, from, bytes.length);
         boolean cut = kept.length < length;
         String text = Tally.text(kept, kept.length, cut);
-        return new Output(text, length, cut ? sha256.replace("-", "") : Tally.sha256(kept), cut);
+        return new Output(text, length, cut ? sha256.replace("-", "") : Sha256.of(kept), cut);
     }
 }

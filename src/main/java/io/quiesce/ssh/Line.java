@@ -1,5 +1,6 @@
 package io.quiesce.ssh;
 
+import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import java.io.IOException;
 import java.time.Duration;
@@ -37,7 +38,7 @@ final class Line {
     private final List<Lane> lanes = new CopyOnWriteArrayList<>();
     private final Map<Session, Lane> inUse = new ConcurrentHashMap<>();
     // the server's limit of commands per connection, as learned from its refusals
-    private volatile int shared;
+    private volatile int channelsPerLane;
     private volatile long lastUsed = System.nanoTime();
     private final AtomicInteger failures = new AtomicInteger();
     private @Nullable NotConnected lastFailure;
@@ -48,7 +49,7 @@ final class Line {
         this.connector = connector;
         this.channels = new Semaphore(channelCount);
         this.channelCount = channelCount;
-        this.shared = channelCount;
+        this.channelsPerLane = channelCount;
     }
 
     Endpoint endpoint() {
@@ -87,10 +88,10 @@ final class Line {
                 inUse.put(session, lane);
                 return session;
             } catch (OpenFailException e) {
-                refused(lane, e);
+                learnFromRefusal(lane, e);
             } catch (SSHException e) {
                 lane.giveBack();
-                throwIfInterrupted(e);
+                ConnectFailures.throwIfInterrupt(e);
                 if (!before.contains(lane)) {
                     throw broken("the connection broke before the command was sent", e);
                 }
@@ -104,18 +105,18 @@ final class Line {
     /** Reserves a channel on an open connection, or opens another connection if all are full. */
     private Lane take(List<Lane> avoided) throws NotConnected, InterruptedException {
         int failuresSeen = failures.get();
-        Optional<Lane> vacant = vacant(avoided);
+        Optional<Lane> vacant = takeVacantLane(avoided);
         if (vacant.isPresent()) {
             return vacant.get();
         }
         opening.lockInterruptibly();
         try {
-            vacant = vacant(avoided);
+            vacant = takeVacantLane(avoided);
             if (vacant.isPresent()) {
                 return vacant.get();
             }
-            Lane lane = another(failuresSeen);
-            lane.take(shared);
+            Lane lane = newLane(failuresSeen);
+            lane.take(channelsPerLane);
             lanes.add(lane);
             return lane;
         } finally {
@@ -123,17 +124,17 @@ final class Line {
         }
     }
 
-    private Optional<Lane> vacant(List<Lane> avoided) {
+    private Optional<Lane> takeVacantLane(List<Lane> avoided) {
         return lanes.stream()
-                .filter(lane -> !avoided.contains(lane) && lane.isRunning() && lane.take(shared))
+                .filter(lane -> !avoided.contains(lane) && lane.isRunning() && lane.take(channelsPerLane))
                 .findFirst();
     }
 
     /** Lowers the limit of commands per connection. Drops a connection that is full although no channel is in use. */
-    private void refused(Lane lane, OpenFailException e) throws NotConnected {
+    private void learnFromRefusal(Lane lane, OpenFailException e) throws NotConnected {
         int others = lane.giveBack();
         if (others > 0) {
-            shared = Math.min(shared, others);
+            channelsPerLane = Math.min(channelsPerLane, others);
         } else if (lane.retire()) {
             drop(lane);
             if (!lane.isProven()) {
@@ -162,17 +163,17 @@ final class Line {
         }
         boolean opened = false;
         try {
-            DirectConnection tunnel = through(host, port).client().newDirectConnection(host, port);
+            DirectConnection tunnel = jumpConnection(host, port).client().newDirectConnection(host, port);
             opened = true;
             return tunnel;
         } catch (OpenFailException e) {
             throw new NotConnected(
-                    new Refusal(
-                            behind(e),
+                    new NotStarted(
+                            reasonOfTarget(e),
                             "%s does not get through to %s:%d: %s".formatted(endpoint, host, port, e.getMessage())),
                     e);
         } catch (IOException e) {
-            throwIfInterrupted(e);
+            ConnectFailures.throwIfInterrupt(e);
             throw broken("the connection broke before the tunnel was open", e);
         } finally {
             if (!opened) {
@@ -182,15 +183,15 @@ final class Line {
     }
 
     /** Connects to this jump host. Its own closed port or silence says nothing about the host behind it. */
-    private Connection through(String host, int port) throws NotConnected, InterruptedException {
+    private Connection jumpConnection(String host, int port) throws NotConnected, InterruptedException {
         try {
-            return connected().connection();
+            return laneForTunnel().connection();
         } catch (NotConnected e) {
             if (e.reason() != Reason.REFUSED && e.reason() != Reason.UNREACHABLE && e.reason() != Reason.SILENT) {
                 throw e;
             }
             throw new NotConnected(
-                    new Refusal(
+                    new NotStarted(
                             Reason.NO_WAY,
                             "%s:%d cannot be asked, for there is no way through %s: %s"
                                     .formatted(host, port, endpoint, e.getMessage())),
@@ -199,13 +200,13 @@ final class Line {
     }
 
     /** Derives the state of the target host from the jump host's refusal to open a tunnel. */
-    private static Reason behind(OpenFailException e) {
-        String said = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
-        if (e.getReason() != OpenFailException.Reason.CONNECT_FAILED || said.contains("name")) {
+    private static Reason reasonOfTarget(OpenFailException e) {
+        String message = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
+        if (e.getReason() != OpenFailException.Reason.CONNECT_FAILED || message.contains("name")) {
             // the jump host has not tried: forwarding is forbidden or unavailable, or the name is unknown
             return Reason.NO_WAY;
         }
-        return said.contains("refused") ? Reason.REFUSED : Reason.UNREACHABLE;
+        return message.contains("refused") ? Reason.REFUSED : Reason.UNREACHABLE;
     }
 
     void releaseTunnel() {
@@ -241,7 +242,7 @@ final class Line {
     }
 
     boolean isOpen() {
-        return running().isPresent();
+        return runningLane().isPresent();
     }
 
     /** Cuts each connection that has received nothing for longer than {@code longest}. */
@@ -251,27 +252,27 @@ final class Line {
 
     void close() {
         lanes.forEach(this::drop);
-        shared = channelCount;
+        channelsPerLane = channelCount;
     }
 
-    private Optional<Lane> running() {
+    private Optional<Lane> runningLane() {
         return lanes.stream().filter(Lane::isRunning).findFirst();
     }
 
     /** Returns a connection for a tunnel. Reserves no channel, because servers do not count tunnels as sessions. */
-    private Lane connected() throws NotConnected, InterruptedException {
+    private Lane laneForTunnel() throws NotConnected, InterruptedException {
         int failuresSeen = failures.get();
-        Optional<Lane> running = running();
+        Optional<Lane> running = runningLane();
         if (running.isPresent()) {
             return running.get();
         }
         opening.lockInterruptibly();
         try {
-            running = running();
+            running = runningLane();
             if (running.isPresent()) {
                 return running.get();
             }
-            Lane lane = another(failuresSeen);
+            Lane lane = newLane(failuresSeen);
             lanes.add(lane);
             return lane;
         } finally {
@@ -280,7 +281,7 @@ final class Line {
     }
 
     /** Opens a connection; the caller holds the lock. */
-    private Lane another(int failuresSeen) throws NotConnected, InterruptedException {
+    private Lane newLane(int failuresSeen) throws NotConnected, InterruptedException {
         if (lastFailure != null && failures.get() > failuresSeen) {
             // threads that waited for a failed attempt share its failure, instead of each trying and failing in turn
             throw lastFailure;
@@ -319,14 +320,8 @@ final class Line {
     }
 
     private NotConnected broken(String why, @Nullable Exception cause) {
-        String detail = cause == null ? "" : " (" + Connector.said(cause) + ")";
-        Refusal refusal = new Refusal(Reason.BROKEN, "%s: %s%s".formatted(endpoint, why, detail));
+        String detail = cause == null ? "" : " (" + ConnectFailures.message(cause) + ")";
+        NotStarted refusal = new NotStarted(Reason.BROKEN, "%s: %s%s".formatted(endpoint, why, detail));
         return cause == null ? new NotConnected(refusal) : new NotConnected(refusal, cause);
-    }
-
-    private static void throwIfInterrupted(Exception e) throws InterruptedException {
-        if (Connector.interrupted(e)) {
-            throw (InterruptedException) new InterruptedException().initCause(e);
-        }
     }
 }

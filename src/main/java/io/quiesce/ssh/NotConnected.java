@@ -9,14 +9,14 @@ final class NotConnected extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    private final transient Refusal refusal;
+    private final transient NotStarted refusal;
 
-    NotConnected(Refusal refusal, Throwable cause) {
+    NotConnected(NotStarted refusal, Throwable cause) {
         super(refusal.why(), cause);
         this.refusal = refusal;
     }
 
-    NotConnected(Refusal refusal) {
+    NotConnected(NotStarted refusal) {
         super(refusal.why());
         this.refusal = refusal;
     }
@@ -39,6 +39,6 @@ final class NotConnected extends Exception {
     }
 
     NotStarted result() {
-        return new NotStarted(refusal.reason(), refusal.why());
+        return refusal;
     }
 }

@@ -7,33 +7,33 @@ import java.util.Arrays;
 final class Preamble {
 
     /** Only about this many bytes at the end of a long preamble are kept. */
-    private static final int MOST = 64 * 1024;
+    private static final int KEPT_BYTES = 64 * 1024;
 
-    private final byte[] begin;
+    private final byte[] marker;
     private byte[] kept = new byte[0];
     private long length;
     private int end = -1;
 
-    /** @param begin the start marker, which ends the preamble */
-    Preamble(String begin) {
-        this.begin = begin.getBytes(StandardCharsets.UTF_8);
+    /** @param marker the start marker, which ends the preamble */
+    Preamble(String marker) {
+        this.marker = marker.getBytes(StandardCharsets.UTF_8);
     }
 
     /** Appends the first {@code n} bytes of the chunk. Returns whether the start marker has arrived. */
     boolean take(byte[] chunk, int n) {
-        int before = Math.min(kept.length, MOST);
+        int before = Math.min(kept.length, KEPT_BYTES);
         byte[] all = Arrays.copyOfRange(kept, kept.length - before, kept.length + n);
         System.arraycopy(chunk, 0, all, before, n);
         kept = all;
         length += n;
-        end = endOf(all, Math.max(0, before - begin.length));
+        end = endOf(all, Math.max(0, before - marker.length));
         return end >= 0;
     }
 
     private int endOf(byte[] all, int from) {
-        for (int at = from; at <= all.length - begin.length; at++) {
-            if (Arrays.equals(all, at, at + begin.length, begin, 0, begin.length)) {
-                return at + begin.length;
+        for (int at = from; at <= all.length - marker.length; at++) {
+            if (Arrays.equals(all, at, at + marker.length, marker, 0, marker.length)) {
+                return at + marker.length;
             }
         }
         return -1;

@@ -171,7 +171,7 @@ final class Scripts {
                 String.valueOf(cap),
                 command.kind().name(),
                 command.line()));
-        arguments.addAll(kept(forgotten));
+        arguments.addAll(directories(forgotten));
         return script(LAUNCH, sudo, arguments);
     }
 
@@ -182,11 +182,11 @@ final class Scripts {
 
     /** Builds a script that removes the directories of these acts. */
     static String remove(Collection<String> ids, boolean sudo) {
-        return script(REMOVE, sudo, kept(ids));
+        return script(REMOVE, sudo, directories(ids));
     }
 
     /** Returns the directories of these acts on the node. */
-    private static List<String> kept(Collection<String> ids) {
+    private static List<String> directories(Collection<String> ids) {
         return ids.stream().map(id -> ".quiesce/" + id).toList();
     }
 

@@ -5,72 +5,87 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The timeouts and limits of SSH connections. {@link #DEFAULTS} suits two cores and a thousand nodes.
+ * The timeouts and limits of SSH connections. The product always uses {@link #DEFAULTS}, which suits two cores and a
+ * thousand nodes. Tests use smaller values.
  *
  * <p>A silent peer must be detected within 30 s, in any phase. The constructor rejects settings that take longer.
  *
  * @param outputCapBytes how many bytes of each stream are kept, 1 KiB to 64 MiB; length and hash cover the whole
  *     stream. The default holds a list of 100,000 volumes. Beyond 1 MiB, all streams share one {@link Room}
  * @param connectsAtOnce how many connections may be opened at the same time, 1 to 1000; about 8 per core
- * @param channelsPerConnection how many commands share one connection, 1 to 10; a server's own limit is 10 by default
  * @param idleClose how long an unused connection is kept
- * @param banner how long a server may be silent after it accepted the connection
- * @param keyExchange how long the key exchange may take
- * @param login how long the login may take
- * @param reply how long a server may take to answer a request on an open connection
+ * @param timeouts how long a server may take in each phase
  * @param keepAliveInterval the time between keep-alive requests to a silent server, in whole seconds
  * @param keepAliveCount how many keep-alive requests may stay unanswered before the connection is dropped
- * @param close how long closing may take
  */
 public record SshSettings(
         int outputCapBytes,
         int connectsAtOnce,
-        int channelsPerConnection,
         Duration idleClose,
-        Duration banner,
-        Duration keyExchange,
-        Duration login,
-        Duration reply,
+        PhaseTimeouts timeouts,
         Duration keepAliveInterval,
-        int keepAliveCount,
-        Duration close) {
+        int keepAliveCount) {
 
     /** The maximum number of bytes kept of each stream of an act. */
-    static final int OF_AN_ACT_BYTES = 1 << 20;
+    static final int ACT_OUTPUT_CAP_BYTES = 1 << 20;
+
+    /** How many commands share one connection. A server's own limit is 10 by default. */
+    static final int CHANNELS_PER_CONNECTION = 8;
+
+    static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(30);
+    private static final int OUTPUT_CAP_BYTES = 16 << 20;
+    private static final int CONNECTS_AT_ONCE = 8 * Runtime.getRuntime().availableProcessors();
+    private static final Duration IDLE_CLOSE = Duration.ofSeconds(90);
+    private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(5);
+    private static final int KEEP_ALIVE_COUNT = 4;
 
     public static final SshSettings DEFAULTS = new SshSettings(
-            16 << 20,
-            8 * Runtime.getRuntime().availableProcessors(),
-            8,
-            Duration.ofSeconds(90),
-            Duration.ofSeconds(10),
-            Duration.ofSeconds(10),
-            Duration.ofSeconds(15),
-            Duration.ofSeconds(10),
-            Duration.ofSeconds(5),
-            4,
-            Duration.ofSeconds(2));
+            OUTPUT_CAP_BYTES,
+            CONNECTS_AT_ONCE,
+            IDLE_CLOSE,
+            PhaseTimeouts.DEFAULTS,
+            KEEP_ALIVE_INTERVAL,
+            KEEP_ALIVE_COUNT);
+
+    /**
+     * @param banner how long a server may be silent after it accepted the connection
+     * @param reply how long a server may take to answer a request on an open connection
+     */
+    public record PhaseTimeouts(Duration banner, Duration keyExchange, Duration login, Duration reply) {
+        static final Duration BANNER = Duration.ofSeconds(10);
+        static final Duration KEY_EXCHANGE = Duration.ofSeconds(10);
+        static final Duration LOGIN = Duration.ofSeconds(15);
+        static final Duration REPLY = Duration.ofSeconds(10);
+        static final PhaseTimeouts DEFAULTS = new PhaseTimeouts(BANNER, KEY_EXCHANGE, LOGIN, REPLY);
+
+        /** Returns the overall timeout from the TCP connect to the end of the login. */
+        Duration untilLoggedIn(Duration connect) {
+            return connect.plus(banner).plus(keyExchange).plus(login);
+        }
+
+        /** A command that finds the open connection dead opens another, and may meet silence there too. */
+        Duration longestSilence() {
+            return reply.plus(Collections.max(List.of(banner, keyExchange, login)));
+        }
+    }
 
     public SshSettings {
-        within("output cap in bytes", outputCapBytes, 1 << 10, 64 << 20);
-        within("connects at once", connectsAtOnce, 1, 1000);
-        within("channels per connection", channelsPerConnection, 1, 10);
-        within("keep-alive count", keepAliveCount, 1, 100);
-        positive("idle close", idleClose);
-        positive("banner time-out", banner);
-        positive("key exchange time-out", keyExchange);
-        positive("login time-out", login);
-        positive("reply time-out", reply);
-        positive("close time-out", close);
+        requireWithin("output cap in bytes", outputCapBytes, 1 << 10, 64 << 20);
+        requireWithin("connects at once", connectsAtOnce, 1, 1000);
+        requireWithin("keep-alive count", keepAliveCount, 1, 100);
+        requirePositive("idle close", idleClose);
+        requirePositive("banner time-out", timeouts.banner());
+        requirePositive("key exchange time-out", timeouts.keyExchange());
+        requirePositive("login time-out", timeouts.login());
+        requirePositive("reply time-out", timeouts.reply());
         if (keepAliveInterval.toSeconds() < 1) {
             throw new IllegalArgumentException(
                     "keep-alive interval is %s, expected at least a second".formatted(keepAliveInterval));
         }
-        noticed("on an open connection", untilMissed(keepAliveInterval, keepAliveCount));
-        // a command that finds the open connection dead opens another
-        noticed("before the command", reply.plus(longest(banner, keyExchange, login)));
+        requireNoticedInTime("on an open connection", untilMissed(keepAliveInterval, keepAliveCount));
+        requireNoticedInTime("before the command", timeouts.longestSilence());
     }
 
     /** Returns the longest silence before an open connection is dropped. */
@@ -83,11 +98,7 @@ public record SshSettings(
         return interval.multipliedBy(count + 1L);
     }
 
-    private static Duration longest(Duration... durations) {
-        return Collections.max(List.of(durations));
-    }
-
-    private static void noticed(String where, Duration after) {
+    private static void requireNoticedInTime(String where, Duration after) {
         if (after.compareTo(LONGEST_SILENCE) > 0) {
             throw new IllegalArgumentException(
                     "a peer that is silent %s would be given up after %s, expected %s at most"
@@ -95,18 +106,13 @@ public record SshSettings(
         }
     }
 
-    /** Returns the overall timeout from the TCP connect to the end of the login. */
-    Duration untilLoggedIn(Duration connect) {
-        return connect.plus(banner).plus(keyExchange).plus(login);
-    }
-
-    private static void within(String what, int value, int least, int most) {
+    private static void requireWithin(String what, int value, int least, int most) {
         if (value < least || value > most) {
             throw new IllegalArgumentException("%s is %d, expected %d to %d".formatted(what, value, least, most));
         }
     }
 
-    private static void positive(String what, Duration value) {
+    private static void requirePositive(String what, Duration value) {
         if (value.isNegative() || value.isZero()) {
             throw new IllegalArgumentException("%s is %s, expected more than zero".formatted(what, value));
         }

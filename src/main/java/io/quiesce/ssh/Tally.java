@@ -1,11 +1,11 @@
 package io.quiesce.ssh;
 
+import io.quiesce.basics.Sha256;
 import io.quiesce.command.Output;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class Tally implements Runnable {
 
     /** The bytes that each stream may keep without drawing on the shared {@link Room}. */
-    static final int OWN_BYTES = SshSettings.OF_AN_ACT_BYTES + LaunchReply.ROOM;
+    static final int OWN_BYTES = SshSettings.ACT_OUTPUT_CAP_BYTES + LaunchReply.ROOM;
 
     private final InputStream stream;
     private final Room room;
     private final Runnable changed;
-    private final MessageDigest digest;
+    private final MessageDigest digest = Sha256.newDigest();
     private int cap;
     private long taken;
     private @Nullable Preamble preamble;
@@ -33,29 +33,15 @@ final class Tally implements Runnable {
     /**
      * @param cap how many bytes to keep at most
      * @param room the shared budget for any bytes beyond the first {@value #OWN_BYTES}
-     * @param begin the marker that precedes the command's output; empty if all bytes are output
+     * @param startMarker the marker that precedes the command's output; null if all bytes are output
      * @param changed called after each read and at the end
      */
-    Tally(InputStream stream, int cap, Room room, String begin, Runnable changed) {
+    Tally(InputStream stream, int cap, Room room, @Nullable String startMarker, Runnable changed) {
         this.stream = stream;
         this.cap = (int) Math.min(cap, OWN_BYTES + room.bytesOfOneAnswer());
         this.room = room;
         this.changed = changed;
-        this.digest = digest();
-        this.preamble = begin.isEmpty() ? null : new Preamble(begin);
-    }
-
-    /** The SHA-256 of all of these bytes, in lower-case hexadecimal. */
-    static String sha256(byte[] bytes) {
-        return HexFormat.of().formatHex(digest().digest(bytes));
-    }
-
-    private static MessageDigest digest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        this.preamble = startMarker == null ? null : new Preamble(startMarker);
     }
 
     @Override
@@ -81,18 +67,18 @@ final class Tally implements Runnable {
     private synchronized void take(byte[] chunk, int n) {
         Preamble before = preamble;
         if (before == null) {
-            count(chunk, 0, n);
+            count(chunk, n);
         } else if (before.take(chunk, n)) {
             preamble = null;
             byte[] rest = before.rest();
-            count(rest, 0, rest.length);
+            count(rest, rest.length);
         }
     }
 
-    private void count(byte[] chunk, int from, int n) {
+    private void count(byte[] chunk, int n) {
         length += n;
-        digest.update(chunk, from, n);
-        kept.add(chunk, from, granted(Math.min(n, cap - kept.length())));
+        digest.update(chunk, 0, n);
+        kept.add(chunk, 0, granted(Math.min(n, cap - kept.length())));
     }
 
     /** Returns how many of the next bytes to keep. Stops for good once the budget runs out, to avoid a gap. */
@@ -163,20 +149,23 @@ final class Tally implements Runnable {
 
     /** The text of the first bytes of a stream; a character that the cap cut in two is left out. */
     static String text(byte[] bytes, int length, boolean cut) {
-        int end = length;
-        if (cut) {
-            int start = end;
-            while (start > 0 && end - start < 3 && (bytes[start - 1] & 0xC0) == 0x80) {
-                start--;
-            }
-            if (start > 0 && (bytes[start - 1] & 0xC0) == 0xC0) {
-                int lead = bytes[start - 1] & 0xFF;
-                int needed = lead >= 0xF0 ? 4 : lead >= 0xE0 ? 3 : 2;
-                if (end - start + 1 < needed) {
-                    end = start - 1;
-                }
-            }
+        return new String(bytes, 0, cut ? endOfWholeCharacters(bytes, length) : length, StandardCharsets.UTF_8);
+    }
+
+    /** In UTF-8, a lead byte 11xxxxxx announces up to three bytes 10xxxxxx. */
+    private static int endOfWholeCharacters(byte[] bytes, int end) {
+        int lead = end - 1;
+        while (lead >= 0 && end - lead < 4 && (bytes[lead] & 0xC0) == 0x80) {
+            lead--;
         }
-        return new String(bytes, 0, end, StandardCharsets.UTF_8);
+        boolean isCut = lead >= 0 && (bytes[lead] & 0xC0) == 0xC0 && end - lead < characterLength(bytes[lead] & 0xFF);
+        return isCut ? lead : end;
+    }
+
+    private static int characterLength(int leadByte) {
+        if (leadByte >= 0xF0) {
+            return 4;
+        }
+        return leadByte >= 0xE0 ? 3 : 2;
     }
 }

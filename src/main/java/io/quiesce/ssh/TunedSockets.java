@@ -60,12 +60,12 @@ final class TunedSockets extends SocketFactory {
 
     /** Returns the time since the socket last received data; zero if it is unread or not from this factory. */
     Duration silence(@Nullable Socket socket) {
-        long heard = socket instanceof QuickSocket quick ? quick.heard : 0;
-        return heard == 0 ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - heard);
+        long lastReadNanos = socket instanceof QuickSocket quick ? quick.lastReadNanos : 0;
+        return lastReadNanos == 0 ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - lastReadNanos);
     }
 
     private static final class QuickSocket extends Socket {
-        private volatile long heard;
+        private volatile long lastReadNanos;
 
         /**
          * Discards unsent data if the peer is silent. Otherwise the kernel would keep retransmitting for minutes. A
@@ -73,7 +73,7 @@ final class TunedSockets extends SocketFactory {
          */
         @Override
         public synchronized void close() throws IOException {
-            if (!isClosed() && heard != 0 && System.nanoTime() - heard > SILENT_NANOS) {
+            if (!isClosed() && lastReadNanos != 0 && System.nanoTime() - lastReadNanos > SILENT_NANOS) {
                 setSoLinger(true, 0);
             }
             super.close();
@@ -83,7 +83,7 @@ final class TunedSockets extends SocketFactory {
         public InputStream getInputStream() throws IOException {
             InputStream in = super.getInputStream();
             boolean supported = supportedOptions().contains(ExtendedSocketOptions.TCP_QUICKACK);
-            heard = System.nanoTime();
+            lastReadNanos = System.nanoTime();
             return new QuickStart(in, this, supported ? READS : 0);
         }
     }
@@ -101,21 +101,21 @@ final class TunedSockets extends SocketFactory {
 
         @Override
         public int read() throws IOException {
-            hurry();
+            requestQuickAck();
             int read = super.read();
-            socket.heard = System.nanoTime();
+            socket.lastReadNanos = System.nanoTime();
             return read;
         }
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
-            hurry();
+            requestQuickAck();
             int read = super.read(into, offset, length);
-            socket.heard = System.nanoTime();
+            socket.lastReadNanos = System.nanoTime();
             return read;
         }
 
-        private void hurry() throws IOException {
+        private void requestQuickAck() throws IOException {
             if (reads > 0 && !socket.isClosed()) {
                 reads--;
                 socket.setOption(ExtendedSocketOptions.TCP_QUICKACK, true);

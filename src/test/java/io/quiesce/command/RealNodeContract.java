@@ -74,7 +74,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     }
 
     @Test
-    final void anActThatFloodsItsNodeIsNeitherHeldUpNorEndedAndLittleOfItStays() {
+    final void aFloodingActRunsUnhinderedAndLeavesLittleOnItsNode() {
         Command act = Command.act(newId(), flood() + "; sleep 1.5; " + flood() + "; echo z >&2; exit 7", PATIENT);
 
         assertThat(runner().run(node(), act)).isInstanceOfSatisfying(Exited.class, e -> {
@@ -391,7 +391,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
                 "trap '' TERM; env -i PATH=\"$PATH\" setsid sleep 45.111 & wait",
                 "env -i PATH=\"$PATH\" sh -c \"trap '' TERM; sleep 45.111; sleep 45.111\""
             })
-    final void stopEndsWhatIgnoresItLeavesItsSessionOrItsParentOrClearsItsEnvironment(String line) throws Exception {
+    final void stopEndsProcessesThatResistOrHide(String line) throws Exception {
         Command act = Command.act(newId(), line, Duration.ofMillis(500));
         runner().run(node(), act);
         await().atMost(10, SECONDS).until(() -> processes("45.111").equals(Output.of("sleep 45.111\n")));

@@ -15,6 +15,7 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.ssh.SshServerFixture.Moment;
 import io.quiesce.ssh.SshServerFixture.Server;
+import io.quiesce.ssh.SshSettings.PhaseTimeouts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -102,22 +103,17 @@ final class DeadPeerIT {
 
     @Test
     void aSilentPeerIsNoticedByTheTimesThatAreSet() throws Exception {
-        SshSettings d = SshSettings.DEFAULTS;
+        SshSettings defaults = SshSettings.DEFAULTS;
         Duration limit = Duration.ofSeconds(6);
 
         assertAllAreNoticed(
                 new SshSettings(
-                        d.outputCapBytes(),
-                        d.connectsAtOnce(),
-                        d.channelsPerConnection(),
-                        d.idleClose(),
-                        limit,
-                        limit,
-                        limit,
-                        limit,
+                        defaults.outputCapBytes(),
+                        defaults.connectsAtOnce(),
+                        defaults.idleClose(),
+                        new PhaseTimeouts(limit, limit, limit, limit),
                         Duration.ofSeconds(2),
-                        3,
-                        d.close()),
+                        3),
                 // some cases take twice the limit; the rest is a margin for a busy machine
                 Duration.ofSeconds(40));
     }

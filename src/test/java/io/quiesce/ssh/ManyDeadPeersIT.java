@@ -12,6 +12,7 @@ import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
 import io.quiesce.ssh.SshServerFixture.Server;
+import io.quiesce.ssh.SshSettings.PhaseTimeouts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,21 +53,16 @@ final class ManyDeadPeersIT {
     void start() throws Exception {
         servers = new SshServerFixture(directory);
         server = servers.start("healthy");
-        SshSettings d = SshSettings.DEFAULTS;
+        SshSettings defaults = SshSettings.DEFAULTS;
         runner = new SshCommandRunner(
                 servers::find,
                 new SshSettings(
-                        d.outputCapBytes(),
+                        defaults.outputCapBytes(),
                         CONNECTS_AT_ONCE,
-                        d.channelsPerConnection(),
                         Duration.ofMinutes(5),
-                        SILENCE,
-                        SILENCE,
-                        SILENCE,
-                        SILENCE,
-                        d.keepAliveInterval(),
-                        d.keepAliveCount(),
-                        d.close()));
+                        new PhaseTimeouts(SILENCE, SILENCE, SILENCE, SILENCE),
+                        defaults.keepAliveInterval(),
+                        defaults.keepAliveCount()));
         for (int i = 0; i < DEAD; i++) {
             Wire wire = new Wire(server.port());
             wires.add(wire);

@@ -16,6 +16,7 @@ import io.quiesce.command.Output;
 import io.quiesce.command.RealNodeContract;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Node;
+import io.quiesce.ssh.SshSettings.PhaseTimeouts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -65,21 +66,20 @@ class OpenSshIT {
         server.withSudo("sudoer");
         server.withSudo("asked");
         Files.writeString(server.home("bash").resolve(".bashrc"), "echo Welcome; echo 'no mail' >&2\n");
-        SshSettings d = SshSettings.DEFAULTS;
+        SshSettings defaults = SshSettings.DEFAULTS;
         runner = new SshCommandRunner(
                 target -> Optional.ofNullable(TROUBLED.get(target.node())).or(() -> server.find(target)),
                 new SshSettings(
                         CAP_BYTES,
-                        d.connectsAtOnce(),
-                        d.channelsPerConnection(),
-                        d.idleClose(),
-                        Duration.ofSeconds(1),
-                        d.keyExchange(),
-                        d.login(),
-                        d.reply(),
-                        d.keepAliveInterval(),
-                        d.keepAliveCount(),
-                        d.close()));
+                        defaults.connectsAtOnce(),
+                        defaults.idleClose(),
+                        new PhaseTimeouts(
+                                Duration.ofSeconds(1),
+                                PhaseTimeouts.KEY_EXCHANGE,
+                                PhaseTimeouts.LOGIN,
+                                PhaseTimeouts.REPLY),
+                        defaults.keepAliveInterval(),
+                        defaults.keepAliveCount()));
     }
 
     @AfterAll

@@ -17,6 +17,7 @@ import io.quiesce.command.RealNodeContract;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.ssh.SshServerFixture.Server;
+import io.quiesce.ssh.SshSettings.PhaseTimeouts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -73,24 +74,18 @@ final class SshCommandRunnerIT extends RealNodeContract {
     }
 
     private static SshSettings settings(Duration idleClose) {
-        SshSettings d = SshSettings.DEFAULTS;
-        return settings(idleClose, d.keyExchange(), d.login());
+        return settings(idleClose, PhaseTimeouts.KEY_EXCHANGE, PhaseTimeouts.LOGIN);
     }
 
     private static SshSettings settings(Duration idleClose, Duration keyExchange, Duration login) {
-        SshSettings d = SshSettings.DEFAULTS;
+        SshSettings defaults = SshSettings.DEFAULTS;
         return new SshSettings(
                 64 * 1024,
-                d.connectsAtOnce(),
-                d.channelsPerConnection(),
+                defaults.connectsAtOnce(),
                 idleClose,
-                Duration.ofSeconds(1),
-                keyExchange,
-                login,
-                d.reply(),
-                d.keepAliveInterval(),
-                d.keepAliveCount(),
-                d.close());
+                new PhaseTimeouts(Duration.ofSeconds(1), keyExchange, login, PhaseTimeouts.REPLY),
+                defaults.keepAliveInterval(),
+                defaults.keepAliveCount());
     }
 
     @Override
@@ -293,7 +288,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
     }
 
     @Test
-    void anActIsNotSentWhenThisEngineMayHaveBeenTakenForDeadWhileItConnected() {
+    void anEngineThatMayCountAsDeadSendsNoAct() {
         try (SshCommandRunner stale =
                 new SshCommandRunner(servers::find, settings(Duration.ofSeconds(90)), ids -> {}, () -> false)) {
             CommandResult result = stale.run(NODE, Command.act(newId(), "touch done", PATIENT));
@@ -309,12 +304,12 @@ final class SshCommandRunnerIT extends RealNodeContract {
     }
 
     @Test
-    void whatADeadRunnerBeganIsRemovedByAnotherThatIsToldToForgetItAlsoIfNobodyGoesThere() throws Exception {
+    void anotherRunnerRemovesTheForgottenActsOfADeadOne() throws Exception {
         Command act = Command.act(newId(), "true", PATIENT);
         runner.run(NODE, act);
         Set<String> told = ConcurrentHashMap.newKeySet();
         try (SshCommandRunner another =
-                new SshCommandRunner(servers::find, settings(Duration.ofMillis(300)), told::addAll)) {
+                new SshCommandRunner(servers::find, settings(Duration.ofMillis(300)), told::addAll, () -> true)) {
 
             another.forget(NODE, act.id());
 
@@ -357,7 +352,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
     void saysWhichActsAreGoneWhenTheNextCommandHasTakenThemAway() throws Exception {
         Set<String> told = ConcurrentHashMap.newKeySet();
         try (SshCommandRunner another =
-                new SshCommandRunner(servers::find, settings(Duration.ofSeconds(90)), told::addAll)) {
+                new SshCommandRunner(servers::find, settings(Duration.ofSeconds(90)), told::addAll, () -> true)) {
             Command first = Command.act(newId(), "true", PATIENT);
             Command next = Command.act(newId(), "true", PATIENT);
             another.run(NODE, first);
@@ -540,7 +535,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
     }
 
     @Test
-    void aNodeThatAcceptsConnectionsAndSaysNothingIsNotTakenForOffWhicheverWayLeadsToIt() throws Exception {
+    void aSilentNodeIsNotTakenForOffOnAnyRoute() throws Exception {
         Server bastion = servers.start("bastion");
         servers.put("hangs", silentPort(), servers.identityFile(), Optional.empty());
         servers.put(

@@ -3,29 +3,25 @@ package io.quiesce.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.quiesce.ssh.SshSettings.PhaseTimeouts;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 final class SshSettingsTest {
 
     private static SshSettings settings(Duration login, Duration keepAliveInterval, int keepAliveCount) {
-        SshSettings d = SshSettings.DEFAULTS;
+        SshSettings defaults = SshSettings.DEFAULTS;
         return new SshSettings(
-                d.outputCapBytes(),
-                d.connectsAtOnce(),
-                d.channelsPerConnection(),
-                d.idleClose(),
-                d.banner(),
-                d.keyExchange(),
-                login,
-                d.reply(),
+                defaults.outputCapBytes(),
+                defaults.connectsAtOnce(),
+                defaults.idleClose(),
+                new PhaseTimeouts(PhaseTimeouts.BANNER, PhaseTimeouts.KEY_EXCHANGE, login, PhaseTimeouts.REPLY),
                 keepAliveInterval,
-                keepAliveCount,
-                d.close());
+                keepAliveCount);
     }
 
     @Test
-    void aPeerIsMissedOneIntervalAfterTheLastQuestionThatMayStayUnanswered() {
+    void aPeerIsMissedOneIntervalAfterTheLastKeepAlive() {
         assertThat(SshSettings.DEFAULTS.untilMissed()).isEqualTo(Duration.ofSeconds(25));
         assertThat(settings(Duration.ofSeconds(15), Duration.ofSeconds(2), 3).untilMissed())
                 .isEqualTo(Duration.ofSeconds(8));

@@ -10,6 +10,7 @@ import io.quiesce.command.Target;
 import io.quiesce.command.WireContract;
 import io.quiesce.ssh.SshServerFixture.Moment;
 import io.quiesce.ssh.SshServerFixture.Server;
+import io.quiesce.ssh.SshSettings.PhaseTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,21 +35,20 @@ final class SshWireIT extends WireContract {
     SshWireIT(@TempDir Path directory) throws Exception {
         servers = new SshServerFixture(directory);
         server = servers.start("server");
-        SshSettings d = SshSettings.DEFAULTS;
+        SshSettings defaults = SshSettings.DEFAULTS;
         runner = new SshCommandRunner(
                 servers::find,
                 new SshSettings(
-                        d.outputCapBytes(),
-                        d.connectsAtOnce(),
-                        d.channelsPerConnection(),
-                        d.idleClose(),
-                        Duration.ofSeconds(10),
-                        Duration.ofSeconds(10),
-                        Duration.ofSeconds(10),
-                        Duration.ofSeconds(10),
+                        defaults.outputCapBytes(),
+                        defaults.connectsAtOnce(),
+                        defaults.idleClose(),
+                        new PhaseTimeouts(
+                                Duration.ofSeconds(10),
+                                Duration.ofSeconds(10),
+                                Duration.ofSeconds(10),
+                                Duration.ofSeconds(10)),
                         Duration.ofSeconds(5),
-                        1,
-                        d.close()));
+                        1));
     }
 
     @AfterAll

@@ -16,7 +16,7 @@ final class TallyTest {
 
     private static Output tallied(String text, int cap) {
         Tally tally = new Tally(
-                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), cap, new Room(0), "", () -> {});
+                new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), cap, new Room(0), null, () -> {});
         tally.run();
         assertThat(tally.ended()).isTrue();
         return tally.output();
@@ -58,7 +58,7 @@ final class TallyTest {
                 throw new OutOfMemoryError("no memory");
             }
         };
-        Tally tally = new Tally(full, 3, new Room(0), "", () -> {});
+        Tally tally = new Tally(full, 3, new Room(0), null, () -> {});
 
         assertThatThrownBy(tally::run).isInstanceOf(OutOfMemoryError.class);
 
@@ -67,7 +67,7 @@ final class TallyTest {
     }
 
     private static Tally read(int bytes, Room room) {
-        Tally tally = new Tally(new ByteArrayInputStream(new byte[bytes]), 16 << 20, room, "", () -> {});
+        Tally tally = new Tally(new ByteArrayInputStream(new byte[bytes]), 16 << 20, room, null, () -> {});
         tally.run();
         return tally;
     }

@@ -1,0 +1,94 @@
+package io.quiesce.ssh;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.ConnectionLost;
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.CommandResult.NotStarted;
+import io.quiesce.command.CommandResult.Reason;
+import io.quiesce.command.CommandResult.TimedOut;
+import io.quiesce.command.Output;
+import java.time.Duration;
+import java.util.Set;
+
+/** Builds the request that launches an act, and interprets the reply. Sends nothing itself. */
+record ActLaunch(Command command, boolean sudo) {
+
+    private static final Duration GRACE = Duration.ofSeconds(2);
+    private static final Duration WAIT_FOR_LONG_ACT = Duration.ofMillis(500);
+    // a shutdown command waits one second before the host accepts or refuses it
+    private static final Duration WAIT_FOR_LAST_ACT = Duration.ofMillis(2500);
+
+    /** @param forgottenIds the acts whose directories the launch removes first */
+    Request request(int outputCapBytes, Set<String> forgottenIds) {
+        // the node keeps up to sixteen times the cap on disk
+        int cap = Math.min(outputCapBytes, SshSettings.ACT_OUTPUT_CAP_BYTES);
+        String script = Scripts.launch(command, waitOnNode(), cap, sudo, forgottenIds);
+        return new Request(script, command.input(), cap + LaunchReply.ROOM);
+    }
+
+    Duration longestWait() {
+        return waitOnNode().plus(GRACE);
+    }
+
+    private Duration waitOnNode() {
+        return switch (command.kind()) {
+            case LAST_ACT -> WAIT_FOR_LAST_ACT;
+            case LONG_ACT -> WAIT_FOR_LONG_ACT;
+            default -> command.deadline();
+        };
+    }
+
+    CommandResult result(LaunchReply status, ExecReply reply) {
+        if (status instanceof LaunchReply.Refused refused) {
+            return new NotStarted(
+                    Reason.BROKEN, "%s cannot keep the command: %s".formatted(reply.endpoint(), refused.why()));
+        }
+        boolean startIsSuccess = command.kind() == Command.Kind.LAST_ACT || command.kind() == Command.Kind.LONG_ACT;
+        if (status instanceof LaunchReply.Gone || (status instanceof LaunchReply.Started && startIsSuccess)) {
+            return new Exited(0, Output.EMPTY, Output.EMPTY);
+        }
+        if (reply.ending() instanceof Exec.Ending.Broken broken) {
+            return unknownEffect(reply, "the line broke %s (%s)".formatted(momentOfBreak(status), broken.why()));
+        }
+        if (reply.isRunning() || status instanceof LaunchReply.Started) {
+            return stillRunning(reply);
+        }
+        if (status instanceof LaunchReply.Lost) {
+            return unknownEffect(
+                    reply,
+                    "the command was started and ended without an exit code: it was killed or the node was switched off");
+        }
+        if (status instanceof LaunchReply.Ended ended) {
+            return new Exited(ended.code(), ended.out(), ended.err());
+        }
+        return resultWithoutStatus(reply);
+    }
+
+    private CommandResult resultWithoutStatus(ExecReply reply) {
+        Output err = reply.err();
+        int code = reply.ending() instanceof Exec.Ending.Answered answered ? answered.code() : -1;
+        if (sudo && code == 1 && err.text().startsWith("sudo: ")) {
+            return reply.sudoRefusal(err.text().strip());
+        }
+        return new ConnectionLost(
+                "%s: the node's shell ended with %d and did not say whether it started the command"
+                        .formatted(reply.endpoint(), code),
+                reply.out(),
+                err);
+    }
+
+    private static String momentOfBreak(LaunchReply status) {
+        return status instanceof LaunchReply.Silent
+                ? "after the command was sent, before the node confirmed its start"
+                : "after the command was started; it goes on";
+    }
+
+    private static ConnectionLost unknownEffect(ExecReply reply, String why) {
+        return new ConnectionLost(reply.endpoint() + ": " + why, Output.EMPTY, Output.EMPTY);
+    }
+
+    static TimedOut stillRunning(ExecReply reply) {
+        return new TimedOut(reply.waited(), Output.EMPTY, Output.EMPTY, -1);
+    }
+}

@@ -1,0 +1,101 @@
+package io.quiesce.ssh;
+
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.ConnectionLost;
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.CommandResult.NotStarted;
+import io.quiesce.command.CommandResult.Reason;
+import io.quiesce.command.CommandResult.TimedOut;
+import io.quiesce.command.Output;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A host's reply to an {@link Exec}, as far as it had arrived when the wait ended.
+ *
+ * @param interrupted whether an interrupt ended the wait; the command then counts as running
+ */
+record ExecReply(Endpoint endpoint, Exec exec, Exec.Ending ending, Duration waited, boolean interrupted) {
+
+    static ExecReply await(Endpoint endpoint, Exec exec, Duration wait) {
+        long begin = System.nanoTime();
+        Exec.Ending ending = new Exec.Ending.Running();
+        boolean interrupted = false;
+        try {
+            ending = exec.await(begin + wait.toNanos());
+        } catch (InterruptedException e) {
+            interrupted = true;
+        }
+        return new ExecReply(endpoint, exec, ending, Duration.ofNanos(System.nanoTime() - begin), interrupted);
+    }
+
+    boolean isRunning() {
+        return ending instanceof Exec.Ending.Running;
+    }
+
+    Output out() {
+        return output(exec.out());
+    }
+
+    Output err() {
+        return output(exec.err());
+    }
+
+    LaunchReply launchReply() {
+        return LaunchReply.of(bytes(exec.out()), bytes(exec.err()));
+    }
+
+    TimedOut timedOut(Duration after, int survivors) {
+        return new TimedOut(after, out(), err(), survivors);
+    }
+
+    CommandResult result() {
+        if (ending instanceof Exec.Ending.Answered answered) {
+            return new Exited(answered.code(), out(), err());
+        }
+        String why = ending instanceof Exec.Ending.Broken broken ? broken.why() : "it still runs";
+        return new ConnectionLost(
+                "%s: the line broke after the command was sent (%s)".formatted(endpoint, why), out(), err());
+    }
+
+    /** Returns a refusal if a login shell, a forced command or sudo answered in place of the command. */
+    Optional<CommandResult> loginRefusal(boolean sudo) {
+        Tally out = exec.out();
+        Tally err = exec.err();
+        if (!(ending instanceof Exec.Ending.Answered answered) || out == null || err == null) {
+            return Optional.empty();
+        }
+        Optional<String> greeting = out.unbegun();
+        if (greeting.isEmpty()) {
+            return Optional.empty();
+        }
+        String complaint = err.unbegun().orElse("").strip();
+        if (sudo && complaint.contains("sudo: ")) {
+            return Optional.of(sudoRefusal(complaint));
+        }
+        String lastLine = lastLine(complaint.isEmpty() ? greeting.get().strip() : complaint);
+        return Optional.of(new NotStarted(
+                Reason.LOGIN_REFUSED,
+                "%s: the login of '%s' ended with %d and ran no command (%s)"
+                        .formatted(endpoint, endpoint.user(), answered.code(), lastLine)));
+    }
+
+    NotStarted sudoRefusal(String complaint) {
+        return new NotStarted(
+                Reason.LOGIN_REFUSED,
+                "%s: '%s' may not use sudo there (%s)".formatted(endpoint, endpoint.user(), lastLine(complaint)));
+    }
+
+    private static String lastLine(String text) {
+        return text.isEmpty() ? "it said nothing" : text.substring(text.lastIndexOf('\n') + 1);
+    }
+
+    private static Output output(@Nullable Tally tally) {
+        return tally == null ? Output.EMPTY : tally.output();
+    }
+
+    private static byte[] bytes(@Nullable Tally tally) {
+        return tally == null ? new byte[0] : tally.kept();
+    }
+}
