@@ -1,7 +1,7 @@
 """Lays out a pretended cluster: seed.py <cluster directory> <definition.json>.
 
 Everything of the cluster is made anew (state, effects, faults, file trees, programs; every node is on) but each node's ports and
-whatever else lies there and is not ours. Running it twice gives the same. What clusters of other stacks have of their own is in
+whatever else lies there and is not ours. Running it twice gives the same. The other stacks are seeded by
 seed_vxvm.py, seed_ceph.py and seed_hosts.py; the rest below is Open vStorage's.
 """
 import hashlib
@@ -77,7 +77,7 @@ def write_json(path, value):
 
 
 def write_system_uuid(node_dir, node):
-    """What the firmware tells the system; the controller tells the same UUID. Boards as old as upstart have it in the order of SMBIOS 2.4."""
+    """Writes the firmware's UUID, which the controller reports too. Upstart nodes use the byte order of SMBIOS 2.4."""
     own = uuid.UUID(bytes=hashlib.md5(("system/" + node["name"]).encode()).digest(), version=3)
     folder = os.path.join(node_dir, "root/sys/class/dmi/id")
     os.makedirs(folder)
@@ -135,12 +135,8 @@ def mapped(launch, name, real):
     ) % (launch, name, launch, name, at_once)
 
 
-def special(launch, release="3.13.0-71-generic", version="#114-Ubuntu SMP Tue Dec 1 02:34:22 UTC 2015"):
-    env = where("env") or "/usr/bin/env"
-    date = where("date") or "/bin/date"
-    return {
-        # An emptied environment would bring back the machine's own PATH.
-        "env": """#!/bin/sh
+# An emptied environment would bring back the machine's own PATH.
+ENV_SCRIPT = """#!/bin/sh
 for argument; do
   case $argument in
     PATH="$LAB_NODE_DIR/bin"|PATH="$LAB_NODE_DIR/bin":*) ;;
@@ -153,9 +149,9 @@ for argument; do
   esac
 done
 exec %s "$@"
-""" % quote(env),
-        # The machine's clock is read, never set.
-        "date": """#!/bin/sh
+"""
+# The machine's clock is read, never set.
+DATE_SCRIPT = """#!/bin/sh
 before=
 for argument; do
   case $before in -d|--date|-r) before=$argument; continue ;; esac
@@ -169,11 +165,8 @@ done
 case $* in */*) exec %s date "$@" ;; esac
 if /bin/grep -q clock-skew "$LAB_NODE_DIR/faults.json" 2>/dev/null; then exec %s date "$@"; fi
 exec %s "$@"
-""" % (launch, launch, quote(date)),
-        "hostname": '#!/bin/sh\ncase $1 in -f|--fqdn|-s|"") echo "$LAB_NODE" ;; -I|-i) echo 127.0.0.1 ;; *) echo "hostname: you must be root to change the host name" >&2; exit 1 ;; esac\n',
-        "whoami": "#!/bin/sh\necho root\n",
-        "id": '#!/bin/sh\ncase $* in -u|-g) echo 0 ;; -un|-gn|"-u -n"|"-n -u") echo root ;; *) echo "uid=0(root) gid=0(root) groups=0(root)" ;; esac\n',
-        "uname": """#!/bin/sh
+"""
+UNAME_SCRIPT = """#!/bin/sh
 case $1 in
   ""|-s) echo Linux ;;
   -n) echo "$LAB_NODE" ;;
@@ -182,7 +175,19 @@ case $1 in
   -a) echo "Linux $LAB_NODE %s %s x86_64 x86_64 x86_64 GNU/Linux" ;;
   *) echo Linux ;;
 esac
-""" % (release, release, version),
+"""
+
+
+def special(launch, release="3.13.0-71-generic", version="#114-Ubuntu SMP Tue Dec 1 02:34:22 UTC 2015"):
+    env = where("env") or "/usr/bin/env"
+    date = where("date") or "/bin/date"
+    return {
+        "env": ENV_SCRIPT % quote(env),
+        "date": DATE_SCRIPT % (launch, launch, quote(date)),
+        "hostname": '#!/bin/sh\ncase $1 in -f|--fqdn|-s|"") echo "$LAB_NODE" ;; -I|-i) echo 127.0.0.1 ;; *) echo "hostname: you must be root to change the host name" >&2; exit 1 ;; esac\n',
+        "whoami": "#!/bin/sh\necho root\n",
+        "id": '#!/bin/sh\ncase $* in -u|-g) echo 0 ;; -un|-gn|"-u -n"|"-n -u") echo root ;; *) echo "uid=0(root) gid=0(root) groups=0(root)" ;; esac\n',
+        "uname": UNAME_SCRIPT % (release, release, version),
         "sync": "#!/bin/sh\nexit 0\n",
         "runlevel": "#!/bin/sh\necho N 2\n",
     }
@@ -221,7 +226,7 @@ def make_programs(node_dir, cluster_dir, appended, names, specials):
 
 
 def is_as_stamped(directory, stamp, count):
-    """Whether the programs already lie there: making thousands of small files is most of what seeding costs."""
+    """Whether the programs exist already. Creating these thousands of files takes most of the time of seeding."""
     try:
         with open(os.path.join(directory, STAMP), encoding="utf-8") as file:
             return file.read() == stamp and len(os.listdir(directory)) == count + 1
@@ -234,7 +239,7 @@ def pretended_names(node):
 
 
 def appended_programs():
-    """Whatever the machine has in the directories that a caller may append to PATH."""
+    """Returns the machine's programs in the directories that a caller may append to PATH."""
     names = set()
     for directory in APPENDED:
         if os.path.isdir(directory):
@@ -309,6 +314,16 @@ def make_tree(node_dir, node, definition):
     write(root + "/proc/uptime", "86400.00 340000.00\n")
     for name in ("tcp", "tcp6"):
         write(root + "/proc/net/" + name, "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode\n")
+    write_release_files(root, node, definition)
+    if node["role"] == "backend":
+        for asd in node.get("asds", []):
+            os.makedirs(root + "/mnt/alba-asd/" + asd)
+            write_json(root + "/mnt/alba-asd/%s/asd.json" % asd, {"asd_id": asd, "node_id": node["machineId"], "port": 8600})
+        return
+    make_framework_tree(root, node, definition)
+
+
+def write_release_files(root, node, definition):
     if node["init"] == "upstart":
         write(root + "/etc/lsb-release", 'DISTRIB_ID=Ubuntu\nDISTRIB_RELEASE=14.04\nDISTRIB_CODENAME=trusty\nDISTRIB_DESCRIPTION="Ubuntu 14.04.3 LTS"\n')
         write(root + "/etc/os-release", 'NAME="Ubuntu"\nVERSION="14.04.3 LTS, Trusty Tahr"\nID=ubuntu\nVERSION_ID="14.04"\n')
@@ -318,15 +333,13 @@ def make_tree(node_dir, node, definition):
                 write(root + "/etc/init/%s.conf" % name, 'description "%s"\n\nrespawn\nrespawn limit 10 5\n' % name)
     else:
         write(root + "/etc/os-release", 'NAME="Ubuntu"\nVERSION="16.04 LTS (Xenial Xerus)"\nID=ubuntu\nVERSION_ID="16.04"\n')
-    if node["role"] == "backend":
-        for asd in node.get("asds", []):
-            os.makedirs(root + "/mnt/alba-asd/" + asd)
-            write_json(root + "/mnt/alba-asd/%s/asd.json" % asd, {"asd_id": asd, "node_id": node["machineId"], "port": 8600})
-        return
+
+
+def make_framework_tree(root, node, definition):
     config = root + "/opt/OpenvStorage/config"
     os.makedirs(config)
     if has_store(definition):
-        # What leads to the store; everything else lies in it.
+        # These files point to the store, which holds all other settings.
         write_json(config + "/framework.json", {"configuration_store": "arakoon"})
         write(config + "/arakoon_cacc.ini", arakoon_config("config", definition))
     else:
@@ -403,7 +416,7 @@ def make_vpools(state, definition):
 
 
 def write_domains(root, node, definition):
-    """What libvirt keeps of each virtual machine, as far as somebody reads it."""
+    """Writes libvirt's file for each virtual machine, with only the parts that are read."""
     mounts = {vpool["name"]: vpool["mount"] for vpool in definition["vpools"]}
     pools = {volume["name"]: volume["vpool"] for volume in definition.get("volumes", [])}
     os.makedirs(root + "/etc/libvirt/qemu")
@@ -474,29 +487,39 @@ def seed(cluster_dir, definition):
         write_json(os.path.join(cluster_dir, "cluster.json"), definition)
         moment = node_state.now()
         for node in definition["nodes"]:
-            node_dir = os.path.join(cluster_dir, node["name"])
-            os.makedirs(node_dir, exist_ok=True)
-            known = node_state.read_json(os.path.join(node_dir, "node.json"), {})
-            kept = {port: known[port] for port in ("port", "controllerPort") if port in known}
-            described = {key: node[key] for key in ("name", "role", "machineId", "era", "init") if key in node}
-            write_json(os.path.join(node_dir, "node.json"), {**described, **kept})
-            write_json(os.path.join(node_dir, "power.json"), {"power": "on", "goingDownAt": None, "tailSeconds": node.get("shutdownTailSeconds", 4)})
-            write_json(os.path.join(node_dir, "faults.json"), {})
-            write(os.path.join(node_dir, "effects.jsonl"), "")
-            shutil.rmtree(os.path.join(node_dir, "logs"), ignore_errors=True)
-            if own:
-                own.make_tree(node_dir, node, definition)
-                make_programs(node_dir, cluster_dir, appended, own.pretended_names(definition), lambda launch: special(launch, *own.KERNEL))
-            else:
-                write_json(os.path.join(node_dir, "vms.json"), virtual_machines(node, definition))
-                write_json(os.path.join(node_dir, "services.json"), services(node, definition, moment))
-                make_tree(node_dir, node, definition)
-                make_programs(node_dir, cluster_dir, appended, pretended_names(node), special)
-            write_system_uuid(node_dir, node)
+            seed_node(cluster_dir, node, definition, own, appended, moment)
         if own:
             own.make_state(state, moment)
         else:
             make_state(state, definition, moment)
+
+
+def seed_node(cluster_dir, node, definition, own, appended, moment):
+    node_dir = os.path.join(cluster_dir, node["name"])
+    os.makedirs(node_dir, exist_ok=True)
+    reset_node_files(node_dir, node)
+    if own:
+        own.make_tree(node_dir, node, definition)
+        make_programs(node_dir, cluster_dir, appended, own.pretended_names(definition), lambda launch: special(launch, *own.KERNEL))
+    else:
+        write_json(os.path.join(node_dir, "vms.json"), virtual_machines(node, definition))
+        write_json(os.path.join(node_dir, "services.json"), services(node, definition, moment))
+        make_tree(node_dir, node, definition)
+        make_programs(node_dir, cluster_dir, appended, pretended_names(node), special)
+    write_system_uuid(node_dir, node)
+
+
+def reset_node_files(node_dir, node):
+    import node_state
+
+    known = node_state.read_json(os.path.join(node_dir, "node.json"), {})
+    kept = {port: known[port] for port in ("port", "controllerPort") if port in known}
+    described = {key: node[key] for key in ("name", "role", "machineId", "era", "init") if key in node}
+    write_json(os.path.join(node_dir, "node.json"), {**described, **kept})
+    write_json(os.path.join(node_dir, "power.json"), {"power": "on", "goingDownAt": None, "tailSeconds": node.get("shutdownTailSeconds", 4)})
+    write_json(os.path.join(node_dir, "faults.json"), {})
+    write(os.path.join(node_dir, "effects.jsonl"), "")
+    shutil.rmtree(os.path.join(node_dir, "logs"), ignore_errors=True)
 
 
 def main():

@@ -1,4 +1,4 @@
-"""What a pretended cluster of Ceph has beside its plain hosts: the programs of Ceph, and what its monitors know."""
+"""Seeds a Ceph cluster: plain hosts, plus Ceph's programs and the state of its monitors."""
 import seed_hosts
 from seed import write
 from seed_hosts import KERNEL, PRETENDED

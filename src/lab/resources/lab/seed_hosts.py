@@ -1,4 +1,4 @@
-"""What plain hosts have of their own: they are like Debian 12, and run what their definition lists, such as PostgreSQL."""
+"""Seeds plain hosts. They resemble Debian 12 and run the services of their definition, such as PostgreSQL."""
 import os
 import shutil
 

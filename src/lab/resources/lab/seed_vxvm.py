@@ -1,4 +1,4 @@
-"""What a pretended cluster of VxVM has of its own: hosts like RHEL 8, the programs of VxVM, CVM, VCS and CFS, and state/vxvm.json.
+"""Seeds a VxVM cluster: hosts like RHEL 8, the programs of VxVM, CVM, VCS and CFS, and state/vxvm.json.
 
 The definition (clusters/vx-*.json) names disk groups with the log of each volume (drl, dco or none), VCS's groups with their resources
 from the bottom up, file systems that are mounted by hand, and applications that no cluster monitor manages.
@@ -6,6 +6,10 @@ from the bottom up, file systems that are mounted by hand, and applications that
 import os
 import shutil
 
+import cvm
+import cvm_changes
+import node_state
+import vx_files
 from seed import write
 
 KERNEL = ("4.18.0-372.9.1.el8.x86_64", "#1 SMP Fri Apr 15 22:12:19 EDT 2022")
@@ -48,12 +52,48 @@ def make_tree(node_dir, node, definition):
     write(root + "/proc/uptime", "86400.00 340000.00\n")
 
 
-def make_state(state, moment):
-    import cvm
-    import node_state
-    import vx_files
+def initial_state(moment):
+    """Returns the saved state of a cluster that has been running for a long time."""
+    cluster = node_state.cluster()
+    names = node_state.nodes()
+    vcs = cvm.has_vcs()
+    saved = {
+        "at": moment, "next": None, "seen": {}, "faults": {}, "seqnum": 0x9F9767, "generation": 0x967901, "generations": {}, "master": cluster["master"],
+        "members": list(names), "reconfiguration": None, "queue": [],
+        "nodes": {
+            each["name"]: {
+                "up": True, "bootedAt": None, "last": 0, "cvm": cvm.MEMBER, "nid": each["cvmNodeId"], "reason": None, "leave": None, "preference": 0,
+                "engine": cvm.RUNNING if vcs else cvm.EXITED, "engineStartsAt": None,
+            } for each in cluster["nodes"]
+        },
+        "deported": [], "volumes": {}, "recovered": {}, "mounts": [], "primaries": {}, "processes": [], "kernel": [], "exports": [], "loops": [],
+        "applications": {}, "resources": {}, "frozen": {}, "engineShutdown": "Enable", "operations": [], "nextPid": cvm.FIRST_PID, "nextTask": cvm.FIRST_TASK, "nextOperation": 1,
+    }
+    start_resources(saved, cluster, names)
+    return saved
 
-    saved = cvm.begin(moment)
+
+def start_resources(saved, cluster, names):
+    changes = cvm_changes.Changes(saved)
+    for each in cluster.get("groups", []):
+        for thing in each["resources"]:
+            runs = names if each["parallel"] else [each["onlineOn"]]
+            saved["resources"][thing["name"]] = {node: {"state": cvm.ONLINE if node in runs else cvm.OFFLINE, "flags": []} for node in names}
+    for where, name, managed in cvm.mount_definitions():
+        for node in names:
+            changes.add_mount(node, where, name, managed is not None)
+    for each in cluster.get("groups", []):
+        for thing in each["resources"]:
+            if "process" in thing:
+                changes.add_process(each["onlineOn"], thing["process"]["command"], thing["process"]["user"], thing["process"]["files"], None, thing["name"])
+    for each in cluster.get("applications", []):
+        saved["applications"][each["name"]] = {node: {"state": "running" if node in each["nodes"] else "stopped", "at": None} for node in names}
+        for node in each["nodes"]:
+            changes.add_process(node, each["command"], each["user"], [], each["volume"], each["name"])
+
+
+def make_state(state, moment):
+    saved = initial_state(moment)
     saved["seen"] = node_state.signatures()
     node_state.write_json(os.path.join(state, "vxvm.json"), saved)
     for node in node_state.nodes():

@@ -1,4 +1,4 @@
-"""Writes down what the clock has brought about: settle.py <cluster directory>.
+"""Applies and saves all events that are due: settle.py <cluster directory>.
 
 Services that started or stopped, virtual machines that went off since somebody looked, uploads that progressed, guests of a host that
 is off, and on clusters of all other stacks whatever is due: state and effects are up to date afterwards. Takes the pace from LAB_PACE.
@@ -18,23 +18,27 @@ def main():
     os.environ.pop("LAB_NODE_DIR", None)
     os.environ.pop("LAB_NODE", None)
     sys.path.insert(0, os.path.join(HERE, "standins"))
+    return settle()
+
+
+def settle():
     import node_state
 
     if node_state.is_vxvm():
-        import cvm
+        import vx_programs
 
-        cvm.look()
+        vx_programs.look()
         return 0
     if node_state.has_plain_hosts():
-        import hosts
+        import host_units
 
-        hosts.look()
+        host_units.stack_class().look()
         return 0
     import virsh
     import volumes
 
     for name in node_state.nodes():
-        with virsh.Domains(name):
+        with virsh.CurrentDomains(name):
             pass
     with volumes.Volumes():
         return 0

@@ -10,6 +10,7 @@ sys.path.insert(0, sys.argv[1])
 os.environ["LAB_CLUSTER_DIR"] = sys.argv[2]
 import cvm  # noqa: E402
 import node_state  # noqa: E402
+import vx_programs  # noqa: E402
 
 LATE = 1000000000
 
@@ -25,11 +26,11 @@ def earlier(value, seconds, key=""):
 
 
 with node_state.Lock():
-    cvm.look()
+    vx_programs.look()
     saved = node_state.read_json(cvm.path())
     saved["seen"], seen = {}, saved["seen"]
     saved = earlier(saved, node_state.imposed(float(sys.argv[3])))
     saved["seen"] = seen
     saved["next"] = 0
     node_state.write_json(cvm.path(), saved)
-    cvm.look_again()
+    vx_programs.look_again()

@@ -1,10 +1,9 @@
 """collectorctl and its like: status, stop, start of an application that no cluster monitor manages (reference vxvm.md 1.1).
 
-It has a shared volume's raw device open while it runs. Stopping takes a while, and goes on when whoever asked is gone.
+It has a shared volume's raw device open while it runs. Stopping takes a while, and goes on after the caller has gone.
 """
 import sys
 
-import cvm
 import node_state
 import vx_programs
 
@@ -26,10 +25,10 @@ def main(program, arguments):
         return 1 if state == "stopped" else 0
     if action == "stop":
         if state == "running":
-            cvm.act(lambda now: now.saved["applications"][name].update({node_state.NODE: {"state": "stopping", "at": now.in_a_while(application["stopSeconds"])}}))
+            vx_programs.act(lambda now: now.saved["applications"][name].update({node_state.NODE: {"state": "stopping", "at": now.in_a_while(application["stopSeconds"])}}))
         vx_programs.wait_while(lambda now: now.saved["applications"][name][node_state.NODE]["state"] != "stopped")
         return 0
-    if state != "stopped" or cvm.act(lambda now: start(now, application)):
+    if state != "stopped" or vx_programs.act(lambda now: start(now, application)):
         return 0
     sys.stderr.write("%s: cannot open /dev/vx/rdsk/%s: No such device or address\n" % (name, application["volume"]))
     return 1

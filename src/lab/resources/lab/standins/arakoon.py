@@ -1,5 +1,5 @@
-"""arakoon -config <file or URL>, with --who-master: which node leads a database, or that none does (field notes 3.3); or with
---node-state <member>: how that member is, in the words of the recorded outputs. Era A has an older program without it."""
+"""arakoon -config <file or URL>. --who-master prints the leader of a database (field notes 3.3).
+--node-state <member> prints a member's state as in the recorded outputs; era A lacks this option."""
 import sys
 
 import inferred
@@ -32,6 +32,10 @@ def main(program, arguments):
     database = next((line.partition("=")[2].strip() for line in lines if line.startswith("cluster_id")), "")
     if asks_state:
         return state(arguments[arguments.index("--node-state") + 1], database)
+    return who_master(database)
+
+
+def who_master(database):
     leader = services.arakoon_master(database)
     if leader is None:
         return no_master(database)

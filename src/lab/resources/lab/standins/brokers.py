@@ -1,4 +1,4 @@
-"""RabbitMQ's memory of who went last (field notes 6.3, real-hosts "Rabbit start order matters").
+"""RabbitMQ's start order, which depends on the order of the stops (field notes 6.3, real-hosts "Rabbit start order matters").
 
 A broker that stops, or whose node loses its power, remembers which members still ran, as far as it knew. When it boots it waits
 for one of them, and gives up after its time: 30 s once on upstart nodes (3.2.4), ten times 30 s on systemd nodes (3.10). It
@@ -36,6 +36,15 @@ def members(node):
 
 def tries(node):
     return TRIES_SINCE_3_6 if node_state.is_systemd(node) else 1
+
+
+def old_nodedown():
+    node = node_state.NODE
+    return (
+        "Error: unable to connect to node '%s': nodedown\n\nDIAGNOSTICS\n===========\n\nattempted to contact: ['%s']\n\n%s:\n"
+        "  * connected to epmd (port 4369) on %s\n  * epmd reports: node 'rabbit' not running at all\n                  no other nodes on %s\n"
+        "  * suggestion: start the node\n\ncurrent node details:\n- node name: 'rabbitmqctl-4711@%s'\n- home dir: /var/lib/rabbitmq\n- cookie hash: 6wolELHF8jWUyRro3dR4bQ==\n\n"
+    ) % (rabbit(node), rabbit(node), rabbit(node), node, node, node)
 
 
 class Brokers:
@@ -78,7 +87,7 @@ class Brokers:
                 dead.append(other)
         return running, dead
 
-    # What happens
+    # Events
 
     def start(self, node, at):
         entry = self.entry(node)
@@ -86,7 +95,7 @@ class Brokers:
         entry.pop("diedAt", None)
 
     def leave(self, node, at, cut):
-        """It stops, or its node loses its power: what it knows of the others is what it will remember."""
+        """Stops a broker, in order or by a power cut. The broker remembers the members that it believed to be running."""
         entry = self.entry(node)
         if self.runs(node):
             running, dead = self.seen_by(node, at)
@@ -99,17 +108,11 @@ class Brokers:
         entry["app"] = STOPPED
 
     def step(self, node, at):
-        """Moves a booting broker on; whether anything changed."""
+        """Advances a booting broker. Returns whether anything changed."""
         entry = self.entry(node)
         app = entry.get("app", RUNNING)
         if app == BOOTING and entry["bootsAt"] <= at:
-            del entry["bootsAt"]
-            entry.update({"app": WAITING, "givesUpAt": at + node_state.imposed(WAIT_SECONDS) * tries(node)})
-            if entry.pop("forced", False):
-                entry["remembers"] = []
-            if not self._may_boot(node):
-                entry["triesLeft"] = tries(node)
-                self._wait(node, entry, at)
+            self._end_boot(node, entry, at)
             return True
         if app != WAITING:
             return False
@@ -127,6 +130,15 @@ class Brokers:
             self._wait(node, entry, at)
             return True
         return False
+
+    def _end_boot(self, node, entry, at):
+        del entry["bootsAt"]
+        entry.update({"app": WAITING, "givesUpAt": at + node_state.imposed(WAIT_SECONDS) * tries(node)})
+        if entry.pop("forced", False):
+            entry["remembers"] = []
+        if not self._may_boot(node):
+            entry["triesLeft"] = tries(node)
+            self._wait(node, entry, at)
 
     def _wait(self, node, entry, at):
         entry["triesLeft"] -= 1

@@ -10,7 +10,7 @@ import zlib
 
 import ceph_cluster
 import node_state
-from hosts import act, look
+from ceph_cluster import Ceph
 
 FLAGS = {"pause": "pauserd,pausewr", "noup": "", "nodown": "", "noout": "", "noin": "", "nobackfill": "", "norebalance": "", "norecover": "", "noscrub": "", "nodeep-scrub": ""}
 ALWAYS_SET = "sortbitwise,recovery_deletes,purged_snapdirs,pglog_hardlimit"
@@ -22,7 +22,7 @@ WEIGHT = 0.009796142578125
 
 
 class Refused(Exception):
-    """A question that Ceph answers with an error: its code, its text, and what stands on standard output all the same."""
+    """An error of Ceph: its code, its text, and any standard output that comes with it."""
 
     def __init__(self, code, text, out=None):
         super().__init__(text)
@@ -74,11 +74,7 @@ def checks(now):
     agreed, mons = now.quorum(), ceph_cluster.hosts("mon")
     missing = [name for name in mons if name not in agreed]
     if missing:
-        details = []
-        for name in missing:
-            address = node_state.definition(name)["address"]
-            details.append("mon.%s (rank %d) addr [v2:%s:3300/0,v1:%s:6789/0] is down (out of quorum)" % (name, mons.index(name), address, address))
-        found["MON_DOWN"] = ("%d/%d mons down, quorum %s" % (len(missing), len(mons), ",".join(agreed)), len(missing), details)
+        found["MON_DOWN"] = monitors_down_check(mons, agreed, missing)
     if now.saved["manager"]["active"] is None:
         found["MGR_DOWN"] = ("no active mgr", 0, [])
     if now.saved["flags"]:
@@ -99,6 +95,14 @@ def checks(now):
     return dict(sorted(found.items()))
 
 
+def monitors_down_check(mons, agreed, missing):
+    details = []
+    for name in missing:
+        address = node_state.definition(name)["address"]
+        details.append("mon.%s (rank %d) addr [v2:%s:3300/0,v1:%s:6789/0] is down (out of quorum)" % (name, mons.index(name), address, address))
+    return ("%d/%d mons down, quorum %s" % (len(missing), len(mons), ",".join(agreed)), len(missing), details)
+
+
 def group_checks(groups):
     found = {}
     inactive = {name: state for name, (state, _) in groups.items() if "active+" not in state and state != "unknown"}
@@ -115,7 +119,7 @@ def group_checks(groups):
     return found
 
 
-# What the monitors know
+# Queries to the monitors
 
 
 def health(now, words):
@@ -290,7 +294,7 @@ def mds_ok_to_stop(now, words):
     return "", None
 
 
-# What people change
+# Changes
 
 
 def flag(wanted):
@@ -335,7 +339,7 @@ def mgr_fail(now, words):
     return "", None
 
 
-# What the manager knows
+# Queries to the manager
 
 
 def pg_stat(now, words):
@@ -363,6 +367,19 @@ def osd_ok_to_stop(now, words):
         asked = sorted({int(word[4:] if word.startswith("osd.") else word) for word in words})
     except ValueError:
         raise Refused(22, "invalid command") from None
+    unknown, degraded, more, inactive, already = groups_after_stop(now, asked)
+    bad = set(already) | set(inactive)
+    found = {"ok_to_stop": not bad and not unknown, "osds": asked, "num_ok_pgs": len(degraded) + len(more), "num_not_ok_pgs": len(bad)}
+    lists = {"unknown_pgs": unknown, "bad_already_inactive": already, "bad_become_inactive": inactive, "ok_become_degraded": degraded, "ok_become_more_degraded": more}
+    found.update({name: each for name, each in lists.items() if each})
+    if unknown:
+        raise Refused(11, "%d pgs have unknown state; cannot draw any conclusions" % len(unknown), found)
+    if bad:
+        raise Refused(16, "unsafe to stop osd(s) at this time (%d PGs are or would become offline)" % len(bad), found)
+    return compact(found), found
+
+
+def groups_after_stop(now, asked):
     unknown, degraded, more, inactive, already = [], [], [], [], []
     for name, (state, has) in now.groups().items():
         if state == "unknown":
@@ -374,15 +391,7 @@ def osd_ok_to_stop(now, words):
                 inactive.append(name)
             elif "active+" in state:
                 (more if "degraded" in state else degraded).append(name)
-    bad = set(already) | set(inactive)
-    found = {"ok_to_stop": not bad and not unknown, "osds": asked, "num_ok_pgs": len(degraded) + len(more), "num_not_ok_pgs": len(bad)}
-    lists = {"unknown_pgs": unknown, "bad_already_inactive": already, "bad_become_inactive": inactive, "ok_become_degraded": degraded, "ok_become_more_degraded": more}
-    found.update({name: each for name, each in lists.items() if each})
-    if unknown:
-        raise Refused(11, "%d pgs have unknown state; cannot draw any conclusions" % len(unknown), found)
-    if bad:
-        raise Refused(16, "unsafe to stop osd(s) at this time (%d PGs are or would become offline)" % len(bad), found)
-    return compact(found), found
+    return unknown, degraded, more, inactive, already
 
 
 def osd_safe_to_destroy(now, words):
@@ -407,9 +416,9 @@ OF_THE_MANAGER = {"pg stat": pg_stat, "osd ok-to-stop": osd_ok_to_stop, "osd saf
 
 
 def wait_until(condition, seconds=None):
-    """Whether it came true in time; without a time it is waited for until somebody ends the program."""
+    """Returns whether the condition came true in time. Without a time limit, waits until the program is killed."""
     until = None if seconds is None else time.time() + min(seconds, node_state.imposed(seconds))
-    while not condition(look()):
+    while not condition(Ceph.look()):
         if until is not None and time.time() >= until:
             return False
         time.sleep(0.05)
@@ -417,7 +426,7 @@ def wait_until(condition, seconds=None):
 
 
 def command(words):
-    """(what is asked for, its arguments)"""
+    """Returns the subcommand and its arguments."""
     for length in (3, 2, 1):
         name = " ".join(words[:length])
         if name in ASKED or name in CHANGES or name in OF_THE_MANAGER:
@@ -470,9 +479,9 @@ def ceph(arguments):
         wait_until(lambda now: now.quorum() and now.manager_answers())
     try:
         if name in CHANGES:
-            text, value = act(lambda now: CHANGES[name](now, rest))
+            text, value = Ceph.act(lambda now: CHANGES[name](now, rest))
         else:
-            text, value = (ASKED.get(name) or OF_THE_MANAGER[name])(look(), rest)
+            text, value = (ASKED.get(name) or OF_THE_MANAGER[name])(Ceph.look(), rest)
     except Refused as refused:
         sys.stderr.write("Error %s: %s\n" % (CODES[refused.code], refused.text))
         show("" if refused.out is None else compact(refused.out), refused.out, form)
@@ -482,8 +491,8 @@ def ceph(arguments):
 
 
 def daemon(words):
-    """What a monitor says of itself on its own host, whoever else agrees."""
-    now, here = look(), node_state.NODE
+    """Asks the local monitor for its own state. This needs no quorum."""
+    now, here = Ceph.look(), node_state.NODE
     if words != ["mon." + here, "mon_status"] or here not in ceph_cluster.hosts("mon") or not now.is_running(here, "ceph-mon@" + here):
         sys.stderr.write("admin_socket: exception getting command descriptions: [Errno 2] No such file or directory\n")
         return 22
@@ -495,11 +504,11 @@ def daemon(words):
 
 
 def tell(words, form):
-    """What each OSD says of the clients that watch an object; only the first OSD of its group knows them."""
+    """Asks OSDs for the clients that watch an object. Only the first OSD of the object's group knows them."""
     if words != ["osd.*", "dump_watchers"]:
         sys.stderr.write("not pretended here: tell %s\n" % " ".join(words))
         return 22
-    now = look()
+    now = Ceph.look()
     silent = [number for number in ceph_cluster.osds() if not now.osd(number)["up"]]
     for number in ceph_cluster.osds():
         if number in silent:
@@ -511,7 +520,7 @@ def tell(words, form):
 
 
 def watched_on(now, image):
-    """The OSD that answers for the header of an image; None while nobody does."""
+    """Returns the OSD that serves the header of an image, or None."""
     state, has = now.group(ceph_cluster.pool_of(image) + ".0")
     return has[0] if "active+" in state else None
 
@@ -544,7 +553,11 @@ def rbd(arguments):
     if words[1] not in images:
         sys.stderr.write("rbd: error opening image %s: (2) No such file or directory\n" % words[1].partition("/")[2])
         return 2
-    watchers = [each for each in look().saved["watchers"] if each["image"] == words[1]]
+    return print_watchers(words[1], form)
+
+
+def print_watchers(image, form):
+    watchers = [each for each in Ceph.look().saved["watchers"] if each["image"] == image]
     if form == "json":
         print(compact({"watchers": [{name: each[name] for name in ("address", "client", "cookie")} for each in watchers]}))
     elif watchers:

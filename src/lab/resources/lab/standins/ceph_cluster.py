@@ -1,4 +1,4 @@
-"""A cluster of Ceph as of now: what follows from the hosts that are on and the processes that run there (reference ceph.md).
+"""The state of a Ceph cluster, derived from its running hosts and processes (reference ceph.md).
 
 state/hosts.json also holds the monitors' map of the OSDs with its flags, the active manager, and who has an image open.
 
@@ -44,7 +44,7 @@ def osds():
 
 
 def unit_names(node):
-    """What each host starts at boot."""
+    """Returns the units that a host starts at boot."""
     found = ["sshd", "cron"]
     if node in hosts("mon"):
         found += ["ceph-mon@" + node, "ceph-mgr@" + node]
@@ -85,13 +85,13 @@ class Ceph(plain.Hosts):
     # Monitors and the manager
 
     def quorum(self):
-        """The monitors that agree; none unless they are more than half of all."""
+        """Returns the monitors in the quorum; none without a majority."""
         monitors = {node: self.unit(node, "ceph-mon@" + node) for node in hosts("mon")}
         found = [node for node, unit in monitors.items() if unit["state"] == RUNNING and self.reached(unit["since"], ELECTION_SECONDS)]
         return found if 2 * len(found) > len(monitors) else []
 
     def agreed_since(self):
-        """When enough monitors agreed; None if they do not."""
+        """Returns when the quorum formed, or None without a quorum."""
         since = sorted(self.unit(node, "ceph-mon@" + node)["since"] for node in self.quorum())
         return since[len(hosts("mon")) // 2] + node_state.imposed(ELECTION_SECONDS) if since else None
 
@@ -163,7 +163,7 @@ class Ceph(plain.Hosts):
     # Placement groups
 
     def _placed(self, name):
-        """Where a group belongs now, and whether its data is still being copied there."""
+        """Returns a group's current OSDs, and whether its data is still being copied to them."""
         placed, copying = [], False
         for number in node_state.cluster()["placementGroups"][name]:
             if self.osd(number)["in"]:
@@ -194,7 +194,7 @@ class Ceph(plain.Hosts):
         return node_state.cluster()["objects"].get(name, 0)
 
     def group(self, name):
-        """(state, the OSDs that have it), whoever knows it."""
+        """Returns a group's true state and its OSDs. The manager may not know them yet."""
         placed, copying = self._placed(name)
         has = [number for number in placed if self.osd(number)["up"] and self._incomplete().get(name) != number]
         if not has:
@@ -213,7 +213,7 @@ class Ceph(plain.Hosts):
         return "active+clean", has
 
     def groups(self):
-        """What the active manager says of each group: nothing until an OSD has told it."""
+        """Returns the groups as the active manager reports them. A group is unknown until an OSD has reported it."""
         since = self.saved["manager"]["since"]
         heard = {number for number in osds() if self._has_told(self.osd(number), since)}
         placements = node_state.cluster()["placementGroups"]
@@ -267,7 +267,7 @@ def watcher_of(application, pid):
 
 
 def begin(moment):
-    """What the file holds of a cluster that has been running for long."""
+    """Returns the saved state of a cluster that has been running for a long time."""
     since = moment - UP_SECONDS
     found = plain.begin(moment, unit_names)
     units = found["units"]

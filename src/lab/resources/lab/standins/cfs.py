@@ -24,7 +24,7 @@ def configured():
     return {each["mountPoint"]: each for each in cvm.resources_of_type("CFSMount")}
 
 
-# What cfsmntadm and its like show
+# The output of cfsmntadm and related programs
 
 
 def cfscluster(arguments):
@@ -92,7 +92,7 @@ def through_vcs(program, arguments):
     nodes = arguments[1:] or node_state.nodes()
     code = 0
     for node in nodes:
-        outcome = cvm.act(lambda now, node=node: mount_here(now, node, resource) if program == "cfsmount" else unmount_here(now, node, resource))
+        outcome = vx_programs.act(lambda now, node=node: mount_here(now, node, resource) if program == "cfsmount" else unmount_here(now, node, resource))
         sys.stdout.write(outcome[1])
         code = code or outcome[0]
     return code
@@ -144,8 +144,11 @@ def umount(arguments, program):
             names.append(word)
     if len(names) != 1:
         return refused("umount: bad usage\nTry 'umount --help' for more information.\n")
+    return unmount_named(names[0].rstrip("/") or "/", force, key)
+
+
+def unmount_named(name, force, key):
     found = vx_programs.here()
-    name = names[0].rstrip("/") or "/"
     at = next((where for device, _, where, _ in vx_files.mounts(found, node_state.NODE) if name in (where, device)), None)
     if at is None or found.mount_at(node_state.NODE, at) is None:
         if at is None:
@@ -162,7 +165,7 @@ def umount(arguments, program):
             now.check_mounts(node_state.NODE)
         return why
 
-    why = cvm.act(work)
+    why = vx_programs.act(work)
     return 0 if why is None else refused(why, 32)
 
 
@@ -174,6 +177,10 @@ def mount(arguments):
         for source, kind, options, where, _, _ in mounts.table():
             print("%s on %s type %s (%s)" % (source, where, kind, options))
         return 0
+    return mount_cluster_file_system(found, arguments)
+
+
+def mount_cluster_file_system(found, arguments):
     words = [word for word in arguments if not word.startswith("-") and word != "vxfs"]
     options = next((arguments[index + 1] for index, word in enumerate(arguments[:-1]) if word == "-o"), "")
     words = [word for word in words if word != options]
@@ -185,7 +192,7 @@ def mount(arguments):
         return refused("UX:vxfs mount: ERROR: V-3-21264: %s is already mounted, %s is busy,\n\tor the allowable number of mount points has been exceeded.\n" % (pair[1], pair[0]), 32)
     if not found.is_accessible(node_state.NODE, known[pair]):
         return refused("UX:vxfs mount: ERROR: V-3-20003: Cannot open %s: No such device or address\n" % pair[1], 32)
-    # What is not said is as usual; on all nodes a file system has the same options.
+    # Plain `-o cluster` means the default options. All nodes must mount with the same options.
     wanted = inferred_vxvm.CFS_OPTIONS if options == "cluster" else options
     for each in found.saved["mounts"]:
         if each["mount"] == pair[0] and set(each["options"].split(",")) - {"mntlock=" + str(found_key(each))} != set(wanted.split(",")):
@@ -195,7 +202,7 @@ def mount(arguments):
         now.mount(node_state.NODE, pair[0], known[pair], False)
         now.mount_at(node_state.NODE, pair[0])["options"] = wanted
 
-    cvm.act(work)
+    vx_programs.act(work)
     return 0
 
 
@@ -208,7 +215,7 @@ def fsclustadm(arguments):
     if words == ["cfsdeinit"]:
         if vx_programs.here().mounts(node_state.NODE):
             return refused(inferred_vxvm.CFS_STILL_MOUNTED)
-        cvm.act(lambda now: now.node(node_state.NODE).update({"cfs": False}))
+        vx_programs.act(lambda now: now.node(node_state.NODE).update({"cfs": False}))
         return 0
     if len(words) != 2 or words[0] not in ("showprimary", "setprimary", "listmount"):
         return refused("UX:vxfs fsclustadm: ERROR: usage: fsclustadm [-v] showprimary|setprimary|listmount mount_point\n")
@@ -222,7 +229,7 @@ def fsclustadm(arguments):
         for node in found.mounted_on(where):
             print(node)
     elif found.saved["primaries"].get(where) != node_state.NODE:
-        cvm.act(lambda now: now.make_primary(node_state.NODE, where))
+        vx_programs.act(lambda now: now.make_primary(node_state.NODE, where))
     return 0
 
 
@@ -230,7 +237,7 @@ def exportfs(arguments):
     found = vx_programs.here()
     if arguments[:1] == ["-u"] and len(arguments) == 2:
         where = arguments[1].partition(":")[2] or arguments[1]
-        cvm.act(lambda now: now.saved.update({"exports": [each for each in now.saved["exports"] if each["node"] != node_state.NODE or each["mount"] != where]}))
+        vx_programs.act(lambda now: now.saved.update({"exports": [each for each in now.saved["exports"] if each["node"] != node_state.NODE or each["mount"] != where]}))
         return 0
     if arguments not in ([], ["-v"], ["-s"]):
         return refused("exportfs: %s: not pretended here\n" % " ".join(arguments))

@@ -1,12 +1,13 @@
-"""Lets the clock of a cluster run from the last look to now, event by event: what power.json and faults.json say has happened, what
-was due, and what follows from either. A node boots, Arakoon elects, a watcher finds its gate open, what hangs on it starts."""
+"""Replays the events since the last look, in order: changes of power.json and faults.json, timers, and their consequences.
+For example, a node boots, Arakoon elects a master, a watcher's gate opens, and its dependants start."""
 import os
 
 import brokers
 import graph
 import node_state
+import plain_json
 import units
-from graph import RUNNING, STOPPED, WAITING
+from node_state import RUNNING, STOPPED, WAITING
 from units import NEVER
 
 # Seconds from power-on until a service is started by the init system; the first prefix that fits.
@@ -15,26 +16,18 @@ BOOT_SECONDS = (
     ("alba-", 10), ("asd-", 10), ("ovs-", 15),
 )
 ELECTION_SECONDS = 5
-# What a boot forgets of a service.
+# A service loses these marks when its node goes down.
 MARKS = units.DUE + ("held", "bounced", "reason", "stale", "byHand", "pidFileLeft", "triesLeft")
 
 
 def brought_up_to_now():
-    """The graph as of now, written down; others wait meanwhile."""
+    """Applies all due events under the cluster's lock, saves the state and returns it."""
     with node_state.Lock():
         found = Clock(node_state.read_json(graph.path()))
         if not found.is_current():
             found.advance()
             found.write()
         return found
-
-
-def act(work):
-    """Lets somebody do something by hand: `work` gets the graph as of now; what follows at once has happened when it returns."""
-    with node_state.Lock():
-        found = brought_up_to_now()
-        found.by_hand(lambda: work(found))
-    graph.forget()
 
 
 class Clock(units.Units):
@@ -70,14 +63,10 @@ class Clock(units.Units):
         self.saved["next"] = None if due == NEVER else due
 
     def _remember(self):
-        """What the files hold now, so that only those are written in which something changes."""
-        import plain_json
-
+        """Keeps a copy of each node's services, so that write() can skip unchanged files."""
         self._before = {node: plain_json.dumps(self.entries(node)) for node in node_state.nodes()}
 
     def write(self):
-        import plain_json
-
         self.saved["at"] = self.at
         for node, before in self._before.items():
             if plain_json.dumps(self.entries(node)) != before:
@@ -85,7 +74,7 @@ class Clock(units.Units):
         node_state.write_json(graph.path(), self.saved)
 
     def _power_events(self, node, now):
-        """What power.json says has happened to a node since: services stopped, power gone, power back."""
+        """Returns the new events in a node's power.json: orderly stop, power off and boot."""
         known = self.saved["nodes"][node]
         power = node_state.power(node)
         changed = node_state.changed_at(node, "power.json", now)
@@ -119,7 +108,7 @@ class Clock(units.Units):
                 self._fault_strikes(node, name, fault["parameters"])
 
     def _fault_strikes(self, node, name, parameters):
-        """Faults that happen once: what they did stays done until somebody repairs it, whether or not they are still switched on."""
+        """Applies a fault that strikes once. Switching the fault off does not repair the damage."""
         if name == "service-stopped":
             service = parameters.get("service", "nginx")
             if self.state(node, service) in (RUNNING, WAITING):
@@ -184,15 +173,15 @@ class Clock(units.Units):
             entry.pop(mark, None)
 
     def _machines(self, node, lost):
-        import virsh
+        from domains import Domains
 
-        with virsh.Domains(node, looks=False) as domains:
+        with Domains(node) as domains:
             domains.host_goes(self.at, lost)
 
     # The clock
 
     def _settle(self):
-        """Lets happen whatever is due at this moment, until nothing is; the next moment at which something will be."""
+        """Applies all events that are due at this moment. Returns the time of the next one."""
         changed = True
         while changed:
             changed = False
@@ -237,7 +226,7 @@ class Clock(units.Units):
         return False
 
     def by_hand(self, work):
-        """Lets `work` do something now, and then what follows from it at once; the caller holds the lock."""
+        """Calls `work`, applies its immediate consequences and saves. The caller holds the lock."""
         self._remember()
         self.at = max(self.at, node_state.now())
         work()

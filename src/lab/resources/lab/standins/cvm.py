@@ -1,10 +1,10 @@
-"""What a cluster of VxVM is (reference vxvm.md, sections 1 to 5): who is a member, who is the master, which volumes are open where.
+"""The state of a VxVM cluster: members, master and open volumes (reference vxvm.md, sections 1 to 5).
 
 state/vxvm.json holds all of it and when the next thing is due. Nothing runs in the background: a look that finds that something has
 happened or is due has cvm_clock.py bring the file up to now, under the cluster's lock. A leave that waits, a stop of an
-application, a group that goes offline are in the file and not in a process: they go on when whoever asked is gone.
+application, a group that goes offline are in the file and not in a process: they go on after the caller has gone.
 
-Effects, in the effects.jsonl of the node they happen to, with what they happen to:
+Effects, in the effects.jsonl of the node they happen to, with their objects:
 
     leave begun, left cluster, left cluster uncleanly, join begun, joined cluster, join refused     the node
     leave asked again (stopnode of a node that is leaving or out)                                   the node
@@ -42,39 +42,6 @@ def path():
     return node_state.state_path("vxvm.json")
 
 
-_latest = None
-
-
-def look():
-    """The cluster as of now; the same one until somebody calls forget()."""
-    global _latest
-    if _latest is None:
-        found = Cvm(node_state.read_json(path()))
-        if not found.is_current():
-            import cvm_clock
-
-            found = cvm_clock.brought_up_to_now()
-        _latest = found
-    return _latest
-
-
-def look_again():
-    forget()
-    return look()
-
-
-def forget():
-    global _latest
-    _latest = None
-
-
-def act(work):
-    """Lets somebody do something by hand: `work` gets the cluster as of now, and its answer is returned."""
-    import cvm_clock
-
-    return cvm_clock.act(work)
-
-
 def disk_group(name):
     for group in node_state.cluster().get("diskGroups", []):
         if group["name"] == name:
@@ -87,7 +54,7 @@ def shared_groups():
 
 
 def volume(name):
-    """The definition of group/volume; None for one that is not there."""
+    """Returns the definition of group/volume, or None."""
     group, _, rest = name.partition("/")
     for each in (disk_group(group) or {"volumes": []})["volumes"]:
         if each["name"] == rest:
@@ -145,7 +112,7 @@ class Cvm:
         return self.saved["nodes"][name]
 
     def fault(self, node, name):
-        """What is known of a fault that is switched on: since when, and with which parameters; else None."""
+        """Returns the start time and parameters of a fault, or None if it is off."""
         return self.saved["faults"].get(node, {}).get(name)
 
     def parameters(self, node, name):
@@ -164,7 +131,7 @@ class Cvm:
         return sorted(self.saved["members"], key=lambda name: self.node(name)["nid"])
 
     def free_number(self):
-        """What the next node that joins is called in CVM."""
+        """Returns the CVM node id for the next node that joins."""
         taken = {self.node(name)["nid"] for name in self.saved["members"]}
         number = 0
         while number in taken:
@@ -183,7 +150,7 @@ class Cvm:
     def is_out(self, node):
         return self.node(node)["cvm"] == OUT
 
-    # What is open
+    # Open volumes
 
     def mounts(self, node):
         return [each for each in self.saved["mounts"] if each["node"] == node]
@@ -206,7 +173,7 @@ class Cvm:
         return [each for each in self.processes(node) if each.get("odm") == where or any(file == where or file.startswith(inside) for file in each["files"])]
 
     def openers(self, node, name):
-        """Whatever has a volume open on a node: mounts, processes that have the device open, and the kernel."""
+        """Returns the mounts, processes and kernel users that hold a volume open on a node."""
         found = [each for each in self.mounts(node) if each["volume"] == name]
         found += [each for each in self.processes(node) if each["volume"] == name]
         return found + [each for each in self.saved["kernel"] if each["node"] == node and each["volume"] == name]
@@ -243,41 +210,3 @@ class Cvm:
 
     def engine(self, node):
         return self.node(node)["engine"]
-
-
-def begin(moment):
-    """What state/vxvm.json holds of a cluster that has been running for long."""
-    cluster = node_state.cluster()
-    names = node_state.nodes()
-    vcs = has_vcs()
-    saved = {
-        "at": moment, "next": None, "seen": {}, "faults": {}, "seqnum": 0x9F9767, "generation": 0x967901, "generations": {}, "master": cluster["master"],
-        "members": list(names), "reconfiguration": None, "queue": [],
-        "nodes": {
-            each["name"]: {
-                "up": True, "bootedAt": None, "last": 0, "cvm": MEMBER, "nid": each["cvmNodeId"], "reason": None, "leave": None, "preference": 0,
-                "engine": RUNNING if vcs else EXITED, "engineStartsAt": None,
-            } for each in cluster["nodes"]
-        },
-        "deported": [], "volumes": {}, "recovered": {}, "mounts": [], "primaries": {}, "processes": [], "kernel": [], "exports": [], "loops": [],
-        "applications": {}, "resources": {}, "frozen": {}, "engineShutdown": "Enable", "operations": [], "nextPid": FIRST_PID, "nextTask": FIRST_TASK, "nextOperation": 1,
-    }
-    import cvm_changes
-
-    changes = cvm_changes.Changes(saved)
-    for each in cluster.get("groups", []):
-        for thing in each["resources"]:
-            runs = names if each["parallel"] else [each["onlineOn"]]
-            saved["resources"][thing["name"]] = {node: {"state": ONLINE if node in runs else OFFLINE, "flags": []} for node in names}
-    for where, name, managed in mount_definitions():
-        for node in names:
-            changes.add_mount(node, where, name, managed is not None)
-    for each in cluster.get("groups", []):
-        for thing in each["resources"]:
-            if "process" in thing:
-                changes.add_process(each["onlineOn"], thing["process"]["command"], thing["process"]["user"], thing["process"]["files"], None, thing["name"])
-    for each in cluster.get("applications", []):
-        saved["applications"][each["name"]] = {node: {"state": "running" if node in each["nodes"] else "stopped", "at": None} for node in names}
-        for node in each["nodes"]:
-            changes.add_process(node, each["command"], each["user"], [], each["volume"], each["name"])
-    return saved

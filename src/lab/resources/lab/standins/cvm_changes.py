@@ -1,5 +1,5 @@
-"""What can happen to a cluster of VxVM in one moment: a mount comes or goes, a process opens a volume or ends, a volume is to be
-resynchronised. cvm_clock.py says when, vcs.py what VCS makes of it."""
+"""The single changes of a VxVM cluster: mounts, processes and resynchronisations.
+cvm_clock.py schedules them, and vcs.py has the reactions of VCS."""
 import cvm
 import inferred_vxvm
 import node_state
@@ -14,7 +14,7 @@ RECOVERY_IN_PROGRESS = "recovery in progress"
 
 
 class Changes(cvm.Cvm):
-    """The cluster with what happens to it, at the moment `at`."""
+    """Changes the cluster at the moment `at`."""
 
     def tell(self, effect, thing, node):
         node_state.effect(effect, thing, node, self.at)
@@ -56,7 +56,7 @@ class Changes(cvm.Cvm):
         return not mount.get("checkpoint") and self.saved["primaries"].get(mount["mount"]) == mount["node"]
 
     def obstacle(self, mount, force=False, key=None, moves_primary=False):
-        """Why a file system cannot be unmounted now, as the texts of umount; None when it can."""
+        """Returns umount's error text, or None if the file system can be unmounted."""
         where = mount["mount"]
         locked = self.lock_key(mount)
         if locked is not None and locked != key:
@@ -70,7 +70,7 @@ class Changes(cvm.Cvm):
         return None
 
     def unmount(self, mount):
-        """Whoever still uses it gets EIO and exits."""
+        """Unmounts a file system. Processes that still use it get EIO and exit."""
         node, where = mount["node"], mount["mount"]
         users = self.users_of_mount(node, where)
         forced = bool(users or self.loops_of(mount))
@@ -107,7 +107,7 @@ class Changes(cvm.Cvm):
         self.saved["processes"].append({"pid": pid, "node": node, "command": command, "user": user, "files": list(files), "volume": volume, "of": of, "odm": odm})
 
     def end_process(self, process, by_itself=False):
-        """It exits: by itself, or because its files are gone, or because somebody killed it."""
+        """Removes a process that exited, lost its files or was killed."""
         self.saved["processes"].remove(process)
         if process["of"] in self.saved["applications"]:
             self.saved["applications"][process["of"]][process["node"]] = {"state": "stopped", "at": None}
@@ -137,7 +137,7 @@ class Changes(cvm.Cvm):
         return RECOVERY_SECONDS[cvm.volume(name)["log"]] * slower
 
     def pace_resyncs(self):
-        """What is done of each stays done; the rest takes as long as it takes now."""
+        """Reschedules the rest of each resynchronisation at the current speed."""
         for name, record in self.saved["volumes"].items():
             if record["state"] == "SYNC":
                 done = (self.at - record["since"]) / max(0.001, record["endsAt"] - record["since"])
@@ -157,7 +157,7 @@ class Changes(cvm.Cvm):
         self.tell("resync begun", name, self.master())
 
     def stop_resyncs(self):
-        """Nobody is left to do them: they begin anew with the next member."""
+        """Stops the resynchronisations when no member is left. The next member starts them anew."""
         for record in self.saved["volumes"].values():
             record.update({"state": "NEEDSYNC", "since": None, "endsAt": None, "task": None})
 
@@ -169,7 +169,7 @@ class Changes(cvm.Cvm):
     # Leaving at once
 
     def lose(self, node):
-        """Access to all shared volumes ends in this moment; the volumes that were open."""
+        """Ends a node's access to all shared volumes. Returns the volumes that were open."""
         lost = self.open_volumes(node)
         for mount in self.mounts(node):
             self.saved["mounts"].remove(mount)
@@ -179,7 +179,7 @@ class Changes(cvm.Cvm):
         return lost
 
     def may_join(self, node):
-        """The reason for which a join is refused at once; None when it is not."""
+        """Returns why a join is refused at once, or None."""
         refused = self.parameters(node, "join-refused")
         if refused is not None:
             return refused.get("reason") or "minor number conflict"

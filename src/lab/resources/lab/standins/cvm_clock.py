@@ -1,5 +1,5 @@
-"""Lets the clock of a cluster of VxVM run from the last look to now, event by event: what power.json and faults.json say has happened,
-what was due, and what follows from either (reference vxvm.md, sections 1.1 to 1.4 and 5).
+"""Replays the events of a VxVM cluster since the last look, in order: changes of power.json and faults.json, timers,
+and their consequences (reference vxvm.md, sections 1.1 to 1.4 and 5).
 
 There is one reconfiguration at a time. A leave that waits for volumes to be closed is none: others go on meanwhile.
 """
@@ -16,7 +16,7 @@ ENGINE_SECONDS = 8
 
 
 def brought_up_to_now():
-    """The cluster as of now, written down; others wait meanwhile."""
+    """Applies all due events under the cluster's lock, saves the state and returns it."""
     with node_state.Lock():
         found = Clock(node_state.read_json(cvm.path()))
         if not found.is_current():
@@ -26,7 +26,7 @@ def brought_up_to_now():
 
 
 def act(work):
-    """What somebody does by hand, and what follows from it at once; answers what `work` answers."""
+    """Calls `work` with the current state, under the lock, and saves the consequences. Returns the result of `work`."""
     with node_state.Lock():
         found = brought_up_to_now()
         found.at = max(found.at, node_state.now())
@@ -34,7 +34,6 @@ def act(work):
         due = found.settle()
         found.saved["next"] = None if due == NEVER else due
         found.write()
-    cvm.forget()
     return answer
 
 
@@ -73,8 +72,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
         self.switch_off_crashed()
 
     def _power_events(self, node, now):
-        """What power.json says has happened to a node since: power gone, power back. A node that is shut down while it is a
-        member crashes for the others: nobody asked it to leave."""
+        """Returns the new events in a node's power.json. The others see the shutdown of a member as a crash."""
         known = self.node(node)
         power = node_state.power(node)
         changed = node_state.changed_at(node, "power.json", now)
@@ -83,7 +81,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
         is_on = power.get("power") == "on"
         runs = found[-1][1] == self._boot if found else known["up"]
         if is_on and not known["up"] and known.get("crashed") and not found:
-            # It lost its power by a fault; whoever serves it has not yet noticed.
+            # A fault has cut its power, and the lab has not noticed yet.
             return []
         if is_on != runs:
             # Somebody wrote the file without saying when.
@@ -133,7 +131,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
             self.saved["reconfiguration"] = None
         self.saved["queue"].insert(0, entry)
 
-    # What people and VCS ask for
+    # Requests of people and of VCS
 
     def leave(self, node, by):
         known = self.node(node)
@@ -156,7 +154,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
         self._remove_at_once("abort", node, lost)
 
     def join(self, node, by):
-        """The reason for which it is refused at once; None when it is under way."""
+        """Begins a join. Returns why it is refused at once, or None."""
         known = self.node(node)
         if known["cvm"] != OUT:
             return None
@@ -184,7 +182,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
     # The clock
 
     def settle(self):
-        """Lets happen whatever is due at this moment, until nothing is; the next moment at which something will be."""
+        """Applies all events that are due at this moment. Returns the time of the next one."""
         while self._step():
             pass
         due = []
@@ -245,8 +243,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
         return False
 
     def _goes_first(self, entry, running):
-        """A node that is gone is taken out whatever else goes on, and a leave may be too far advanced to be suspended; the other
-        reconfiguration goes on afterwards."""
+        """The removal of a dead node interrupts another reconfiguration, as does a leave that is too far advanced to be suspended."""
         return entry["kind"] in ("crash", "abort") or (entry["kind"] == "leave" and bool(running["tooLate"]))
 
     def _begin(self, entry, seconds):

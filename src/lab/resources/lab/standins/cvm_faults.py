@@ -1,12 +1,12 @@
-"""The faults of a node of VxVM that happen once or after a while: what they did is undone when they are switched off, unless
-somebody has repaired it before. Faults that only change what a program says are read by that program."""
+"""The faults that change the state of a VxVM node. Switching one off undoes the change.
+A fault that only changes a program's output is handled by that program."""
 import os
 
 import cvm
 import node_state
 from cvm_changes import BACKUP_PROGRAM, Changes
 
-# What each fault's parameters are when whoever wrote faults.json left them out.
+# The defaults for parameters that faults.json leaves out.
 DEFAULTS = {
     "process-holder": {"target": "/oradata", "command": "vi", "user": "root", "seconds": 0},
     "odm-holder": {"mount": "/oradata", "user": "oracle"},
@@ -86,17 +86,20 @@ class Faults(Changes):
             if self.is_accessible(node, given["volume"]):
                 self.saved["kernel"].append({"node": node, "volume": given["volume"], "of": name})
         elif name in ("nfs-export", "loop-on-mount", "checkpoint-mounted", "mntlock"):
-            mount = self.mount_at(node, given["mount"])
-            if mount is None:
-                return
-            if name == "nfs-export":
-                self.saved["exports"].append({"node": node, "mount": given["mount"]})
-            elif name == "loop-on-mount":
-                self.saved["loops"].append({"node": node, "mount": given["mount"]})
-            elif name == "checkpoint-mounted":
-                self.add_mount(node, given["mount"] + "_" + given["name"], mount["volume"], False, given["name"])
-            else:
-                mount["options"] += ",mntlock=" + given["key"]
+            self._hold_mount(node, name, given)
+
+    def _hold_mount(self, node, name, given):
+        mount = self.mount_at(node, given["mount"])
+        if mount is None:
+            return
+        if name == "nfs-export":
+            self.saved["exports"].append({"node": node, "mount": given["mount"]})
+        elif name == "loop-on-mount":
+            self.saved["loops"].append({"node": node, "mount": given["mount"]})
+        elif name == "checkpoint-mounted":
+            self.add_mount(node, given["mount"] + "_" + given["name"], mount["volume"], False, given["name"])
+        else:
+            mount["options"] += ",mntlock=" + given["key"]
 
     def _ended(self, node, name, given):
         if name == "frozen-group":
@@ -111,7 +114,11 @@ class Faults(Changes):
         elif name == "admin-wait" and given["resource"] in self.saved["resources"]:
             found = self.resource(given["resource"], node)
             found["flags"] = [flag for flag in found["flags"] if flag != "ADMIN_WAIT"]
-        elif name in ("process-holder", "odm-holder", "volume-reopened"):
+        else:
+            self._release_hold(node, name, given)
+
+    def _release_hold(self, node, name, given):
+        if name in ("process-holder", "odm-holder", "volume-reopened"):
             for process in self.processes_of(node, name):
                 self.end_process(process, by_itself=True)
         elif name in ("unmanaged-opener", "swap-on-volume"):
@@ -129,7 +136,7 @@ class Faults(Changes):
     # With the clock
 
     def _ends_at(self, node, name, seconds):
-        """When the time of a fault is over; None when it has none or is over."""
+        """Returns when a fault expires; None if it has no time limit or has expired."""
         fault = self.fault(node, name)
         if fault is None or fault.get("over") or not float(fault["parameters"][seconds]) and seconds == "seconds":
             return None
@@ -183,8 +190,7 @@ class Faults(Changes):
         self.cut(node, self.at)
 
     def switch_off_crashed(self):
-        """Has a node that has lost its power switched off by whoever serves it. With it ends what runs on it, this program
-        perhaps, so all else has to be written down before."""
+        """Asks the lab to switch off the crashed nodes. That may kill this program, so save everything else first."""
         for node in node_state.nodes():
             if not self.node(node).get("crashed"):
                 continue

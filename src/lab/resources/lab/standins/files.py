@@ -26,7 +26,7 @@ SHAPES = {
     "tac": ("s", "", 0, False), "tail": ("n c s", "", 0, True), "tar": ("", "f C", 0, True), "tee": ("", "", 0, False), "touch": ("d t", "r", 0, False),
     "truncate": ("s", "r", 0, False), "uniq": ("f s w", "", 0, False), "wc": ("", "", 0, True), "gzip": ("S", "", 0, False), "zcat": ("", "", 0, False),
 }
-# What a vPool's files are changed with.
+# These programs can change the files of a vPool.
 CHANGING = ("touch", "truncate", "dd", "rm", "rmdir", "cp", "mv", "ln", "mkdir", "tee", "gzip")
 LONG_TEXT = ("--format", "--printf", "--regexp", "--expression", "--delimiter", "--output-delimiter", "--field-separator", "--assign", "--bytes", "--lines", "--include", "--exclude", "--date", "--time", "--size", "--mode", "--pid", "--suffix", "--separator", "--color", "--key", "--time-style")
 
@@ -61,62 +61,74 @@ class Mapping:
         return [real]
 
 
-def mapped(program, arguments, mapping):
-    shape = SHAPES.get(program, ("", "", 0, False))
-    text_options = shape[TEXT].split()
-    path_options = shape[PATHS].split()
-    leading = shape[LEADING]
-    result = []
-    plain = False
-    value = None
-    for argument in arguments:
-        if value is not None:
-            result.append(mapping.path(argument) if value == "path" and argument != "-" else argument)
-            value = None
-        elif not plain and argument == "--":
-            plain = True
-            result.append(argument)
-        elif program == "dd":
-            key, equals, rest = argument.partition("=")
-            result.append(key + equals + mapping.path(rest) if key in ("if", "of") else argument)
-        elif not plain and argument.startswith("--"):
-            key, equals, rest = argument.partition("=")
-            if key in ("--expression", "--regexp", "--file"):
-                leading = 0
-            if equals and key not in LONG_TEXT and "/" in rest:
-                argument = key + equals + mapping.path(rest)
-            elif not equals and key in ("--file", "--reference", "--target-directory", "--tmpdir"):
-                value = "path"
-            elif not equals and key in ("--expression", "--regexp", "--lines", "--bytes", "--format", "--printf", "--delimiter", "--size", "--date", "--mode", "--assign", "--field-separator"):
-                value = "text"
-            result.append(argument)
-        elif not plain and argument.startswith("-") and len(argument) > 1 and program != "find":
-            for position, letter in enumerate(argument[1:], 1):
-                if letter in text_options or letter in path_options:
-                    if letter in ("e", "f") and shape[LEADING]:
-                        leading = 0
-                    rest = argument[position + 1:]
-                    kind = "path" if letter in path_options else "text"
-                    if not rest:
-                        value = kind
-                    elif kind == "path":
-                        argument = argument[:position + 1] + mapping.path(rest)
-                    break
-            result.append(argument)
-        elif leading > 0:
-            leading -= 1
-            result.append(argument)
-        elif program in ("awk", "mawk", "gawk") and not argument.startswith("/") and "=" in argument:
-            result.append(argument)
-        elif program == "find" and argument.startswith("-"):
-            plain = True
-            leading = len(arguments)
-            result.append(argument)
-        elif argument == "-":
-            result.append(argument)
-        else:
-            result += mapping.operands(argument)
-    return result
+class ArgumentReader:
+    """Tells a program's paths from its other arguments, and maps the paths."""
+
+    def __init__(self, program, arguments, mapping):
+        self.program, self.rest, self.mapping = program, list(arguments), mapping
+        self.shape = SHAPES.get(program, ("", "", 0, False))
+        self.text_operands = self.shape[LEADING]
+        self.options_ended = False
+
+    def mapped(self):
+        result = []
+        while self.rest:
+            result += self._argument(self.rest.pop(0))
+        return result
+
+    def _argument(self, argument):
+        is_option = not self.options_ended and argument.startswith("-") and argument != "-"
+        if is_option and argument == "--":
+            self.options_ended = True
+            return [argument]
+        if self.program == "dd":
+            key, equals, value = argument.partition("=")
+            return [key + equals + self.mapping.path(value) if key in ("if", "of") else argument]
+        if is_option and argument.startswith("--"):
+            return self._long_option(argument)
+        if is_option and self.program != "find":
+            return self._short_options(argument)
+        return self._operand(argument)
+
+    def _long_option(self, argument):
+        key, equals, value = argument.partition("=")
+        if key in ("--expression", "--regexp", "--file"):
+            self.text_operands = 0
+        if key not in LONG_TEXT and "/" in value:
+            return [key + equals + self.mapping.path(value)]
+        if argument in ("--file", "--reference", "--target-directory", "--tmpdir"):
+            return [argument] + self._next_value(is_path=True)
+        if argument in ("--expression", "--regexp", "--lines", "--bytes", "--format", "--printf", "--delimiter", "--size", "--date", "--mode", "--assign", "--field-separator"):
+            return [argument] + self._next_value(is_path=False)
+        return [argument]
+
+    def _short_options(self, argument):
+        for end, letter in enumerate(argument[1:], 2):
+            is_path = letter in self.shape[PATHS].split()
+            if is_path or letter in self.shape[TEXT].split():
+                if letter in "ef":
+                    self.text_operands = 0
+                if end == len(argument):
+                    return [argument] + self._next_value(is_path)
+                return [argument[:end] + self.mapping.path(argument[end:]) if is_path else argument]
+        return [argument]
+
+    def _next_value(self, is_path):
+        if not self.rest:
+            return []
+        value = self.rest.pop(0)
+        return [self.mapping.path(value) if is_path and value != "-" else value]
+
+    def _operand(self, argument):
+        is_assignment = self.program in ("awk", "mawk", "gawk") and not argument.startswith("/") and "=" in argument
+        if self.text_operands > 0:
+            self.text_operands -= 1
+        elif self.program == "find" and argument.startswith("-"):
+            # The rest is find's expression.
+            self.options_ended, self.text_operands = True, len(self.rest)
+        elif argument != "-" and not is_assignment:
+            return self.mapping.operands(argument)
+        return [argument]
 
 
 def real_program(name):
@@ -128,7 +140,7 @@ def real_program(name):
 
 
 def run_and_rename(real, command, environment):
-    """Runs it and turns the machine's paths in what it prints back into the node's."""
+    """Runs the real program, and replaces the machine's paths in its output with the node's."""
     out_read, out_write = os.pipe()
     err_read, err_write = os.pipe()
     actions = [(os.POSIX_SPAWN_DUP2, out_write, 1), (os.POSIX_SPAWN_DUP2, err_write, 2)]
@@ -137,6 +149,12 @@ def run_and_rename(real, command, environment):
     child = os.posix_spawn(real, command, environment, file_actions=actions, setsigdef=[13])
     os.close(out_write)
     os.close(err_write)
+    copy_output(real, command, out_read, err_read)
+    status = os.waitpid(child, 0)[1]
+    return os.waitstatus_to_exitcode(status) if os.WIFEXITED(status) else 128 + os.WTERMSIG(status)
+
+
+def copy_output(real, command, out_read, err_read):
     root = node_state.ROOT.encode()
     shared = node_state.state_path("vpools/").encode()
     hidden = ((shared, b"/mnt/"), (root + b"/" + paths.UNMOUNTED.encode(), b""), (root + b"/" + paths.FAULTED.encode(), b"/etc"), (root + b"/", b"/"), (root, b"/"), (real.encode() + b":", command[0].encode() + b":"))
@@ -154,12 +172,10 @@ def run_and_rename(real, command, environment):
                 whole = whole[os.write(targets[descriptor], whole):]
             if not data:
                 del targets[descriptor]
-    status = os.waitpid(child, 0)[1]
-    return os.waitstatus_to_exitcode(status) if os.WIFEXITED(status) else 128 + os.WTERMSIG(status)
 
 
 def changing(real, program, command, environment, mapping):
-    """Runs a program that may change what lies behind a vPool's mount point, and writes down what it did."""
+    """Runs a program that may change files on a vPool, and records the effects."""
     import mounts
     import vpools
 
@@ -182,7 +198,7 @@ def main(program, arguments):
         return 127
     mapping = Mapping(program)
     try:
-        command = [program] + mapped(program, arguments, mapping)
+        command = [program] + ArgumentReader(program, arguments, mapping).mapped()
     except paths.Outside as outside:
         sys.stderr.write("%s: %s: Permission denied (outside of the pretended node)\n" % (program, outside))
         return 1
@@ -190,6 +206,10 @@ def main(program, arguments):
         import vpools
 
         return vpools.stale(program, stale)
+    return run_mapped(real, program, arguments, command, mapping)
+
+
+def run_mapped(real, program, arguments, command, mapping):
     environment = dict(os.environ, TMPDIR=node_state.ROOT + "/tmp") if program in ("mktemp", "sort") else os.environ
     protected = {os.path.realpath(node_state.ROOT), os.path.realpath(node_state.NODE_DIR)}
     if program in ("rm", "mv", "rmdir") and any(os.path.realpath(each) in protected for each in command[1:]):

@@ -1,4 +1,4 @@
-"""What runs on every node of a cluster: the graph of services with the gates between them (field notes 1.6, 1.7, 3.3, 5.3, 7).
+"""The services of all nodes, and the gates between them (field notes 1.6, 1.7, 3.3, 5.3, 7).
 
 <node>/services.json holds each service with its state; state/graph.json the rest, and when the next thing is due. Nothing runs in
 the background: a look that finds that something has happened or is due since the last one has clock.py bring the files up to now,
@@ -6,14 +6,9 @@ under the cluster's lock. Most looks only compare a few times.
 """
 import os
 
-import brokers
 import inferred
 import node_state
-
-RUNNING = "running"
-WAITING = "waiting"
-STOPPED = "stopped"
-FAILED = "failed"
+from node_state import RUNNING
 
 FRAMEWORK = "ovs-watcher-framework"
 VOLUMEDRIVER = "ovs-watcher-volumedriver"
@@ -29,29 +24,8 @@ def path():
     return node_state.state_path("graph.json")
 
 
-_latest = None
-
-
-def look():
-    """The graph as of now; the same one until somebody calls forget()."""
-    global _latest
-    if _latest is None:
-        found = Graph(node_state.read_json(path()))
-        if not found.is_current():
-            import clock
-
-            found = clock.brought_up_to_now()
-        _latest = found
-    return _latest
-
-
-def forget():
-    global _latest
-    _latest = None
-
-
 def begin(moment):
-    """What state/graph.json holds of a cluster that has been running for long."""
+    """Returns the saved state of a cluster that has been running for a long time."""
     return {
         "at": moment, "next": None, "seen": {}, "nodes": {node: {"up": True, "bootedAt": None, "last": 0} for node in node_state.nodes()},
         "arakoon": {}, "faults": {},
@@ -62,8 +36,17 @@ class Graph:
     def __init__(self, saved):
         self.saved = saved if saved is not None else begin(node_state.now())
         self.at = self.saved["at"]
-        self.brokers = brokers.Brokers(self)
+        self._brokers = None
         self._entries = {}
+
+    @property
+    def brokers(self):
+        """Loaded on first use, because most programs never ask about RabbitMQ."""
+        if self._brokers is None:
+            import brokers
+
+            self._brokers = brokers.Brokers(self)
+        return self._brokers
 
     # Reading
 
@@ -76,7 +59,7 @@ class Graph:
         return self.saved["nodes"].get(node, {}).get("up", False)
 
     def booted_at(self, node):
-        """When the node last came up; None for one that has been up for long."""
+        """Returns the time of the node's last boot; None if it has run since it was seeded."""
         return self.saved["nodes"].get(node, {}).get("bootedAt")
 
     def state(self, node, name):
@@ -105,7 +88,7 @@ class Graph:
         return self.saved["arakoon"].get(database, {}).get("master")
 
     def member_state(self, node, database):
-        """How this node's member says that it is, in Arakoon's own words; None where it does not run."""
+        """Returns the state of the node's member in Arakoon's words; None if it does not run."""
         if not self.is_running(node, "ovs-arakoon-" + database):
             return None
         leader = self.arakoon_master(database)
@@ -117,9 +100,13 @@ class Graph:
         return "Slave_discovered_other_master" if node_state.now() < since + node_state.imposed(CATCH_UP_SECONDS) else "Slave_steady_state"
 
     def backend_share(self):
-        """How much of the backend is there, 0 to 1: of its ASDs, on nodes of whatever era, those that run."""
+        """Returns the share of the backend's ASDs that run, 0 to 1."""
         found = [self.is_running(node, name) for node in node_state.nodes("backend") for name in self.entries(node) if name.startswith("alba-asd-")]
         return sum(found) / len(found) if found else 1.0
+
+    def backend_answers(self):
+        """A volume starts only while at least half of the backend runs."""
+        return self.backend_share() >= 0.5
 
     def is_mounted(self, node, vpool):
         """Whether a vPool's file system is there; a stale one still is, though nothing answers behind it."""
@@ -138,7 +125,7 @@ class Graph:
     # Who waits for whom
 
     def watcher_of(self, node, name):
-        """The watcher behind which the init system starts a service; None for one that stands by itself."""
+        """Returns the watcher that must run before the init system starts this service, or None."""
         if name in FRAMEWORK_DEPENDANTS:
             return FRAMEWORK
         if name.startswith(("ovs-volumedriver_", "ovs-dtl_")):
@@ -150,7 +137,7 @@ class Graph:
         return None
 
     def is_bound(self, name):
-        """Stops with its watcher; the others of its kind survive a bounce."""
+        """Whether the service stops with its watcher. Other dependants survive a restart of the watcher."""
         return name in FRAMEWORK_DEPENDANTS or name == "asd-manager"
 
     def comes_with_volumedriver(self, name):
@@ -163,7 +150,7 @@ class Graph:
         return "ovs-volumedriver_" + vpool
 
     def obstacle(self, watcher):
-        """Why a watcher's gate is shut, in its own words; None when it is open."""
+        """Returns the watcher's log line about its shut gate; None if the gate is open."""
         target = watcher[len("ovs-watcher-"):] if watcher != ASD else "config"
         if watcher == FRAMEWORK and not self._on_any_master("memcached"):
             return inferred.WATCHER_NO_MEMCACHED % target

@@ -16,7 +16,7 @@ PROMPTING = {"PromptClusStop": ("-all",), "PromptLocal": ("-local",), "PromptAlw
 
 
 def engine():
-    """The cluster as this node's engine has it; None when it does not run."""
+    """Returns the cluster as this node's VCS engine sees it; None if the engine does not run."""
     found = vcs.Vcs(vx_programs.here().saved)
     if found.engine(node_state.NODE) not in (cvm.RUNNING, cvm.LEAVING):
         sys.stderr.write(inferred_vxvm.VCS_AWAY)
@@ -37,7 +37,7 @@ def table(kind, rows):
 
 
 def options(arguments, *known):
-    """(words, {option: values}) of a client's arguments; an option takes what follows up to the next option."""
+    """Splits arguments into (words, {option: values}). An option takes all values up to the next option."""
     words, found = [], {}
     current = None
     for argument in arguments:
@@ -68,6 +68,11 @@ def hastatus(arguments):
         for node in node_state.nodes():
             print("B  %-15s %-20s %-10s %-15s %-15s" % (group["name"], node, "Y" if found.engine(node) == cvm.RUNNING else "N", "N", found.group_state(group["name"], node)))
     _section(inferred_vxvm.HASTATUS_FROZEN, ["C  %s" % name for name in found.saved["frozen"]])
+    print_resource_sections(found)
+    return 0
+
+
+def print_resource_sections(found):
     failed, offlining, onlining = [], [], []
     for group in vcs.groups():
         for each in group["resources"]:
@@ -83,7 +88,6 @@ def hastatus(arguments):
     _section(inferred_vxvm.HASTATUS_FAILED, failed)
     _section(inferred_vxvm.HASTATUS_ONLINING, onlining)
     _section(inferred_vxvm.HASTATUS_OFFLINING, offlining)
-    return 0
 
 
 def _section(head, lines):
@@ -93,7 +97,7 @@ def _section(head, lines):
 
 
 def internal_state(found, name, node):
-    """What an operation does with a resource, in the short form of hastatus."""
+    """Returns the pending operation on a resource, in the short form of hastatus."""
     for each in found.saved["operations"]:
         if each["node"] == node and each["doing"] == name and not each["stuck"]:
             return "W_" + each["kind"].upper()
@@ -117,14 +121,13 @@ def hares(arguments):
     wrong = [each for each in systems if each not in node_state.nodes()]
     if wrong:
         return refused(inferred_vxvm.VCS_NO_SYSTEM % wrong[0])
+    return hares_verb(found, arguments, verb, words, given, names, systems)
+
+
+def hares_verb(found, arguments, verb, words, given, names, systems):
     wanted = words or names
     if verb == "-list":
-        conditions = [word.partition("=") for word in words]
-        for name in names:
-            if all(key != "Group" or cvm.resource(name)[0]["name"] == value for key, _, value in conditions):
-                for node in systems:
-                    print("%-23s %s" % (name, node))
-        return 0
+        return list_resources(words, names, systems)
     if verb == "-state":
         if len(words) == 1 and len(systems) == 1 and inferred_vxvm.VCS_BARE_STATE:
             print(found.resource_state(words[0], systems[0]))
@@ -138,17 +141,30 @@ def hares(arguments):
     if verb == "-value" and len(words) >= 2:
         return _value(resource_rows(found, words[0], systems), words[1], words[2:] or given.get("-sys") or [])
     if verb == "-dep":
-        print("%-12s %-20s %s" % ("#Group", "Parent", "Child"))
-        for group in vcs.groups():
-            for each in group["resources"]:
-                for child in each["requires"]:
-                    if not words or each["name"] in words or child in words:
-                        print("%-12s %-20s %s" % (group["name"], each["name"], child))
-        return 0
+        return print_dependencies(words)
     if verb == "-clear" and len(words) == 1:
-        cvm.act(lambda now: now.clear(words, systems))
+        vx_programs.act(lambda now: now.clear(words, systems))
         return 0
     return refused("VCS ERROR V-16-1-10000 hares %s: not pretended here\n" % " ".join(arguments))
+
+
+def list_resources(words, names, systems):
+    conditions = [word.partition("=") for word in words]
+    for name in names:
+        if all(key != "Group" or cvm.resource(name)[0]["name"] == value for key, _, value in conditions):
+            for node in systems:
+                print("%-23s %s" % (name, node))
+    return 0
+
+
+def print_dependencies(words):
+    print("%-12s %-20s %s" % ("#Group", "Parent", "Child"))
+    for group in vcs.groups():
+        for each in group["resources"]:
+            for child in each["requires"]:
+                if not words or each["name"] in words or child in words:
+                    print("%-12s %-20s %s" % (group["name"], each["name"], child))
+    return 0
 
 
 def resource_rows(found, name, systems):
@@ -198,6 +214,10 @@ def hasys(arguments):
     unknown = [word for word in words[:1 if verb == "-value" else None] if word not in node_state.nodes()]
     if unknown:
         return refused(inferred_vxvm.VCS_NO_SYSTEM % unknown[0])
+    return hasys_verb(found, arguments, verb, words, given)
+
+
+def hasys_verb(found, arguments, verb, words, given):
     wanted = words or node_state.nodes()
     if verb == "-list":
         print("\n".join(node_state.nodes()))
@@ -259,7 +279,7 @@ def haclus(arguments):
 def hastart(arguments):
     if vx_programs.here().engine(node_state.NODE) in (cvm.RUNNING, cvm.LEAVING):
         return refused("VCS ERROR V-16-1-11033 GAB open failed. Had already running?\n")
-    cvm.act(lambda now: now.node(node_state.NODE).update({"engineStartsAt": now.in_a_while(vcs.ENGINE_START_SECONDS)}))
+    vx_programs.act(lambda now: now.node(node_state.NODE).update({"engineStartsAt": now.in_a_while(vcs.ENGINE_START_SECONDS)}))
     return 0
 
 
@@ -284,13 +304,16 @@ def hastop(arguments):
         waiting = next((each for each in (found.waiting_for_administrator(group["name"]) for group in vcs.groups()) if each is not None), None)
         if waiting is not None:
             return refused(inferred_vxvm.VCS_STOP_ADMIN_WAIT % waiting)
+    return stop_engines(nodes, force, "-evacuate" in arguments)
 
+
+def stop_engines(nodes, force, evacuate):
     def stop(now):
         for node in nodes:
             if now.engine(node) == cvm.RUNNING:
-                now.stop_engine(node, force, "-evacuate" in arguments)
+                now.stop_engine(node, force, evacuate)
 
-    cvm.act(stop)
+    vx_programs.act(stop)
     return 0
 
 

@@ -104,7 +104,7 @@ def resources(found, words, given, systems):
 
 
 def wait(found, words, given, systems):
-    """Until an attribute has a value; the time is the caller's own, in seconds."""
+    """Waits until an attribute has a value. The timeout is in real seconds."""
     if len(words) != 3:
         return hacli.refused("VCS ERROR V-16-1-10000 usage: hagrp -wait group attribute value [-sys system] [-time timeout]\n")
     limit = float(given["-time"][0]) if given.get("-time") else None
@@ -152,7 +152,7 @@ def offline(found, words, given, systems):
     if frozen(found, words[0]):
         return inferred_vxvm.VCS_FROZEN_CODE
     for node in nodes:
-        refusal = cvm.act(lambda now, node=node: now.offline(words[0], node, "-propagate" in given))
+        refusal = vx_programs.act(lambda now, node=node: now.offline(words[0], node, "-propagate" in given))
         if refusal is not None:
             return answer(refusal)
     return 0
@@ -164,7 +164,7 @@ def online(found, words, given, systems):
         return usage()
     if frozen(found, words[0]):
         return inferred_vxvm.VCS_FROZEN_CODE
-    return answer(cvm.act(lambda now: now.online(words[0], nodes[0])))
+    return answer(vx_programs.act(lambda now: now.online(words[0], nodes[0])))
 
 
 def switch(found, words, given, systems):
@@ -173,11 +173,11 @@ def switch(found, words, given, systems):
         return usage()
     if frozen(found, words[0]):
         return inferred_vxvm.VCS_FROZEN_CODE
-    return answer(cvm.act(lambda now: now.switch(words[0], to[0])))
+    return answer(vx_programs.act(lambda now: now.switch(words[0], to[0])))
 
 
 def freeze(found, words, given, systems):
-    cvm.act(lambda now: now.saved["frozen"].update({words[0]: "persistent" if "-persistent" in given else "temporary"}))
+    vx_programs.act(lambda now: now.saved["frozen"].update({words[0]: "persistent" if "-persistent" in given else "temporary"}))
     return 0
 
 
@@ -185,24 +185,24 @@ def unfreeze(found, words, given, systems):
     how = "persistent" if "-persistent" in given else "temporary"
     if found.saved["frozen"].get(words[0]) != how:
         return hacli.refused("VCS WARNING V-16-1-40202 Group is not %s frozen\n" % ("persistently" if how == "persistent" else "temporarily"))
-    cvm.act(lambda now: now.saved["frozen"].pop(words[0], None))
+    vx_programs.act(lambda now: now.saved["frozen"].pop(words[0], None))
     return 0
 
 
 def flush(found, words, given, systems):
-    return answer(cvm.act(lambda now: now.flush(words[0], systems[0]))) if systems else usage()
+    return answer(vx_programs.act(lambda now: now.flush(words[0], systems[0]))) if systems else usage()
 
 
 def clear(found, words, given, systems):
     names = [each["name"] for each in cvm.group(words[0])["resources"]]
-    cvm.act(lambda now: now.clear(names, systems or node_state.nodes()))
+    vx_programs.act(lambda now: now.clear(names, systems or node_state.nodes()))
     return 0
 
 
 def clear_admin_wait(found, words, given, systems):
     if not systems:
         return usage()
-    cvm.act(lambda now: now.clear_admin_wait(words[0], systems[0], "-fault" in given))
+    vx_programs.act(lambda now: now.clear_admin_wait(words[0], systems[0], "-fault" in given))
     return 0
 
 

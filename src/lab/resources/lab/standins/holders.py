@@ -1,15 +1,14 @@
 """lsof and fuser on a node of VxVM: the pretended processes that have files on a file system or a volume's device open.
 
-Both name user processes only. What the kernel has open (mounts, NFS, swap, loop devices) is in neither (reference vxvm.md 2.6). The
+Both name user processes only. A use by the kernel (mounts, NFS, swap, loop devices) is in neither (reference vxvm.md 2.6). The
 layouts are lsof 4.95's and psmisc's own.
 """
 import os
 import sys
 
-import cvm
 import node_state
 import paths
-import vx_files
+import vx_programs
 
 USERS = {"root": 0, "oracle": 1101, "apache": 48, "collect": 1203, "batch": 1204}
 FIELDS = "pcLufn"
@@ -35,6 +34,8 @@ def opened(process):
 
 def file_system(found, name):
     """The mount point that a name stands for: one itself, or the block device that is mounted there; else None."""
+    import vx_files
+
     for source, _, where, _ in vx_files.mounts(found, node_state.NODE):
         if name in (where, source):
             return where
@@ -60,10 +61,25 @@ def matches(found, name, file):
 
 
 def lsof(arguments):
-    fields = None
-    terse = False
-    names = []
-    pids = None
+    fields, terse, names, pids = lsof_options(arguments)
+    found = vx_programs.look()
+    code = 0
+    asked = []
+    for name in names:
+        if not exists(plain(name)) and file_system(found, plain(name)) is None:
+            sys.stderr.write("lsof: status error on %s: No such file or directory\n" % name)
+            code = 1
+        else:
+            asked.append(plain(name))
+    rows, met = open_files(found, pids, names, asked)
+    if not rows or set(asked) - met:
+        code = 1
+    show(rows, fields, terse)
+    return code
+
+
+def lsof_options(arguments):
+    fields, terse, names, pids = None, False, [], None
     rest = list(arguments)
     while rest:
         word = rest.pop(0)
@@ -80,20 +96,15 @@ def lsof(arguments):
             pids = value.split(",") if word == "-p" else pids
         elif word.startswith("-"):
             if set(word[1:]) - set("wnPlbVatOS"):
-                sys.stderr.write("lsof: unsupported option %s\n" % word)
-                return 1
+                sys.exit("lsof: unsupported option %s" % word)
             terse = terse or "t" in word
         else:
             names.append(word)
-    found = cvm.look()
-    code = 0
-    asked = []
-    for name in names:
-        if not exists(plain(name)) and file_system(found, plain(name)) is None:
-            sys.stderr.write("lsof: status error on %s: No such file or directory\n" % name)
-            code = 1
-        else:
-            asked.append(plain(name))
+    return fields, terse, names, pids
+
+
+def open_files(found, pids, names, asked):
+    """Returns (process, files) for each process that matches, and the asked paths that are open."""
     rows = []
     met = set()
     for process in sorted(found.processes(node_state.NODE), key=lambda each: each["pid"]):
@@ -107,10 +118,7 @@ def lsof(arguments):
                 files.append(each)
         if files:
             rows.append((process, files))
-    if not rows or set(asked) - met:
-        code = 1
-    show(rows, fields, terse)
-    return code
+    return rows, met
 
 
 def show(rows, fields, terse):
@@ -139,48 +147,61 @@ def show(rows, fields, terse):
 
 def fuser(arguments):
     """PIDs on standard output, everything else on standard error."""
-    verbose = whole = kills = False
-    names = []
-    for word in arguments:
-        if word.startswith("-") and len(word) > 1 and word != "--":
-            if set(word[1:]) - set("vmckuaM") and not word[1:].isupper():
-                sys.stderr.write("%s: Invalid option %s\n" % ("fuser", word))
-                return 1
-            verbose = verbose or "v" in word
-            whole = whole or "m" in word or "c" in word
-            kills = kills or "k" in word
-        elif word != "--":
-            names.append(word)
+    verbose, whole, kills, names = fuser_options(arguments)
     if not names:
         sys.stderr.write("No process specification given\n")
         return 1
-    found = cvm.look()
+    found = vx_programs.look()
     code = 1
     for number, name in enumerate(names):
         if not exists(plain(name)):
             sys.stderr.write("Specified filename %s does not exist.\n" % name)
             continue
-        users = []
-        for process in sorted(found.processes(node_state.NODE), key=lambda each: each["pid"]):
-            files = [each for each in opened(process)[1:] if (matches(found, plain(name), each[2]) if whole or is_block(found, plain(name)) else each[2] == plain(name))]
-            if files:
-                users.append(process)
+        users = users_of(found, name, whole)
         mounted = whole and file_system(found, plain(name)) is not None
         if users:
             code = 0
         if verbose and (users or mounted):
             verbose_rows(name, users, mounted, number == 0)
         elif users:
-            sys.stderr.write("%-21s" % (name + ":"))
-            sys.stderr.flush()
-            for process in users:
-                sys.stdout.write(" %5d" % process["pid"])
-                sys.stdout.flush()
-                sys.stderr.flush()
-            sys.stderr.write("\n")
+            print_pids(name, users)
         if kills:
             kill(users)
     return code
+
+
+def fuser_options(arguments):
+    verbose = whole = kills = False
+    names = []
+    for word in arguments:
+        if word.startswith("-") and len(word) > 1 and word != "--":
+            if set(word[1:]) - set("vmckuaM") and not word[1:].isupper():
+                sys.exit("%s: Invalid option %s" % ("fuser", word))
+            verbose = verbose or "v" in word
+            whole = whole or "m" in word or "c" in word
+            kills = kills or "k" in word
+        elif word != "--":
+            names.append(word)
+    return verbose, whole, kills, names
+
+
+def users_of(found, name, whole):
+    users = []
+    for process in sorted(found.processes(node_state.NODE), key=lambda each: each["pid"]):
+        files = [each for each in opened(process)[1:] if (matches(found, plain(name), each[2]) if whole or is_block(found, plain(name)) else each[2] == plain(name))]
+        if files:
+            users.append(process)
+    return users
+
+
+def print_pids(name, users):
+    sys.stderr.write("%-21s" % (name + ":"))
+    sys.stderr.flush()
+    for process in users:
+        sys.stdout.write(" %5d" % process["pid"])
+        sys.stdout.flush()
+        sys.stderr.flush()
+    sys.stderr.write("\n")
 
 
 def is_block(found, name):
@@ -210,7 +231,7 @@ def kill(processes):
         for process in [each for each in now.processes(node_state.NODE) if each["pid"] in pids]:
             now.end_process(process)
 
-    cvm.act(work)
+    vx_programs.act(work)
 
 
 class Shown:
@@ -230,5 +251,5 @@ class Shown:
         return self.name
 
 
-def shown():
-    return [Shown(process) for process in cvm.look().processes(node_state.NODE)]
+def pretended_processes():
+    return [Shown(process) for process in vx_programs.look().processes(node_state.NODE)]

@@ -1,17 +1,28 @@
-"""The units of a host with systemd, as systemctl and ps show them, and how somebody starts and stops them by hand."""
+"""Lists, starts and stops the units of a systemd host, for systemctl and ps."""
 import time
 
 import hosts
 import node_state
 from hosts import FAILED, RUNNING, STOPPED, STOPPING
 
-# Each with what it starts and stops.
+# The prefix of the units that each target starts and stops.
 TARGETS = {"ceph.target": "ceph-", "ceph-mon.target": "ceph-mon@", "ceph-mgr.target": "ceph-mgr@", "ceph-osd.target": "ceph-osd@"}
+
+
+def stack_class():
+    """Returns the subclass of hosts.Hosts for this cluster's stack."""
+    if node_state.is_ceph():
+        import ceph_cluster
+
+        return ceph_cluster.Ceph
+    import postgresql
+
+    return postgresql.Databases
 
 
 def declared(node=None):
     node = node or node_state.NODE
-    found = hosts.look()
+    found = stack_class().look()
     services = {name: dict(entry, manager="systemd") for name, entry in found.saved["units"][node].items()}
     since = found.node(node)["bootedAt"] or node_state.now() - hosts.UP_SECONDS
     if any(name.startswith("ceph-") for name in services):
@@ -20,13 +31,13 @@ def declared(node=None):
 
 
 def change(name, wanted):
-    """Whether it then is so. A target answers at once, whatever becomes of its units."""
+    """Starts or stops a unit, and returns whether that succeeded. A target always succeeds at once."""
     if name in TARGETS:
-        return hosts.act(lambda now: _change_all(now, TARGETS[name], wanted))
+        return stack_class().act(lambda now: _change_all(now, TARGETS[name], wanted))
     if wanted == RUNNING:
-        return hosts.act(lambda now: _start(now, name))
-    hosts.act(lambda now: _begin_stop(now, name))
-    while hosts.look().unit(node_state.NODE, name)["state"] == STOPPING:
+        return stack_class().act(lambda now: _start(now, name))
+    stack_class().act(lambda now: _begin_stop(now, name))
+    while stack_class().look().unit(node_state.NODE, name)["state"] == STOPPING:
         time.sleep(0.02)
     return True
 
@@ -52,14 +63,14 @@ def _begin_stop(now, name):
 
 
 def reset_failed(names):
-    """Lets units that have failed start again."""
+    """Allows failed units to start again."""
     def work(now):
         for name in names:
             entry = now.saved["units"][node_state.NODE].get(name)
             if entry is not None and entry["state"] == FAILED:
                 entry.update({"state": STOPPED, "tries": 0})
 
-    hosts.act(work)
+    stack_class().act(work)
 
 
 class Shown:
@@ -74,8 +85,8 @@ class Shown:
         return " ".join(self.words)
 
 
-def shown():
-    now = hosts.look()
+def pretended_processes():
+    now = stack_class().look()
     found = []
     for name, entry in now.saved["units"][node_state.NODE].items():
         process = now.process(name)
@@ -85,6 +96,6 @@ def shown():
 
 
 def kill(units):
-    """systemd does not start again what was ended by TERM, and the lab knows no other signal."""
+    """Treats every signal as TERM, after which systemd does not restart a unit."""
     for unit in units:
-        hosts.act(lambda now, unit=unit: now.end(node_state.NODE, unit, in_order=False))
+        stack_class().act(lambda now, unit=unit: now.end(node_state.NODE, unit, in_order=False))

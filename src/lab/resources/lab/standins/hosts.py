@@ -1,6 +1,6 @@
-"""Hosts with systemd as of now: which are on, and which units run there. What a stack makes of that, its own class says.
+"""The state of systemd hosts: their power and their units. Each stack adds its rules in a subclass.
 
-state/hosts.json holds it. Nothing runs in the background: whoever looks has happen what was due since the last look. Seconds are the
+state/hosts.json holds it. Nothing runs in the background: each look applies the events that were due since the last one. Seconds are the
 lab's, at its pace.
 
 Effects (node_state.effect):
@@ -21,37 +21,8 @@ def path():
     return node_state.state_path("hosts.json")
 
 
-def of_stack(saved):
-    if node_state.is_ceph():
-        import ceph_cluster
-
-        return ceph_cluster.Ceph(saved)
-    import postgresql
-
-    return postgresql.Databases(saved)
-
-
-def look():
-    found = of_stack(node_state.read_json(path()))
-    if not found.is_current():
-        act(lambda now: None)
-        found = of_stack(node_state.read_json(path()))
-    return found
-
-
-def act(work):
-    """Lets somebody do something now; answers what `work` answers."""
-    with node_state.Lock():
-        found = of_stack(node_state.read_json(path()))
-        found.advance()
-        answer = work(found)
-        found.saved["next"] = min(found.saved["next"] or NEVER, found.settle())
-        found.write()
-        return answer
-
-
 def begin(moment, unit_names):
-    """What the file holds of hosts that have been running for long; `unit_names` tells what a host starts at boot."""
+    """Returns the saved state of hosts that have been running for a long time. `unit_names` gives the units of a host."""
     units, pid = {}, FIRST_PID
     for node in node_state.nodes():
         units[node] = {}
@@ -73,6 +44,25 @@ class Hosts:
         self.at = node_state.now()
         self.dues = []
 
+    @classmethod
+    def look(cls):
+        found = cls(node_state.read_json(path()))
+        if not found.is_current():
+            cls.act(lambda now: None)
+            found = cls(node_state.read_json(path()))
+        return found
+
+    @classmethod
+    def act(cls, work):
+        """Calls `work` with the current state, under the lock, and saves the consequences. Returns the result of `work`."""
+        with node_state.Lock():
+            found = cls(node_state.read_json(path()))
+            found.advance()
+            answer = work(found)
+            found.saved["next"] = min(found.saved["next"] or NEVER, found.settle())
+            found.write()
+            return answer
+
     def is_current(self):
         due = self.saved["next"]
         return self.saved["seen"] == node_state.signatures() and (due is None or self.at < due)
@@ -89,7 +79,7 @@ class Hosts:
         return self.saved["units"][node][name]
 
     def fault(self, node, name):
-        """Its parameters if it is switched on, else None."""
+        """Returns the parameters of a fault, or None if it is off."""
         return self.saved["faults"].get(node, {}).get(name)
 
     # The clock
@@ -124,7 +114,7 @@ class Hosts:
         self.saved.update({"seen": seen, "at": now, "next": due})
 
     def settle(self):
-        """Lets happen whatever is due at this moment, until nothing is; the next moment at which something will be."""
+        """Applies all events that are due at this moment. Returns the time of the next one."""
         self.dues = []
         while self.step():
             self.dues = []
@@ -137,7 +127,7 @@ class Hosts:
     # Power
 
     def _power_events(self, node, now):
-        """What power.json says has happened to a host since: stopped in order, power gone, power back."""
+        """Returns the new events in a node's power.json: orderly stop, power off and boot."""
         known = self.node(node)
         power = node_state.power(node)
         times = ((power.get("stopsAt"), self._shut_down), (power.get("offAt"), self._cut), (power.get("bootedAt"), self._boot))
@@ -200,7 +190,7 @@ class Hosts:
         return 0.3
 
     def process(self, name):
-        """Who runs its process, and with which words; None if it has none."""
+        """Returns the user and the command line of a unit's process; None if it has no process."""
         return "root", ["/usr/bin/" + name]
 
     def is_broken(self, node, name):
@@ -215,7 +205,7 @@ class Hosts:
             self.start(node, name)
             return True
         if entry.get("broken") and not self.is_broken(node, name):
-            # Whoever repaired it has started it too.
+            # The end of the fault stands for a repair, which includes a start.
             del entry["broken"]
             entry["tries"] = 0
             return self.node(node)["up"] and self.start(node, name)

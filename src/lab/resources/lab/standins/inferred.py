@@ -1,4 +1,4 @@
-"""Texts and figures that the field notes only infer, or that nobody has recorded; every other text names its source beside it."""
+"""Texts and figures that were inferred, not recorded. Every other text of the lab names its source."""
 
 # Field notes 2.2: "the C++ exception class appends blanks"; how many is not known.
 PREVIOUS_SNAPSHOT_BLANKS = "  "
@@ -16,7 +16,7 @@ INVALID_ON_TEMPLATE = "snapshotCreate"
 VIRSH_OLD_LIST = " %-5s %-30s %s"
 VIRSH_OLD_CONNECT = "error: failed to connect to the hypervisor\nerror: no valid connection\nerror: Failed to connect socket to '/var/run/libvirt/libvirt-sock': No such file or directory\n"
 VIRSH_OLD_NO_DOMAIN = "error: failed to get domain '%s'\nerror: Domain not found: no domain with matching name '%s'\n"
-# What `domstate --reason` says of a machine whose saved memory was read back, in libvirt's own list of reasons.
+# The `domstate --reason` of a machine whose saved memory was restored, from libvirt's own list of reasons.
 VIRSH_RESTORED = "restored"
 VIRSH_OLD_MARKED = "Domain %s %smarked as autostarted\n\n"
 
@@ -49,7 +49,7 @@ WATCHER_NO_MEMCACHED = "[%s]   Error during volatile store test: no memcached no
 WATCHER_GONE = "[%s] One of the master services is unavailable"
 WITHOUT_WATCHER = "Could not determine the Arakoon master node"
 
-# What a service that a fault keeps down writes, when the fault names no reason of its own.
+# The log line of a service that a fault keeps down, unless the fault names a reason.
 WILL_NOT_START = "error: [Errno 98] Address already in use"
 ARAKOON_DIES = "main process ended; respawning too fast, stopped"
 
@@ -59,7 +59,7 @@ VOLUMEDRIVER_MOUNTS = "mounting /mnt/%s"
 FUSE_NONEMPTY = "fuse: if you are sure this is safe, use the 'nonempty' mount option"
 VOLUME_STOPPED = "%s: failed to restart volume: backend not reachable"
 
-# What a service writes when it has started; celery's own line is the only one that is known.
+# The log line of a service that has started. Only celery's real line is known.
 FIRST_LINES = (
     ("ovs-workers", "[WARNING/MainProcess] celery@%h ready."), ("ovs-volumerouter-consumer", "Waiting for events of the volumedrivers"),
     ("ovs-dtl_", "the DTL server listens"), ("ovs-watcher-", "All tests ok"),

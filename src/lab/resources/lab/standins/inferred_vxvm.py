@@ -1,4 +1,4 @@
-"""Texts and figures of VxVM, CVM, VCS and CFS that the reference only infers or does not have; what a real node says replaces them here."""
+"""Texts and figures of VxVM, CVM, VCS and CFS that were inferred, not recorded. Replace them with the output of a real node."""
 
 # Section 8: exit codes of VxVM's programs are in no page. 0 is taken for "accepted".
 FAILED_CODE = 1
@@ -6,10 +6,10 @@ NO_SUCH_GROUP_CODE = 11
 
 # Section 2.2: the reason is that of the last leave and "stays until the next one", so a member that once left shows it.
 REASON_SHOWN_TO_MEMBERS = True
-# What a pending leave looks like on the node that wants to leave: nothing at all [K, section 5.1].
+# A pending leave does not show on the leaving node [K, section 5.1].
 PENDING_LEAVE_STATE = "cluster member"
 ABORTING_STATE = "cluster aborting"
-# What is between two values of reconfig_seqnum [I, section 2.2: it changes].
+# The step between two values of reconfig_seqnum [I, section 2.2: it changes].
 SEQNUM_STEP = 1
 
 # Section 2.3: a configured node that is not joined, as members see it [K].

@@ -1,4 +1,4 @@
-"""journalctl -u <unit> [-n <lines>] --no-pager: what the units of a systemd node wrote, in the short format of systemd 252.
+"""journalctl -u <unit> [-n <lines>] --no-pager: prints the logs of units in the short format of systemd 252.
 
 The entries are in logs.py; -o cat and -o short-iso are known beside, --since only as seconds (@…).
 """
@@ -25,7 +25,7 @@ def entries(units):
     return sorted(found, key=lambda entry: entry[0])
 
 
-def shown(entry, form):
+def format_entry(entry, form):
     moment, who, text = entry
     if form == "cat":
         return text
@@ -34,6 +34,16 @@ def shown(entry, form):
 
 
 def main(program, arguments):
+    units, form, limit, since, quiet = read_options(arguments)
+    found = [entry for entry in entries(units) if entry[0] >= since]
+    for entry in found if limit is None else found[-limit:] if limit else []:
+        print(format_entry(entry, form))
+    if not found and not quiet:
+        print("-- No entries --")
+    return 0
+
+
+def read_options(arguments):
     units, form, limit, since, quiet = [], "short", None, 0.0, False
     rest = list(arguments)
     while rest:
@@ -53,11 +63,5 @@ def main(program, arguments):
         elif name in ("-q", "--quiet"):
             quiet = True
         elif name not in ("--no-pager", "-b", "--boot", "--utc", "-a", "--all"):
-            sys.stderr.write("journalctl: %s: not pretended here\n" % name)
-            return 1
-    found = [entry for entry in entries(units) if entry[0] >= since]
-    for entry in found if limit is None else found[-limit:] if limit else []:
-        print(shown(entry, form))
-    if not found and not quiet:
-        print("-- No entries --")
-    return 0
+            sys.exit("journalctl: %s: not pretended here" % name)
+    return units, form, limit, since, quiet

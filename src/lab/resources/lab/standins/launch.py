@@ -6,7 +6,7 @@ import sys
 _signal.signal(_signal.SIGPIPE, _signal.SIG_DFL)
 
 MODULES = {
-    "df": "mounts", "findmnt": "mounts", "mountpoint": "mounts",
+    "df": "df", "findmnt": "df", "mountpoint": "df",
     "python": "python27", "python2": "python27", "python2.7": "python27",
     "initctl": "upstart", "start": "upstart", "stop": "upstart", "restart": "upstart", "status": "upstart", "reload": "upstart",
     "pgrep": "processes", "ps": "processes", "kill": "processes", "pidof": "processes", "fuser": "processes", "lsof": "processes",
@@ -22,7 +22,7 @@ KNOWN = ("virsh", "arakoon", "service", "systemctl", "journalctl", "rabbitmqctl"
 
 
 def odd_output(program):
-    """The fault odd-output: a program says something that nobody has seen."""
+    """Returns the unexpected text that the fault odd-output makes this program print, or None."""
     path = os.path.join(os.environ.get("LAB_NODE_DIR", ""), "faults.json")
     try:
         with open(path) as file:
@@ -40,7 +40,7 @@ def odd_output(program):
 
 
 def forget_coerced_locale():
-    """Python puts LC_CTYPE into the environment where there was none; what it starts must not see that."""
+    """Removes an LC_CTYPE that Python has added, so that child processes do not inherit it."""
     if "LC_CTYPE" in os.environ:
         with open("/proc/self/environ", "rb") as file:
             if b"\0LC_CTYPE=" not in b"\0" + file.read():

@@ -1,5 +1,5 @@
-"""What services write (field notes 5.5): on upstart nodes /var/log/upstart/<job>.log, on systemd nodes the journal, and on both the
-vPools' own files of era A, RabbitMQ's and libvirt's.
+"""Writes the logs of services (field notes 5.5): /var/log/upstart/<job>.log under upstart, and the journal under systemd.
+RabbitMQ, libvirt and the vPools of era A also have files of their own.
 
 The journal is pretended by <node>/logs/<unit>.log, one line an entry: seconds, who says it, text. No file grows without bound.
 """
@@ -43,7 +43,7 @@ def stamp(at):
 
 
 def says(node, unit, pid, at, *lines):
-    """What a service itself writes."""
+    """Logs a service's own output."""
     if node_state.is_systemd(node):
         _journal(node, unit, at, "%s[%d]" % (unit[:15], pid), lines)
     elif unit.startswith(("ovs-", "alba-")):
@@ -55,7 +55,7 @@ def says(node, unit, pid, at, *lines):
 
 
 def manager(node, unit, at, *lines):
-    """What systemd writes about a unit, in the words of version 252; upstart writes nothing into a job's file."""
+    """Logs a message of systemd 252 about a unit. Upstart writes no such messages."""
     if node_state.is_systemd(node):
         _journal(node, unit, at, MANAGER, lines)
 

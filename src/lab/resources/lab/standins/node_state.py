@@ -1,4 +1,4 @@
-"""What a pretended node knows: its files, its clock, its faults, and the lock under which state is changed.
+"""The files, the clock and the faults of a pretended node, and the lock that guards changes.
 
 The environment names the node (LAB_NODE_DIR, LAB_CLUSTER_DIR, LAB_NODE, LAB_PACE). State lies in pretty-printed JSON. A write
 is a new file and a rename, under a POSIX lock (fcntl, the kind that java.nio's FileChannel.lock takes) on state/.lock.
@@ -16,6 +16,9 @@ CLUSTER_DIR = os.environ.get("LAB_CLUSTER_DIR", "") or os.path.dirname(NODE_DIR)
 NODE = os.environ.get("LAB_NODE", "") or os.path.basename(NODE_DIR)
 ROOT = os.path.join(NODE_DIR, "root")
 STATE = os.path.join(CLUSTER_DIR, "state")
+
+# The states of a service.
+RUNNING, WAITING, STOPPED, FAILED = "running", "waiting", "stopped", "failed"
 
 
 def pace():
@@ -55,8 +58,8 @@ def write_json(path, value):
 
 
 class Lock:
-    """An exclusive POSIX lock on a file in the cluster's state directory. Who holds it may take it again: a POSIX lock ends
-    with the first of its descriptors that a process closes, so there is one for each file."""
+    """An exclusive, reentrant POSIX lock on a file in the cluster's state directory.
+    Keeps one descriptor per file, because closing any descriptor releases such a lock."""
 
     _held = {}
 
@@ -155,7 +158,7 @@ def _signature(path):
 
 
 def signatures():
-    """What tells whether somebody has written a node's power or its faults since."""
+    """Returns a value that changes whenever a node's power.json or faults.json is written."""
     return {node: [_signature(os.path.join(node_dir(node), name)) for name in ("power.json", "faults.json")] for node in nodes()}
 
 
@@ -175,6 +178,14 @@ def is_on(node=None):
     return power(node).get("power") == "on"
 
 
+def root_file_system(node=None):
+    size = 41153760
+    used = 6201344
+    if fault("root-disk-full", node) is not None:
+        used = size
+    return [("/dev/sda1", "ext4", "rw,relatime,errors=remount-ro,data=ordered", "/", size, used)]
+
+
 def has_store():
     """Whether the cluster keeps its configuration in Arakoon (era B and later) and not in files."""
     return any(each["era"] != "A" for each in cluster()["nodes"] if each["role"] == "master")
@@ -186,7 +197,7 @@ def iso(moment):
 
 
 def effect(what, thing, node=None, at=None):
-    """Appends one line to the node's effects: what really changed, and on what."""
+    """Records a real change and its object in the node's effects.jsonl."""
     line = plain_json.dumps({"time": iso(now() if at is None else at), "effect": what, "object": thing}) + "\n"
     path = os.path.join(node_dir(node), "effects.jsonl")
     descriptor = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_APPEND | os.O_CLOEXEC, 0o644)

@@ -1,11 +1,11 @@
-"""Where a path of the node lies on the machine that pretends it: under <node>/root, and never outside the node's directory."""
+"""Maps a node's paths to the real machine: under <node>/root, and never outside the node's directory."""
 import os
 
 import node_state
 
 DEVICES = ("/dev/null", "/dev/zero", "/dev/full", "/dev/stdin", "/dev/stdout", "/dev/stderr", "/dev/urandom", "/dev/random", "/dev/tty")
 MOUNTS = ("/proc/mounts", "/etc/mtab", "/proc/self/mounts")
-# On a node of VxVM: what follows from the state of its cluster.
+# On a VxVM node, these files mirror the state of the cluster.
 OF_THE_CLUSTER = ("/proc/swaps", "/var/lib/nfs", "/dev/vx")
 UNMOUNTED = ".unmounted"
 FAULTED = ".faulted"
@@ -61,7 +61,7 @@ def _is_on_a_vpool_here(resolved):
 
 
 def _dressed(plain):
-    """The path on the machine, with what faults and mounts put in its place."""
+    """Returns the path on the machine. A fault or a mount may redirect it."""
     if plain == "/":
         return node_state.ROOT
     if plain == "/etc/openvstorage_id" and node_state.fault("wrong-identity") is not None:
@@ -74,9 +74,9 @@ def _dressed(plain):
     if plain == "/proc/uptime":
         _write_uptime()
     elif any(is_inside(plain, each) for each in OF_THE_CLUSTER) and node_state.is_vxvm():
-        import cvm
+        import vx_programs
 
-        cvm.look()
+        vx_programs.look()
     elif plain.startswith("/mnt/"):
         import mounts
 
@@ -99,17 +99,17 @@ def _behind_mount(name, plain):
 
 def _write_uptime():
     if node_state.is_vxvm():
-        import cvm
+        import vx_programs
 
-        booted = cvm.look().node(node_state.NODE)["bootedAt"]
+        booted = vx_programs.look().node(node_state.NODE)["bootedAt"]
     elif node_state.has_plain_hosts():
-        import hosts
+        import host_units
 
-        booted = hosts.look().node(node_state.NODE)["bootedAt"]
+        booted = host_units.stack_class().look().node(node_state.NODE)["bootedAt"]
     else:
-        import graph
+        import services
 
-        booted = graph.look().booted_at(node_state.NODE)
+        booted = services.look().booted_at(node_state.NODE)
     # Seeded as if it had been up for a day.
     up = 86400.0 if booted is None else node_state.now() - booted
     temporary = node_state.ROOT + "/proc/uptime.%d.tmp" % os.getpid()

@@ -1,6 +1,6 @@
 """JSON without the modules that take most of a short program's start: the interpreter's own scanner, and a pretty printer.
 
-Reading and writing state is what every stand-in does; importing `json` (with `re` and `enum`) would double what a call costs.
+Every stand-in reads and writes state; importing `json` (with `re` and `enum`) would double what a call costs.
 """
 import _json
 

@@ -18,7 +18,7 @@ RETRY_SECONDS = 5
 CLIENTS = "select count(*) from pg_stat_activity where backend_type = 'client backend'"
 STANDBYS = "select count(*) from pg_stat_replication"
 LAG = "select pg_wal_lsn_diff(pg_current_wal_lsn(), %s_lsn) from pg_stat_replication"
-# What each question is answered, from: is it a standby, the other clients, the standbys that stream.
+# The answer to each query. It depends on the server's role, its other clients and its streaming standbys.
 ANSWERS = {
     CLIENTS: lambda recovers, clients, standbys: clients + 1,
     CLIENTS + " and pid <> pg_backend_pid()": lambda recovers, clients, standbys: clients,
@@ -55,7 +55,7 @@ class Databases(hosts.Hosts):
         return self.is_running(node, INSTANCE)
 
     def standbys(self, node):
-        """How many stream from this host."""
+        """Returns the number of standbys that stream from this host."""
         since = self.unit(node, INSTANCE)["since"]
         others = [each for each in node_state.nodes("standby") if each != node and self.serves(each)]
         return len(others) if not recovers(node) and self.reached(since, RETRY_SECONDS) else 0
@@ -75,7 +75,7 @@ def unit_names(node):
 
 
 def server_state():
-    return hosts.look().unit(node_state.NODE, INSTANCE)["state"]
+    return Databases.look().unit(node_state.NODE, INSTANCE)["state"]
 
 
 def psql(arguments):
@@ -87,6 +87,22 @@ def psql(arguments):
     if words or not {"-A", "-t", "-c"} <= set(given):
         sys.stderr.write("psql: the lab knows only psql -Atc QUESTION\n")
         return 1
+    wrong = connection_error(given)
+    if wrong:
+        sys.stderr.write('psql: error: connection to server on socket "%s/.s.PGSQL.5432" failed: %s\n' % (SOCKET, wrong))
+        return 2
+    question = " ".join(given["-c"].rstrip("; \n").lower().replace("=", " = ").replace("<>", " <> ").split())
+    if question not in ANSWERS:
+        sys.stderr.write("ERROR:  the lab's psql knows only these questions:\n%s\n" % "\n".join(ANSWERS))
+        return 1
+    now, here = Databases.look(), node_state.NODE
+    answer = str(ANSWERS[question](recovers(here), now.clients(here), now.standbys(here)))
+    if answer:
+        print(answer)
+    return 0
+
+
+def connection_error(given):
     user = os.environ.get("LAB_USER", "root")
     wrong, server = None, server_state()
     if server == STOPPING:
@@ -97,18 +113,7 @@ def psql(arguments):
         wrong = 'FATAL:  Peer authentication failed for user "%s"' % given["-U"]
     elif user != "postgres":
         wrong = 'FATAL:  role "%s" does not exist' % user
-    if wrong:
-        sys.stderr.write('psql: error: connection to server on socket "%s/.s.PGSQL.5432" failed: %s\n' % (SOCKET, wrong))
-        return 2
-    question = " ".join(given["-c"].rstrip("; \n").lower().replace("=", " = ").replace("<>", " <> ").split())
-    if question not in ANSWERS:
-        sys.stderr.write("ERROR:  the lab's psql knows only these questions:\n%s\n" % "\n".join(ANSWERS))
-        return 1
-    now, here = hosts.look(), node_state.NODE
-    answer = str(ANSWERS[question](recovers(here), now.clients(here), now.standbys(here)))
-    if answer:
-        print(answer)
-    return 0
+    return wrong
 
 
 def pg_lsclusters(arguments):
@@ -134,11 +139,11 @@ def pg_isready(arguments):
 
 
 def pg_controldata(arguments):
-    """The first lines; what a server that lost its power has written last stays."""
+    """Prints the first lines of the real output. After a power cut, they show the last state that the server wrote."""
     if [each for each in arguments if each != "-D"] != [DATA]:
         sys.stderr.write("pg_controldata: error: no data directory specified\n")
         return 1
-    entry = hosts.look().unit(node_state.NODE, INSTANCE)
+    entry = Databases.look().unit(node_state.NODE, INSTANCE)
     is_closed = entry["state"] not in (RUNNING, STOPPING) and entry.get("inOrder")
     if recovers(node_state.NODE):
         state = "shut down in recovery" if is_closed else "in archive recovery"

@@ -41,7 +41,7 @@ class Process:
         return text + (" " + " ".join(self.environment) if with_environment and self.environment else "")
 
 
-def mine():
+def node_processes():
     """This node's processes; those that end while we look are left out."""
     marker = ("\0LAB_NODE_DIR=" + node_state.NODE_DIR + "\0").encode()
     found = []
@@ -58,11 +58,11 @@ def mine():
     if node_state.is_vxvm():
         import holders
 
-        found += holders.shown()
+        found += holders.pretended_processes()
     elif node_state.has_plain_hosts():
         import host_units
 
-        found += host_units.shown()
+        found += host_units.pretended_processes()
     return sorted(found, key=lambda process: process.pid)
 
 
@@ -87,73 +87,60 @@ COLUMNS = {
 COLUMNS.update({"pgrp": COLUMNS["pgid"], "sess": COLUMNS["sid"], "ucmd": COLUMNS["comm"]})
 
 
+class PsOptions:
+    def __init__(self, arguments):
+        self.columns, self.environment, self.pids, self.groups = [], False, None, None
+        self.default_columns = ["pid", "tty", "stat", "time", "command"]
+        self._rest = iter(arguments)
+        for argument in self._rest:
+            letters = argument.lstrip("-")
+            if argument.startswith("--pid"):
+                self.pids = self._numbers(argument[6:])
+            elif letters.isdigit():
+                self.pids = (self.pids or []) + [letters]
+            elif argument not in ("--no-headers", "--no-heading", "--forest"):
+                self._read_letters(letters, argument.startswith("-"))
+
+    def _numbers(self, attached):
+        return (attached or next(self._rest, "")).replace(",", " ").split()
+
+    def _read_letters(self, letters, dashed):
+        for position, letter in enumerate(letters):
+            attached = letters[position + 1:]
+            if letter == "o":
+                self.columns += (attached or next(self._rest, "")).split(",")
+                return
+            if letter == "p":
+                self.pids = self._numbers(attached)
+                return
+            if letter == "g" and dashed:
+                self.groups = self._numbers(attached)
+                return
+            if letter == "e" and not dashed:
+                self.environment = True
+            elif letter == "f":
+                self.default_columns = ["user", "pid", "ppid", "tty", "time", "cmd"]
+            elif letter == "u":
+                self.default_columns = ["user", "pid", "stat", "time", "command"]
+            elif letter not in ("eAaxwh" if dashed else "axwh"):
+                sys.exit("error: unsupported option %s" % letter)
+
+    def selects(self, process):
+        if self.pids is not None:
+            return str(process.pid) in self.pids
+        return self.groups is None or str(process.session) in self.groups or str(process.group) in self.groups
+
+
 def ps(arguments):
-    columns = []
-    environment = False
-    pids = groups = None
-    index = 0
-    layout = None
-
-    def value(rest):
-        nonlocal index
-        if rest:
-            return rest
-        index += 1
-        return arguments[index] if index < len(arguments) else ""
-
-    while index < len(arguments):
-        argument = arguments[index]
-        if argument in ("--no-headers", "--no-heading", "-ww", "-w", "--forest"):
-            index += 1
-            continue
-        dashed = argument.startswith("-")
-        letters = argument.lstrip("-")
-        if argument.startswith("--pid"):
-            pids = value(argument[6:]).replace(",", " ").split()
-        elif letters.isdigit():
-            pids = (pids or []) + [letters]
-        else:
-            position = 0
-            while position < len(letters):
-                letter = letters[position]
-                rest = letters[position + 1:]
-                if letter == "o":
-                    columns += value(rest).split(",") if "=" not in (rest or "") else rest.split(",")
-                    break
-                if letter == "p":
-                    pids = value(rest).replace(",", " ").split()
-                    break
-                if letter == "g" and dashed:
-                    groups = value(rest).replace(",", " ").split()
-                    break
-                if letter in "eA" and dashed or letter in "ax":
-                    pass
-                elif letter == "e":
-                    environment = True
-                elif letter == "f":
-                    layout = "full"
-                elif letter == "u":
-                    layout = "user"
-                elif letter not in "wh":
-                    sys.stderr.write("error: unsupported option %s\n" % letter)
-                    return 1
-                position += 1
-        index += 1
-    if not columns:
-        columns = {"full": ["user", "pid", "ppid", "tty", "time", "cmd"], "user": ["user", "pid", "stat", "time", "command"]}.get(layout, ["pid", "tty", "stat", "time", "command"])
+    options = PsOptions(arguments)
     shown = []
-    for column in columns:
+    for column in options.columns or options.default_columns:
         name, equals, title = column.partition("=")
         if name not in COLUMNS:
-            sys.stderr.write("error: unknown user-defined format specifier \"%s\"\n" % name)
-            return 1
+            sys.exit('error: unknown user-defined format specifier "%s"' % name)
         shown.append((name, title if equals else COLUMNS[name][0]))
-    found = mine()
-    if pids is not None:
-        found = [process for process in found if str(process.pid) in pids]
-    elif groups is not None:
-        found = [process for process in found if str(process.session) in groups or str(process.group) in groups]
-    grid = [[COLUMNS[name][2](process, environment) for name, _ in shown] for process in found]
+    found = [process for process in node_processes() if options.selects(process)]
+    grid = [[COLUMNS[name][2](process, options.environment) for name, _ in shown] for process in found]
     titles = [title for _, title in shown]
     heading = any(titles) and "--no-headers" not in arguments and "h" not in "".join(a for a in arguments if not a.startswith("-"))
     table = ([titles] if heading else []) + grid
@@ -180,7 +167,7 @@ def pgrep(arguments):
     if pattern is None:
         sys.stderr.write("pgrep: no matching criteria specified\n")
         return 2
-    found = [p for p in mine() if p.pid != os.getpid() and re.search(pattern, p.command() if full else p.name)]
+    found = [p for p in node_processes() if p.pid != os.getpid() and re.search(pattern, p.command() if full else p.name)]
     for process in found:
         print("%d %s" % (process.pid, process.command()) if listing else process.pid)
     return 0 if found else 1
@@ -188,7 +175,7 @@ def pgrep(arguments):
 
 def pidof(arguments):
     names = [argument for argument in arguments if not argument.startswith("-")]
-    found = [str(p.pid) for p in mine() if p.name in names or (p.words and os.path.basename(p.words[0]) in names)]
+    found = [str(p.pid) for p in node_processes() if p.name in names or (p.words and os.path.basename(p.words[0]) in names)]
     if found:
         print(" ".join(reversed(found)))
     return 0 if found else 1
@@ -216,8 +203,12 @@ def kill(arguments):
         number = int(name) if name.isdigit() else SIGNALS[name]
         if rest and rest[0].startswith("-") and rest[0] != "--":
             break
+    return send_signal(number, rest)
+
+
+def send_signal(number, rest):
     code = 0
-    found = mine()
+    found = node_processes()
     for word in rest:
         if word == "--":
             continue
@@ -233,14 +224,7 @@ def kill(arguments):
             continue
         pretended = [p.pretended for p in found if p.pid == target and hasattr(p, "pretended")]
         if pretended:
-            if number and node_state.has_plain_hosts():
-                import host_units
-
-                host_units.kill(pretended)
-            elif number:
-                import holders
-
-                holders.kill(pretended)
+            kill_pretended(pretended, number)
             continue
         try:
             os.kill(target, number)
@@ -249,13 +233,24 @@ def kill(arguments):
     return code
 
 
+def kill_pretended(pretended, number):
+    if number and node_state.has_plain_hosts():
+        import host_units
+
+        host_units.kill(pretended)
+    elif number:
+        import holders
+
+        holders.kill(pretended)
+
+
 def users_of(mount):
     """The virtual machines whose disks lie on a vPool."""
     import virsh
 
     vpool = mount.rstrip("/").rpartition("/")[2]
     disks = {volume["devicename"] for volume in node_state.read_json(node_state.state_path("volumes.json"), {}).values() if volume["vpool"] == vpool}
-    with virsh.Domains() as domains:
+    with virsh.CurrentDomains() as domains:
         return [(2000 + domain["id"], domain["name"]) for domain in domains.ordered() if domain["id"] is not None and any("/%s.raw" % disk in disks for disk in domain["disks"])]
 
 

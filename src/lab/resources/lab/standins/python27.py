@@ -1,4 +1,4 @@
-"""python2.7: runs what it is given under Python 3 with the few habits of 2.7 that a client script meets.
+"""python2.7: runs a script under Python 3, with the few habits of 2.7 that a client script meets.
 
 Field notes 2.5 (script on standard input with arguments, -c) and 2.1 (arguments must be byte `str`): text that comes out of
 JSON is `unicode`, which the volumedriver's client refuses unless it is wrapped in str(...). Absolute paths lie in <node>/root.
@@ -15,7 +15,7 @@ import paths
 
 VERSION = "Python 2.7.6\n"
 MODULES = os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "pymodules")
-# The framework's own, found only by whoever names its folder (field notes 2.5 and 3.1).
+# The framework's modules. A script finds them only if it names their folder (field notes 2.5 and 3.1).
 FRAMEWORK = os.path.join(os.path.dirname(MODULES), "dalmodules")
 FRAMEWORK_HOME = "/opt/OpenvStorage"
 OURS = os.path.dirname(MODULES)
@@ -23,7 +23,7 @@ STANDINS = os.path.join(OURS, "standins")
 
 
 class Unicode(str):
-    """What JSON gives in Python 2.7."""
+    """The type of JSON strings in Python 2.7."""
 
 
 Unicode.__name__ = Unicode.__qualname__ = "unicode"
@@ -59,7 +59,7 @@ _watch = None
 
 
 def behind_mounts():
-    """What the script touches behind mount points; made when it first does."""
+    """Returns the watch over the script's files on vPools. Creates it on first use."""
     global _watch
     if _watch is None:
         import vpools
@@ -69,7 +69,7 @@ def behind_mounts():
 
 
 class NodeJson:
-    """json as a script sees it: what it reads is unicode."""
+    """The json module for scripts. It reads strings as unicode."""
 
     def __getattr__(self, name):
         return getattr(json, name)
@@ -138,7 +138,7 @@ def node_import(name, globals=None, locals=None, fromlist=(), level=0):
 
 
 class FileFault(OSError):
-    """IOError, which open raises in 2.7 whatever the reason, with the node's own name of the file."""
+    """The IOError that open raises in 2.7 for every failure. It names the file by its path on the node."""
 
 
 FileFault.__name__ = FileFault.__qualname__ = "IOError"
@@ -218,6 +218,10 @@ def main(program, arguments):
             unbuffered = True
     if unbuffered:
         sys.stdout.reconfigure(line_buffering=True)
+    return load_and_run(program, arguments)
+
+
+def load_and_run(program, arguments):
     if arguments and arguments[0] == "-c":
         if len(arguments) < 2:
             sys.stderr.write("Argument expected for the -c option\n")
@@ -233,6 +237,10 @@ def main(program, arguments):
         except (OSError, paths.Outside):
             sys.stderr.write("%s: can't open file '%s': [Errno 2] No such file or directory\n" % (program, name))
             return 2
+    return run_script(text, name, argv)
+
+
+def run_script(text, name, argv):
     sys.argv = argv
     sys.path.insert(0, MODULES)
     if has_framework():

@@ -1,4 +1,4 @@
-"""python3: runs a script that reads what other programs print, as the command lines of runbooks do.
+"""python3: runs the scripts with which runbooks parse the output of other programs.
 
 It has the modules that need nothing of the machine. The others are refused, and files lie in the node's own tree.
 """

@@ -5,7 +5,6 @@ import sys
 import time
 
 import brokers
-import graph
 import inferred
 import node_state
 import plain_json
@@ -22,12 +21,12 @@ def members():
 
 
 def app():
-    return graph.look().brokers.app(node_state.NODE)
+    return services.look().brokers.app(node_state.NODE)
 
 
-def seen():
-    """Whom this side believes to run, whom of them it has no answer from, and whom it has lost to a partition."""
-    cluster = graph.look().brokers
+def member_views():
+    """Returns three lists of members: those believed to run, the dead among them, and those lost to a partition."""
+    cluster = services.look().brokers
     running, dead = cluster.seen_by(node_state.NODE, node_state.now())
     believed = [node for node in members() if node == node_state.NODE or node in running or node in dead]
     lost = [node for node in members() if node != node_state.NODE and cluster.runs(node) and node not in running]
@@ -35,14 +34,14 @@ def seen():
 
 
 def partitions():
-    believed, dead, lost = seen()
+    believed, dead, lost = member_views()
     return {rabbit(node): [rabbit(other) for other in lost] for node in believed if node not in dead} if lost else {}
 
 
 def wait_for(dead):
     """A call to a dead node blocks until net_ticktime has passed since it died; recorded: 66 s, begun 2 s after the plug was pulled."""
     for node in dead:
-        died = graph.look().brokers.entry(node)["diedAt"]
+        died = services.look().brokers.entry(node)["diedAt"]
         time.sleep(max(0.0, died + node_state.imposed(brokers.ANSWER_SECONDS) - node_state.now()))
 
 
@@ -64,7 +63,7 @@ def old_cluster_status():
     if app() != brokers.RUNNING:
         # Field notes 6.1: with the broker stopped or still booting there is no running_nodes, and the exit code is 0.
         return "[{nodes,[{disc,[%s]}]}]\n" % old_list(members(), 16)
-    running, dead, lost = seen()
+    running, dead, lost = member_views()
     wait_for(dead)
     text = "[{nodes,[{disc,[%s]}]},\n" % old_list(members(), 16)
     text += " {running_nodes,[%s]},\n" % old_list(running[1:] + running[:1], 17)
@@ -72,18 +71,9 @@ def old_cluster_status():
     return text + " {partitions,[%s]}]\n" % cut
 
 
-def old_nodedown():
-    node = node_state.NODE
-    return (
-        "Error: unable to connect to node '%s': nodedown\n\nDIAGNOSTICS\n===========\n\nattempted to contact: ['%s']\n\n%s:\n"
-        "  * connected to epmd (port 4369) on %s\n  * epmd reports: node 'rabbit' not running at all\n                  no other nodes on %s\n"
-        "  * suggestion: start the node\n\ncurrent node details:\n- node name: 'rabbitmqctl-4711@%s'\n- home dir: /var/lib/rabbitmq\n- cookie hash: 6wolELHF8jWUyRro3dR4bQ==\n\n"
-    ) % (rabbit(node), rabbit(node), rabbit(node), node, node, node)
-
-
 def queues():
     """(name, messages): a worker's own queue while it is connected, one queue for each node, those of the framework (field notes 6.2)."""
-    now = graph.look()
+    now = services.look()
     found = []
     for each in node_state.cluster()["nodes"]:
         if each["role"] != "backend" and now.is_running(each["name"], "ovs-workers"):
@@ -98,7 +88,7 @@ def queues():
 
 
 def waiting_messages(now, node):
-    """The fault queues-grow: nobody takes what is sent to the node, and all the time more is sent."""
+    """Returns the length of the node's queue. It grows steadily under the fault queues-grow."""
     fault = now.fault(node, "queues-grow")
     if fault is None:
         return 0
@@ -117,25 +107,33 @@ def old(quiet, command, rest):
             return old_down()
         sys.stdout.flush()
         sys.stdout.write(old_cluster_status())
-    elif command == "list_queues":
-        if not quiet:
-            print("Listing queues ...")
-        if down:
-            return old_down()
-        if state != brokers.RUNNING:
-            sys.stdout.flush()
-            sys.stderr.write(inferred.RABBIT_OLD_NO_QUEUES)
-            return 2
-        columns = [each for each in rest if not each.startswith("-")] or ["name", "messages"]
-        for name, messages in queues():
-            print("\t".join(str({"name": name, "messages": messages}.get(column, 0)) for column in columns))
-    elif command == "status":
+        return old_done(quiet)
+    if command == "list_queues":
+        return old_list_queues(quiet, down, state, rest)
+    if command == "status":
         import service
 
         return 0 if service.rabbitmq_status() == 0 else 2
-    else:
-        # force_boot is one of these: it came with 3.3 (field notes 6.3).
-        return old_usage()
+    # Also for force_boot, which came with 3.3 (field notes 6.3).
+    return old_usage()
+
+
+def old_list_queues(quiet, down, state, rest):
+    if not quiet:
+        print("Listing queues ...")
+    if down:
+        return old_down()
+    if state != brokers.RUNNING:
+        sys.stdout.flush()
+        sys.stderr.write(inferred.RABBIT_OLD_NO_QUEUES)
+        return 2
+    columns = [each for each in rest if not each.startswith("-")] or ["name", "messages"]
+    for name, messages in queues():
+        print("\t".join(str({"name": name, "messages": messages}.get(column, 0)) for column in columns))
+    return old_done(quiet)
+
+
+def old_done(quiet):
     if not quiet:
         print("...done.")
     return 0
@@ -149,7 +147,7 @@ def old_usage():
 
 def old_down():
     sys.stdout.flush()
-    sys.stderr.write(old_nodedown())
+    sys.stderr.write(brokers.old_nodedown())
     return 2
 
 
@@ -162,15 +160,11 @@ def old_application(quiet, command, state):
         sys.stdout.flush()
         sys.stderr.write(inferred.RABBIT_OLD_START_FAILED)
         return 2
-    if not quiet:
-        print("...done.")
-    return 0
+    return old_done(quiet)
 
 
 def application(command):
-    """stop_app and start_app: the broker leaves or joins while its process stays; whether it is so then."""
-    import clock
-
+    """stop_app and start_app: the broker leaves or joins while its process stays. Returns whether that succeeded."""
     wanted = brokers.RUNNING if command == "start_app" else brokers.STOPPED
     before = app()
 
@@ -180,7 +174,7 @@ def application(command):
         elif now.brokers.app(node_state.NODE) == brokers.STOPPED:
             now.brokers.start(node_state.NODE, now.at)
 
-    clock.act(act)
+    services.act(act)
     if wanted == brokers.RUNNING:
         services.wait_while(lambda: app() in (brokers.BOOTING, brokers.WAITING))
     after = app()
@@ -211,7 +205,7 @@ def listeners(node):
 
 
 def new_json():
-    believed, dead, _ = seen()
+    believed, dead, _ = member_views()
     cut = partitions()
     wait_for(dead)
     answering = [node for node in believed if node not in dead]
@@ -303,13 +297,7 @@ def new(quiet, silent, as_json, command, rest, arguments):
         sys.stderr.write(new_down())
         return 69
     if command in ("stop_app", "start_app"):
-        if not quiet and not silent:
-            print(inferred.RABBIT_NEW_APPLICATION[command] % rabbit(node_state.NODE))
-            sys.stdout.flush()
-        if application(command):
-            return 0
-        sys.stderr.write(inferred.RABBIT_NEW_START_FAILED)
-        return 70
+        return new_application(quiet, silent, command)
     if state != brokers.RUNNING:
         return not_running(command, arguments)
     if command == "list_queues":
@@ -317,6 +305,20 @@ def new(quiet, silent, as_json, command, rest, arguments):
     if command == "status":
         print("Status of node %s ...\n%sRuntime%s\n\nOS PID: %d\nOS: Linux\nUptime (seconds): 86400\nRabbitMQ version: %s" % (rabbit(node_state.NODE), BOLD, PLAIN, services.pid("rabbitmq-server"), VERSION))
         return 0
+    return new_cluster_status(quiet, silent, as_json)
+
+
+def new_application(quiet, silent, command):
+    if not quiet and not silent:
+        print(inferred.RABBIT_NEW_APPLICATION[command] % rabbit(node_state.NODE))
+        sys.stdout.flush()
+    if application(command):
+        return 0
+    sys.stderr.write(inferred.RABBIT_NEW_START_FAILED)
+    return 70
+
+
+def new_cluster_status(quiet, silent, as_json):
     if as_json:
         import json
 
@@ -348,13 +350,11 @@ def new_list_queues(quiet, silent, as_json, rest):
 
 
 def force_boot(quiet, state, arguments):
-    """Not of a running broker: the next time it boots it waits for nobody (field notes 6.3)."""
+    """Makes the broker skip the wait for others at its next boot. A running broker refuses (field notes 6.3)."""
     if state == brokers.RUNNING:
         sys.stderr.write(inferred.RABBIT_STOP_APP_FIRST % (" ".join(arguments), BOLD, PLAIN))
         return 64
-    import clock
-
-    clock.act(lambda now: now.entries(node_state.NODE)[brokers.NAME].update({"forced": True}))
+    services.act(lambda now: now.entries(node_state.NODE)[brokers.NAME].update({"forced": True}))
     if not quiet:
         print(inferred.RABBIT_FORCE_BOOT % rabbit(node_state.NODE))
     node_state.effect("broker boot forced", brokers.NAME)
@@ -390,28 +390,7 @@ def diagnostics(arguments):
 def main(program, arguments):
     if program == "rabbitmq-diagnostics":
         return diagnostics(arguments)
-    quiet = silent = as_json = False
-    command = None
-    rest = []
-    index = 0
-    while index < len(arguments):
-        argument = arguments[index]
-        if argument in ("-q", "--quiet"):
-            quiet = True
-        elif argument in ("-s", "--silent"):
-            silent = True
-        elif argument in ("-n", "--node", "-t", "--timeout", "-p", "--vhost"):
-            index += 1
-        elif argument in ("--formatter", "-f"):
-            index += 1
-            as_json = index < len(arguments) and arguments[index] == "json"
-        elif argument.startswith("--formatter="):
-            as_json = argument[12:] == "json"
-        elif command is None and not argument.startswith("-"):
-            command = argument
-        else:
-            rest.append(argument)
-        index += 1
+    quiet, silent, as_json, command, rest = read_options(arguments)
     if command is None:
         sys.stderr.write("Usage:\nrabbitmqctl [-n <node>] [-q] <command> [<command options>]\n")
         return 64 if node_state.is_systemd() else 1
@@ -420,3 +399,26 @@ def main(program, arguments):
             return old_usage()
         return old(quiet, command, rest)
     return new(quiet, silent, as_json, command, rest, arguments)
+
+
+def read_options(arguments):
+    quiet = silent = as_json = False
+    command = None
+    rest = []
+    remaining = iter(arguments)
+    for argument in remaining:
+        if argument in ("-q", "--quiet"):
+            quiet = True
+        elif argument in ("-s", "--silent"):
+            silent = True
+        elif argument in ("-n", "--node", "-t", "--timeout", "-p", "--vhost"):
+            next(remaining, None)
+        elif argument in ("--formatter", "-f"):
+            as_json = next(remaining, None) == "json"
+        elif argument.startswith("--formatter="):
+            as_json = argument[12:] == "json"
+        elif command is None and not argument.startswith("-"):
+            command = argument
+        else:
+            rest.append(argument)
+    return quiet, silent, as_json, command, rest

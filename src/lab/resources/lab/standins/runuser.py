@@ -1,4 +1,4 @@
-"""runuser and su: runs a command as somebody else, who may do all that the login user may."""
+"""runuser and su: runs a command under another user's name, with the rights of the login user."""
 import sys
 
 import sudo

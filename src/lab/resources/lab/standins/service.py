@@ -1,11 +1,10 @@
-"""service <name> <action>: an upstart job, a System V script, or a systemd unit, whatever the node has under that name.
+"""service <name> <action>, for an upstart job, a System V script or a systemd unit.
 
 Field notes 6.4 (the table of `service X status`); the systemd answers are systemctl's.
 """
 import sys
 
 import brokers
-import graph
 import inferred
 import node_state
 import services
@@ -62,23 +61,19 @@ def stopped_code(name):
     if not services.declared()[name].get("pidFileLeft"):
         return 3
     if name == "memcached":
-        import clock
-
-        clock.act(lambda now: now.entries(node_state.NODE)[name].pop("pidFileLeft", None))
+        services.act(lambda now: now.entries(node_state.NODE)[name].pop("pidFileLeft", None))
     return 1
 
 
 def rabbitmq_status():
-    """What `rabbitmqctl status` says: a process that waits for others answers, without its broker among the applications."""
-    state = graph.look().brokers.app(node_state.NODE)
+    """Prints `rabbitmqctl status`. A broker that waits for others answers, but is missing from the applications."""
+    state = services.look().brokers.app(node_state.NODE)
     if state == brokers.RUNNING:
         sys.stdout.write(inferred.RABBITMQ_SYSV_STATUS % (node_state.NODE, services.pid(brokers.NAME), 86400))
         return 0
     if state == brokers.WAITING or services.is_running(brokers.NAME):
         sys.stdout.write(inferred.RABBIT_SYSV_WITHOUT_APP % (node_state.NODE, services.pid(brokers.NAME)))
         return 0
-    import rabbitmqctl
-
     print("Status of node 'rabbit@%s' ..." % node_state.NODE)
-    sys.stdout.write(rabbitmqctl.old_nodedown())
+    sys.stdout.write(brokers.old_nodedown())
     return 3

@@ -1,15 +1,46 @@
-"""Which services run on a node, and how one is started or stopped there; what moves them otherwise is in graph.py."""
+"""Reads, starts and stops the services of a node. clock.py has the changes that happen by themselves."""
 import time
 
-import graph
 import node_state
-from graph import FAILED, RUNNING, STOPPED, WAITING
+from node_state import FAILED, RUNNING, STOPPED, WAITING
 
 __all__ = ["FAILED", "RUNNING", "STOPPED", "WAITING"]
 
+_latest = None
+
+
+def look():
+    """Returns the current graph of an Open vStorage cluster, cached until forget(). Loads the clock only if an event is due."""
+    global _latest
+    if _latest is None:
+        import graph
+
+        found = graph.Graph(node_state.read_json(graph.path()))
+        if not found.is_current():
+            import clock
+
+            found = clock.brought_up_to_now()
+        _latest = found
+    return _latest
+
+
+def forget():
+    global _latest
+    _latest = None
+
+
+def act(work):
+    """Calls `work` with the current graph, under the lock, and applies the immediate consequences."""
+    import clock
+
+    with node_state.Lock():
+        found = clock.brought_up_to_now()
+        found.by_hand(lambda: work(found))
+    forget()
+
 
 def _without_graph():
-    """What knows the services of the stacks that have no graph of them."""
+    """Returns the module for the services of a stack that has no graph; None for Open vStorage."""
     if node_state.is_vxvm():
         import vx_services
 
@@ -22,23 +53,18 @@ def _without_graph():
 
 
 def declared(node=None):
-    """The services that a node has, with what is known of each."""
+    """Returns the entries of a node's services, by name."""
     other = _without_graph()
     if other is not None:
         return other.declared(node)
-    return graph.look().entries(node or node_state.NODE)
-
-
-def forget():
-    """What is asked next is looked at anew."""
-    graph.forget()
+    return look().entries(node or node_state.NODE)
 
 
 def state(name, node=None):
     """RUNNING, WAITING (behind its gate, or for others), STOPPED or FAILED; None for a service that the node does not have."""
     if _without_graph() is not None:
         return declared(node).get(name, {}).get("state")
-    return graph.look().state(node or node_state.NODE, name)
+    return look().state(node or node_state.NODE, name)
 
 
 def is_running(name, node=None):
@@ -46,15 +72,15 @@ def is_running(name, node=None):
 
 
 def arakoon_nodes(database):
-    return graph.look().arakoon_nodes(database)
+    return look().arakoon_nodes(database)
 
 
 def arakoon_master(database):
-    return graph.look().arakoon_master(database)
+    return look().arakoon_master(database)
 
 
 def member_state(node, database):
-    return graph.look().member_state(node, database)
+    return look().member_state(node, database)
 
 
 def pid(name, node=None):
@@ -70,20 +96,22 @@ def wait_while(condition):
 
 
 def change(name, wanted, waits=True):
-    """Starts or stops a service and says whether it then is so; a start blocks while a gate is shut, unless `waits` is false."""
+    """Starts or stops a service, and returns whether that succeeded. With `waits`, a start blocks while a gate is shut."""
     other = _without_graph()
     if other is not None:
         return other.change(name, wanted)
-    import clock
-
-    watcher = graph.look().watcher_of(node_state.NODE, name)
+    watcher = look().watcher_of(node_state.NODE, name)
     if wanted == RUNNING and watcher is not None and node_state.is_systemd() and not is_running(watcher):
         # Requires= and After=: the watcher is started first, and waited for.
         if not change(watcher, RUNNING, waits):
             return False
+    return _change_in_graph(name, wanted, waits)
+
+
+def _change_in_graph(name, wanted, waits):
     before = None
 
-    def act(now):
+    def work(now):
         nonlocal before
         before = now.state(node_state.NODE, name)
         if wanted != RUNNING:
@@ -91,7 +119,7 @@ def change(name, wanted, waits=True):
         elif before not in (RUNNING, WAITING):
             now.start(node_state.NODE, name, by_hand=True)
 
-    clock.act(act)
+    act(work)
     if wanted == RUNNING and waits:
         wait_while(lambda: state(name) == WAITING)
     forget()

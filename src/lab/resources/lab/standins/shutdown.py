@@ -1,6 +1,6 @@
 """shutdown -h|-P now|+minutes, and -c: the node goes down after a tail; no exit code proves anything (field notes 5.2).
 
-power.json gets goingDownAt; whoever serves the node cuts its connections, closes its port and switches it off then. stopsAt stays in
+power.json gets goingDownAt; the lab cuts the node's connections, closes its port and switches it off then. stopsAt stays in
 the file: a node whose services stopped before its power went was shut down, any other lost its power.
 """
 import os
@@ -9,6 +9,8 @@ import time
 
 import inferred
 import node_state
+
+POWER_FILE = os.path.join(node_state.NODE_DIR, "power.json")
 
 
 def main(program, arguments):
@@ -25,18 +27,8 @@ def main(program, arguments):
         else:
             when = argument
             break
-    path = os.path.join(node_state.NODE_DIR, "power.json")
     if cancel:
-        with node_state.Lock():
-            power = node_state.power()
-            if power.get("startsAt", 0) <= node_state.now():
-                return 0
-            power["goingDownAt"] = None
-            power.pop("startsAt", None)
-            power.pop("stopsAt", None)
-            node_state.write_json(path, power)
-            node_state.effect("shutdown cancelled", node_state.NODE)
-        return 0
+        return cancel_scheduled()
     if when == "now":
         minutes = 0
     elif when.lstrip("+").isdigit():
@@ -44,6 +36,23 @@ def main(program, arguments):
     else:
         sys.stderr.write("shutdown: time expected\nTry `shutdown --help' for more information.\n")
         return 1
+    return schedule(minutes)
+
+
+def cancel_scheduled():
+    with node_state.Lock():
+        power = node_state.power()
+        if power.get("startsAt", 0) <= node_state.now():
+            return 0
+        power["goingDownAt"] = None
+        power.pop("startsAt", None)
+        power.pop("stopsAt", None)
+        node_state.write_json(POWER_FILE, power)
+        node_state.effect("shutdown cancelled", node_state.NODE)
+    return 0
+
+
+def schedule(minutes):
     if node_state.fault("ignores-shutdown") is not None:
         node_state.effect("shutdown ignored", node_state.NODE)
         return 0
@@ -62,11 +71,15 @@ def main(program, arguments):
             power.pop("startsAt", None)
         # Once the power says so, the node goes dark by itself, and this program with it.
         node_state.effect("shutdown requested", node_state.NODE)
-        node_state.write_json(path, power)
+        node_state.write_json(POWER_FILE, power)
+    announce_or_wait(minutes, starts)
+    return 0
+
+
+def announce_or_wait(minutes, starts):
     if minutes and node_state.is_systemd():
         sys.stderr.write(inferred.SYSTEMD_SCHEDULED % time.strftime("%a %Y-%m-%d %H:%M:%S UTC", time.gmtime(starts)))
     elif minutes:
         # The older program stays in the foreground until its time has come.
         while node_state.now() < starts and node_state.power().get("goingDownAt") is not None:
             time.sleep(min(0.2, max(0.01, starts - node_state.now())))
-    return 0

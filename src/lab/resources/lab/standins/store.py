@@ -15,7 +15,7 @@ INI = "/opt/OpenvStorage/config/arakoon_cacc.ini"
 
 
 class NoMaster(Exception):
-    """Nobody leads the Arakoon cluster, even after the client's own retries."""
+    """The Arakoon cluster has no master, even after the client's own retries."""
 
 
 class NoFile(Exception):
@@ -37,7 +37,7 @@ def read():
 
 
 def value(url):
-    """What a configuration URL names; None for a key that is not there."""
+    """Returns the value at a configuration URL; None for a missing key."""
     key, _, query = url[len(PREFIX):].partition("?")
     for part in query.split("&"):
         name, _, ini = part.partition("=")

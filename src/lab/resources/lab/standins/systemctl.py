@@ -37,7 +37,7 @@ def full(unit):
     return unit if unit.endswith(".target") else bare(unit) + ".service"
 
 
-def meant(units):
+def resolve_units(units):
     found = []
     for unit in units:
         if any(mark in unit for mark in "*?["):
@@ -175,12 +175,10 @@ def main(program, arguments):
     words = []
     legend = True
     everything = False
-    index = 0
-    while index < len(arguments):
-        argument = arguments[index]
+    remaining = iter(arguments)
+    for argument in remaining:
         if argument in ("-p", "--property"):
-            index += 1
-            properties += arguments[index].split(",")
+            properties += next(remaining).split(",")
         elif argument.startswith("--property="):
             properties += argument[11:].split(",")
         elif argument.startswith("-p") and not argument.startswith("--"):
@@ -190,15 +188,18 @@ def main(program, arguments):
         elif argument in ("--all", "-a"):
             everything = True
         elif argument in ("-t", "-n", "-o"):
-            index += 1
+            next(remaining, None)
         elif argument == "--version":
             print("systemd 252 (252.39-1~deb12u2)")
             return 0
         elif not argument.startswith("-"):
             words.append(argument)
-        index += 1
+    return run_action(words, properties, legend, everything, arguments)
+
+
+def run_action(words, properties, legend, everything, arguments):
     action, units = (words[0], words[1:]) if words else ("list-units", [])
-    units = meant(units)
+    units = resolve_units(units)
     if action == "is-active":
         return is_active(units, "--quiet" in arguments or "-q" in arguments)
     if action == "reset-failed" and node_state.has_plain_hosts():
@@ -207,9 +208,7 @@ def main(program, arguments):
         host_units.reset_failed([bare(unit) for unit in units])
         return 0
     if action == "is-failed":
-        answers = [state_of(unit)[0] for unit in units]
-        print("\n".join(answers))
-        return 0 if "failed" in answers else 1
+        return is_failed(units)
     if action == "status":
         return status(units)
     if action == "show":
@@ -225,3 +224,9 @@ def main(program, arguments):
         return act(action, units, "--no-block" not in arguments)
     sys.stderr.write("systemctl: %s: refused on a pretended node\n" % action)
     return 1
+
+
+def is_failed(units):
+    answers = [state_of(unit)[0] for unit in units]
+    print("\n".join(answers))
+    return 0 if "failed" in answers else 1

@@ -1,4 +1,4 @@
-"""How one service of a node starts, stops, fails and waits: watchers, Arakoon, the volumedriver, ALBA's disks and all others
+"""The rules by which a service starts, stops, fails and waits: watchers, Arakoon, the volumedriver, ALBA's disks and all others
 (field notes 1.7, 5.3, 7). RabbitMQ's own rules are in brokers.py."""
 import os
 
@@ -7,8 +7,7 @@ import graph
 import inferred
 import logs
 import node_state
-import volumes
-from graph import FAILED, RUNNING, STOPPED, WAITING
+from node_state import FAILED, RUNNING, STOPPED, WAITING
 
 LIBVIRT = ("libvirt-bin", "libvirtd")
 # Field notes 5.3, fw#1709: these stay inactive when the watcher has bounced.
@@ -26,7 +25,7 @@ NEVER = float("inf")
 
 
 class Units(graph.Graph):
-    """The graph with what happens to its services, at the moment `at`."""
+    """Changes the services of the graph at the moment `at`."""
 
     def step(self, node, name):
         entry = self.entries(node)[name]
@@ -45,6 +44,9 @@ class Units(graph.Graph):
             return self._watch(node, name, entry)
         if name == brokers.NAME and entry["state"] in (RUNNING, WAITING):
             return self.brokers.step(node, self.at)
+        return self._follow_dependencies(node, name, entry)
+
+    def _follow_dependencies(self, node, name, entry):
         if entry["state"] == WAITING and name.startswith("ovs-arakoon-") and self.arakoon_master("config") is not None:
             self._run(node, name)
             return True
@@ -86,7 +88,7 @@ class Units(graph.Graph):
         return True
 
     def _opened(self, node, watcher):
-        """What the init system starts when a watcher has started (field notes 1.7)."""
+        """Schedules the dependants of a watcher that has started (field notes 1.7)."""
         dead = self.fault(node, "dead-dependants") is not None
         if node_state.is_systemd(node) and self.entries(node)[watcher].get("bounced"):
             dead = True
@@ -101,7 +103,7 @@ class Units(graph.Graph):
     # One service
 
     def _held_down(self, node, name):
-        """Why a service cannot run while a fault is switched on; None when none keeps it down."""
+        """Returns the reason with which a fault keeps a service down, or None."""
         switched = self.saved["faults"].get(node)
         if not switched:
             return None
@@ -159,11 +161,14 @@ class Units(graph.Graph):
             return self._start_volumedriver(node, name, entry)
         self._run(node, name)
         if name in LIBVIRT and self.booted_at(node) is not None and not by_hand:
-            import virsh
-
-            with virsh.Domains(node, looks=False) as domains:
-                domains.autostart(self.at, lambda vpool: self.is_mounted(node, vpool))
+            self._autostart_machines(node)
         return None
+
+    def _autostart_machines(self, node):
+        from domains import Domains
+
+        with Domains(node) as domains:
+            domains.autostart(self.at, lambda vpool: self.is_mounted(node, vpool))
 
     def _start_volumedriver(self, node, name, entry):
         vpool = name[len("ovs-volumedriver_"):]
@@ -175,7 +180,7 @@ class Units(graph.Graph):
         self._run(node, name)
         entry.pop("stale", None)
         logs.says(node, name, entry["pid"], self.at, inferred.VOLUMEDRIVER_MOUNTS % vpool)
-        for volume in volumes.come_up(node, vpool, self.at, self.backend_share() >= volumes.HALF):
+        for volume in start_volumes(node, vpool, self.at, self.backend_answers()):
             logs.says(node, name, entry["pid"], self.at, inferred.VOLUME_STOPPED % volume)
             node_state.effect("volume stopped", volume, node, self.at)
         return None
@@ -207,7 +212,7 @@ class Units(graph.Graph):
             self.entries(node)[name]["byHand"] = True
 
     def _fail(self, node, name, *why, mark=True):
-        """It ends at once, with its reason in its log; `mark` when it will start by itself once the fault is over."""
+        """Fails a service and logs the reason. With `mark`, it starts by itself once the fault is over."""
         entry = self.entries(node)[name]
         if name == brokers.NAME and entry["state"] in (RUNNING, WAITING):
             self.brokers.leave(node, self.at, cut=False)
@@ -230,6 +235,22 @@ class Units(graph.Graph):
         if entry["state"] == WAITING:
             entry.update({"state": FAILED if node_state.is_systemd(node) else STOPPED, "since": self.at})
             logs.failed(node, brokers.NAME, self.at)
+
+
+def start_volumes(node, vpool, at, backend):
+    """A starting volumedriver tries each of its volumes once. Returns those that stay stopped for lack of a backend."""
+    path = node_state.state_path("volumes.json")
+    known = node_state.read_json(path, {})
+    struck = []
+    for volume in known.values():
+        if volume["owner"] == node and volume["vpool"] == vpool and volume["type"] != "TEMPLATE":
+            volume["stopped"] = not backend
+            if backend:
+                volume["restartedAt"] = at
+            else:
+                struck.append(volume["devicename"].lstrip("/"))
+    node_state.write_json(path, known)
+    return struck
 
 
 def next_pid(pid):

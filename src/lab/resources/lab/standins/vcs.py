@@ -1,7 +1,6 @@
-"""What VCS makes of a cluster of VxVM: groups of resources that go online and offline one resource after the other, and the engine that
-does it (reference vxvm.md, sections 2.9 and 3).
+"""The VCS engine. It takes groups online and offline, one resource after the other (reference vxvm.md, sections 2.9 and 3).
 
-An operation takes one group to one state on one node. It is in state/vxvm.json, so that it goes on without whoever asked for it.
+An operation takes one group to one state on one node. It is in state/vxvm.json, so that it goes on without its caller.
 A resource that does not go offline keeps it for ever, as VCS has no way on; flushing the group ends it.
 """
 import cvm
@@ -36,7 +35,7 @@ class Vcs(Changes):
     # Reading
 
     def group_state(self, name, node):
-        """ONLINE, OFFLINE or PARTIAL, with what is going on behind it."""
+        """Returns ONLINE, OFFLINE or PARTIAL, followed by any flags."""
         states = [self.resource(each["name"], node) for each in counted(cvm.group(name))]
         known = {each["state"] for each in states}
         words = [known.pop() if len(known) == 1 else "PARTIAL"]
@@ -76,7 +75,7 @@ class Vcs(Changes):
     def groups_online(self, node):
         return [each["name"] for each in groups() if self.is_anything_online(each["name"], node)]
 
-    # What people ask for; each answers why not, or None
+    # Requests; each returns a refusal, or None
 
     def refuses(self, group, node):
         if self.engine(node) != RUNNING:
@@ -98,7 +97,7 @@ class Vcs(Changes):
         return None
 
     def take_offline(self, name, node):
-        """With everything that stands on it, top down; the operation that does it, or None when it is offline."""
+        """Takes a group and its dependants offline, top down. Returns the operation; None if the group is offline."""
         first = [self.take_offline(each["name"], node) for each in parents(name)]
         if not self.is_anything_online(name, node):
             return None
@@ -213,7 +212,7 @@ class Vcs(Changes):
                 self._begin_operation("online", name, to, [])
 
     def start_engine(self, node):
-        """Looks what is there, and starts what is to be started with it (AutoStartList)."""
+        """Probes the resources, and starts the groups of the AutoStartList."""
         known = self.node(node)
         known.update({"engine": RUNNING, "engineStartsAt": None})
         self.tell("engine started", node, node)
@@ -255,7 +254,7 @@ class Vcs(Changes):
         return [each["at"] for each in self.saved["operations"] if each["at"] is not None and not self._is_held(each)]
 
     def _is_held(self, operation):
-        """Its group keeps stopping for ever, or waits for an administrator."""
+        """Whether the group keeps stopping for ever, or waits for an administrator."""
         never = self.parameters(operation["node"], "group-will-not-stop")
         if operation["kind"] == "offline" and operation["doing"] is not None and never is not None and never["group"] == operation["group"]:
             return True
@@ -274,18 +273,7 @@ class Vcs(Changes):
     def _step_operation(self, operation):
         node = operation["node"]
         if operation["doing"] is None:
-            if not operation["todo"]:
-                self._operation_done(operation)
-                return True
-            name = operation["todo"].pop(0)
-            wanted = ONLINE if operation["kind"] == "online" else OFFLINE
-            kind = cvm.resource(name)[1]["type"]
-            if self.resource(name, node)["state"] == wanted or kind in ON_ONLY:
-                return True
-            operation.update({"doing": name, "at": self.in_a_while(RESOURCE_SECONDS)})
-            if kind == "CVMCluster":
-                self._begin_with_cluster(operation, name)
-            return True
+            return self._begin_next_resource(operation, node)
         kind = cvm.resource(operation["doing"])[1]["type"]
         if self.resource(operation["doing"], node)["state"] == (ONLINE if operation["kind"] == "online" else OFFLINE):
             return self._resource_done(operation, None)
@@ -301,6 +289,20 @@ class Vcs(Changes):
             self._stuck(operation)
             return True
         return self._resource_done(operation, OFFLINE)
+
+    def _begin_next_resource(self, operation, node):
+        if not operation["todo"]:
+            self._operation_done(operation)
+            return True
+        name = operation["todo"].pop(0)
+        wanted = ONLINE if operation["kind"] == "online" else OFFLINE
+        kind = cvm.resource(name)[1]["type"]
+        if self.resource(name, node)["state"] == wanted or kind in ON_ONLY:
+            return True
+        operation.update({"doing": name, "at": self.in_a_while(RESOURCE_SECONDS)})
+        if kind == "CVMCluster":
+            self._begin_with_cluster(operation, name)
+        return True
 
     def _is_unable(self, operation):
         unable = self.parameters(operation["node"], "unable-to-offline")

@@ -9,116 +9,25 @@ import os
 import sys
 
 import inferred
-import logs
 import mounts
 import node_state
 import services
-
-RUNNING = "running"
-PAUSED = "paused"
-OFF = "shut off"
-BOOTED = "booted"
-SAVED = "saved"
+from domains import OFF, PAUSED, RUNNING, SAVED, Domains, disks
 
 
-class Domains:
-    """The node's virtual machines, under the lock, with what the clock has brought about since somebody looked."""
+class CurrentDomains(Domains):
+    """The virtual machines after all events that were due, such as the end of a guest's shutdown."""
 
-    def __init__(self, node=None, looks=True):
-        self.node = node or node_state.NODE
-        self.path = os.path.join(node_state.node_dir(node), "vms.json")
-        self.looks = looks
-
-    def __enter__(self):
-        self.lock = node_state.Lock()
-        self.lock.__enter__()
-        if self.looks:
-            services.forget()
-            services.declared(self.node)
-        self.all = node_state.read_json(self.path, [])
-        self.changed = False
-        if self.looks:
-            for domain in self.all:
-                self._settle(domain, node_state.now())
-        return self
-
-    def __exit__(self, *ignored):
-        if self.changed:
-            node_state.write_json(self.path, self.all)
-        self.lock.__exit__()
-
-    def host_goes(self, at, lost):
-        """The host shuts down, and libvirt-guests saves what still runs, which is not the same as stopped; or it loses its power."""
+    def load(self):
+        services.forget()
+        services.declared(self.node)
+        super().load()
         for domain in self.all:
-            self._settle(domain, at)
-            if domain["state"] != OFF:
-                self.off(domain, *(("unknown", "vm lost") if lost else (SAVED, "vm suspended")), at)
-
-    def autostart(self, at, is_mounted):
-        """What libvirt does once at a boot, when the vPools are not mounted yet (field notes 4)."""
-        for domain in self.all:
-            if not domain["autostart"] or domain["state"] != OFF:
-                continue
-            missing = next((path for vpool, path in disks(domain) if not is_mounted(vpool)), None)
-            if missing is None:
-                self.on(domain, at)
-                continue
-            said = "qemuAutostartDomain:292 : Failed to autostart VM '%s': Failed to open file '%s': No such file or directory" % (domain["name"], missing)
-            logs.libvirt(self.node, at, said)
-            node_state.effect("vm autostart failed", domain["name"], self.node, at)
-
-    def _settle(self, domain, now):
-        dies = domain.get("diesAt")
-        if dies is not None and dies <= min(now, domain.get("offAt") or now):
-            self.off(domain, "crashed", "vm crashed", dies)
-        due = domain.get("offAt")
-        if due is None or now < due:
-            return
-        domain["offAt"] = None
-        self.changed = True
-        if domain["state"] == RUNNING and not self.is_deaf(domain):
-            self.off(domain, "shutdown", "vm stopped", due)
-
-    def is_deaf(self, domain):
-        parameters = node_state.fault("acpi-deaf-vm", self.node)
-        if parameters is not None and node_state.matches(parameters.get("vm"), domain["name"]):
-            return True
-        return not domain.get("acpi", True)
-
-    def off(self, domain, reason, effect, at):
-        domain.update({"state": OFF, "reason": reason, "id": None, "offAt": None, "diesAt": None})
-        self.changed = True
-        node_state.effect(effect, domain["name"], self.node, at)
-
-    def on(self, domain, at=None):
-        reason = inferred.VIRSH_RESTORED if domain["reason"] == SAVED else BOOTED
-        domain.update({"state": RUNNING, "reason": reason, "id": max([each["id"] or 0 for each in self.all]) + 1, "offAt": None})
-        dying = node_state.fault("vm-dies-after-start", self.node)
-        if dying is not None and node_state.matches(dying.get("vm"), domain["name"]):
-            domain["diesAt"] = (node_state.now() if at is None else at) + node_state.imposed(float(dying.get("seconds", 1)))
-        self.changed = True
-        node_state.effect("vm started", domain["name"], self.node, at)
-
-    def named(self, name):
-        for domain in self.all:
-            if name in (domain["name"], domain["uuid"]) or (domain["id"] is not None and name == str(domain["id"])):
-                return domain
-        return None
-
-    def ordered(self):
-        """By id, then those without one by name."""
-        return sorted((d for d in self.all if d["id"] is not None), key=lambda d: d["id"]) + sorted(
-            (d for d in self.all if d["id"] is None), key=lambda d: d["name"])
-
-
-def disks(domain):
-    """(vPool, path) of each disk that lies on a vPool."""
-    known = node_state.read_json(node_state.state_path("volumes.json"), {}).values()
-    return [(volume["vpool"], "/mnt/%s%s" % (volume["vpool"], volume["devicename"])) for volume in known if volume["devicename"][1:-4] in domain["disks"]]
+            self.settle(domain, node_state.now())
 
 
 def trouble(domain):
-    """Why a machine cannot be started; None when all its disks can be opened."""
+    """Returns why a machine cannot start; None if all its disks can be opened."""
     for vpool, path in disks(domain):
         if not mounts.is_mounted(vpool):
             return "Failed to open file '%s': No such file or directory" % path
@@ -148,7 +57,7 @@ def no_domain(name):
 
 
 def list_domains(options):
-    names = states = False
+    names = autostart_option = False
     everything = "--all" in options
     wanted = set()
     for option in options:
@@ -159,19 +68,23 @@ def list_domains(options):
         elif option == "--inactive":
             wanted.add(OFF)
         elif option in ("--autostart", "--no-autostart"):
-            states = option
+            autostart_option = option
         elif option not in ("--all", "--table", "--persistent"):
             return fail("error: command 'list' doesn't support option %s\n" % option)
-    with Domains() as domains:
+    with CurrentDomains() as domains:
         shown = [d for d in domains.ordered() if (d["state"] in wanted if wanted else everything or d["state"] != OFF)]
-        if states:
-            shown = [d for d in shown if d["autostart"] == (states == "--autostart")]
+        if autostart_option:
+            shown = [d for d in shown if d["autostart"] == (autostart_option == "--autostart")]
         if names:
             for domain in shown:
                 print(domain["name"])
             print()
             return 0
         rows = [("-" if d["id"] is None else str(d["id"]), d["name"], d["state"]) for d in shown]
+    return print_table(rows)
+
+
+def print_table(rows):
     if not node_state.is_systemd():
         print(inferred.VIRSH_OLD_LIST % ("Id", "Name", "State"))
         print("-" * 52)
@@ -189,7 +102,7 @@ def list_domains(options):
 
 
 def domstate(name, options):
-    with Domains() as domains:
+    with CurrentDomains() as domains:
         domain = domains.named(name)
         if domain is None:
             return no_domain(name)
@@ -199,7 +112,7 @@ def domstate(name, options):
 
 
 def dominfo(name):
-    with Domains() as domains:
+    with CurrentDomains() as domains:
         domain = domains.named(name)
         if domain is None:
             return no_domain(name)
@@ -222,7 +135,7 @@ def not_running(verb, name):
 
 
 def shutdown(name):
-    with Domains() as domains:
+    with CurrentDomains() as domains:
         domain = domains.named(name)
         if domain is None:
             return no_domain(name)
@@ -239,7 +152,7 @@ def shutdown(name):
 
 
 def destroy(name):
-    with Domains() as domains:
+    with CurrentDomains() as domains:
         domain = domains.named(name)
         if domain is None:
             return no_domain(name)
@@ -251,12 +164,12 @@ def destroy(name):
 
 
 def start(name):
-    with Domains() as domains:
+    with CurrentDomains() as domains:
         domain = domains.named(name)
     # Not under the lock: a hung mount holds up whoever looks at it.
     for vpool, _ in disks(domain) if domain is not None else ():
         mounts.wait_if_hung(vpool)
-    with Domains() as domains:
+    with CurrentDomains() as domains:
         domain = domains.named(name)
         if domain is None:
             return no_domain(name)
@@ -271,7 +184,7 @@ def start(name):
 
 
 def suspend(name):
-    with Domains() as domains:
+    with CurrentDomains() as domains:
         domain = domains.named(name)
         if domain is None:
             return no_domain(name)
@@ -285,7 +198,7 @@ def suspend(name):
 
 
 def resume(name):
-    with Domains() as domains:
+    with CurrentDomains() as domains:
         domain = domains.named(name)
         if domain is None:
             return no_domain(name)
@@ -299,7 +212,7 @@ def resume(name):
 
 
 def autostart(name, options):
-    with Domains() as domains:
+    with CurrentDomains() as domains:
         domain = domains.named(name)
         if domain is None:
             return no_domain(name)
@@ -331,6 +244,10 @@ def main(program, arguments):
         sys.stderr.write("error: this stand-in has no interactive terminal\n")
         return 1
     command, rest = rest[0], rest[1:]
+    return run_command(uri, command, rest)
+
+
+def run_command(uri, command, rest):
     libvirt = "libvirtd" if node_state.is_systemd() else "libvirt-bin"
     if not services.is_running(libvirt):
         if node_state.is_systemd():
@@ -347,6 +264,10 @@ def main(program, arguments):
         return 0
     if command == "list":
         return list_domains(rest)
+    return run_on_domain(command, rest)
+
+
+def run_on_domain(command, rest):
     operands = [each for each in rest if not each.startswith("-")]
     options = [each for each in rest if each.startswith("-")]
     if rest and rest[0] == "--domain":

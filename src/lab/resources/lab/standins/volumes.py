@@ -6,15 +6,12 @@ state/uploads.json: for each owner, the uploads under way, brought up to date wh
 """
 import os
 
-import graph
 import node_state
 import services
 
 THREADS = 4
 MIB = 1024 * 1024
 EMPTY_TLOG_BYTES = 16 * MIB
-# A backend of which less than this is there does not answer a volumedriver that starts.
-HALF = 0.5
 # From the moment at which a DTL is back until it holds all again.
 CATCHUP_SECONDS = 8
 
@@ -140,16 +137,16 @@ class Volumes:
                     snapshot["inBackend"] = True
                     self.changed = True
 
-    # What an owner does
+    # Operations of a volume's owner
 
     def is_halted(self, name):
-        fault = graph.look().fault(self.volumes[name]["owner"], "halted-volume")
+        fault = services.look().fault(self.volumes[name]["owner"], "halted-volume")
         return fault is not None and self._is_struck(name, fault)
 
     def restart(self, name):
-        """Starts a volume that does not run, if the backend is there; whether it runs then (field notes 5.3)."""
+        """Starts a stopped volume if the backend answers. Returns whether it runs (field notes 5.3)."""
         volume = self.volumes[name]
-        if graph.look().backend_share() < HALF:
+        if not services.look().backend_answers():
             return False
         volume["stopped"] = False
         volume["restartedAt"] = self.now
@@ -158,12 +155,12 @@ class Volumes:
         return True
 
     def failover_mode(self, name):
-        """Where the volume's other copy of what is not in the backend yet stands (field notes 2.1 and 5.1)."""
+        """Returns the state of the DTL, the second copy of data that is not in the backend yet (field notes 2.1 and 5.1)."""
         volume = self.volumes[name]
         target = volume.get("dtl")
         if target is None:
             return volume["failoverMode"]
-        now = graph.look()
+        now = services.look()
         if not now.is_running(target, "ovs-dtl_" + volume["vpool"]):
             return "DEGRADED"
         since = max(
@@ -187,7 +184,7 @@ class Volumes:
 
     def is_not_running(self, name):
         volume = self.volumes[name]
-        fault = graph.look().fault(volume["owner"], "volume-not-running")
+        fault = services.look().fault(volume["owner"], "volume-not-running")
         return bool(volume.get("stopped")) or (fault is not None and self._is_struck(name, fault))
 
     def _is_struck(self, name, fault):
@@ -195,7 +192,7 @@ class Volumes:
         return self.volumes[name].get("restartedAt", 0) <= fault["since"] and self._is_chosen(name, fault["parameters"].get("volume"))
 
     def _is_chosen(self, name, wanted):
-        """A fault's volume: by id or path; none given means the owner's first volume that is no template."""
+        """Whether a fault names this volume, by id or path. The default is the owner's first volume that is not a template."""
         volume = self.volumes[name]
         if wanted:
             return node_state.matches(wanted, *_names(name, volume))
@@ -262,22 +259,6 @@ def fresh(identity, vpool, devicename, owner, size):
         "pendingBytes": 0, "failoverMode": "OK_SYNC" if serving else "OK_STANDALONE", "dtl": serving[sum(devicename.encode()) % len(serving)] if serving else None,
         "snapshots": [],
     }
-
-
-def come_up(node, vpool, at, backend):
-    """A volumedriver tries each of its volumes once when it starts; the names of those that stay stopped without the backend."""
-    path = node_state.state_path("volumes.json")
-    known = node_state.read_json(path, {})
-    struck = []
-    for volume in known.values():
-        if volume["owner"] == node and volume["vpool"] == vpool and volume["type"] != "TEMPLATE":
-            volume["stopped"] = not backend
-            if backend:
-                volume["restartedAt"] = at
-            else:
-                struck.append(volume["devicename"].lstrip("/"))
-    node_state.write_json(path, known)
-    return struck
 
 
 def _names(identity, volume):

@@ -1,4 +1,4 @@
-"""What programs do to files behind a vPool's mount point, and what comes of it (field notes 5.4).
+"""Records the changes that programs make to files on a vPool, and their consequences (field notes 5.4).
 
 Behind a mounted vPool a new *.raw is a volume, owned by the node that made it, if the backend takes it; any other file is a file.
 While the vPool is not mounted the same programs succeed, and what they make lies on the root disk, in the volumedriver's way.
@@ -7,11 +7,11 @@ import errno
 import os
 import sys
 
-import graph
 import inferred
 import logs
 import mounts
 import node_state
+import services
 import volumes
 
 INTO_DIRECTORY = ("cp", "mv", "ln")
@@ -46,16 +46,16 @@ class Watch:
 
     def refused(self):
         """The new volume that the volumedriver cannot make, because the registry or the backend is not there."""
-        now = graph.look()
+        now = services.look()
         for path, (vpool, _, existed, mounted) in self.before.items():
-            if path.endswith(".raw") and mounted and not existed and (now.arakoon_master("voldrv") is None or now.backend_share() < volumes.HALF):
+            if path.endswith(".raw") and mounted and not existed and (now.arakoon_master("voldrv") is None or not now.backend_answers()):
                 unit = "ovs-volumedriver_" + vpool
                 logs.says(node_state.NODE, unit, now.entries(node_state.NODE)[unit]["pid"], node_state.now(), inferred.DO_MKNOD_FAILED % path[len("/mnt/" + vpool):])
                 return path
         return None
 
     def tell(self):
-        """Writes down what the program really made and removed."""
+        """Records the files that the program really created and removed."""
         for path, (vpool, real, existed, mounted) in self.before.items():
             exists = os.path.lexists(real)
             if exists == existed or os.path.isdir(real):
@@ -73,7 +73,7 @@ class Watch:
 
 
 def complain(program, path, number):
-    """What a file program says when a path behind a mount point does not answer; its exit code."""
+    """Prints a file program's error for a path on a vPool, and returns its exit code."""
     sys.stderr.write("%s: %s: %s\n" % (program, inferred.CANNOT.get(program, "%s") % path, os.strerror(number)))
     return 2 if program == "ls" else 1
 

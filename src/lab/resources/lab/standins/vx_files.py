@@ -1,5 +1,5 @@
-"""The files of a node of VxVM that say how the cluster is: /proc/mounts, /proc/swaps, what NFS exports, the devices of the volumes, and
-Serviceguard's own program where it is installed."""
+"""Writes the files that mirror the state of a VxVM node: /proc/mounts, /proc/swaps, the NFS exports, the volumes' devices,
+and Serviceguard's program where it is installed."""
 import os
 
 import cvm
@@ -42,10 +42,8 @@ def table(cluster, node):
 
 
 def mount_lines(cluster, node):
-    import mounts as file_systems
-
     lines = ["proc /proc proc rw,nosuid,nodev,noexec,relatime 0 0", "sysfs /sys sysfs rw,nosuid,nodev,noexec,relatime 0 0"]
-    lines += ["%s %s %s %s 0 0" % (source, where, kind, options) for source, kind, options, where, _, _ in file_systems.root_file_system(node)]
+    lines += ["%s %s %s %s 0 0" % (source, where, kind, options) for source, kind, options, where, _, _ in node_state.root_file_system(node)]
     return lines + ["%s %s vxfs %s 0 0" % (device, where, options) for device, options, where, _ in mounts(cluster, node)]
 
 

@@ -1,19 +1,52 @@
-"""What the programs of VxVM have in common: whether vxconfigd answers, and the words for who is the master."""
+"""Gives the programs of VxVM access to the current cluster, to vxconfigd, and to the wording of their release."""
 # Not `signal`: it imports `enum`, which would be a quarter of what a call of these programs costs.
 import _signal
 import sys
 import time
 
 import cvm
-import inferred_vxvm
 import node_state
 
 SLOW_SECONDS = 1
 
+_latest = None
+
+
+def look():
+    """Returns the current cluster, cached until forget(). Loads the clock only if an event is due."""
+    global _latest
+    if _latest is None:
+        found = cvm.Cvm(node_state.read_json(cvm.path()))
+        if not found.is_current():
+            import cvm_clock
+
+            found = cvm_clock.brought_up_to_now()
+        _latest = found
+    return _latest
+
+
+def look_again():
+    forget()
+    return look()
+
+
+def forget():
+    global _latest
+    _latest = None
+
+
+def act(work):
+    """Calls `work` with the current state, under the lock, and saves the consequences. Returns the result of `work`."""
+    import cvm_clock
+
+    answer = cvm_clock.act(work)
+    forget()
+    return answer
+
 
 def here():
-    """The cluster as of now, for a program of this node; a node that has just lost its power runs nothing."""
-    found = cvm.look_again()
+    """Returns the current cluster. Ends the program if its node has just lost power."""
+    found = look_again()
     if not found.is_up(node_state.NODE):
         sys.stdout.flush()
         time.sleep(2)
@@ -22,7 +55,7 @@ def here():
 
 
 def ask_vxconfigd(program):
-    """Waits as a question to vxconfigd does; the cluster as of now, or None when it is disabled."""
+    """Blocks while vxconfigd hangs. Returns the current cluster; None if vxconfigd is disabled."""
     if node_state.fault("vxconfigd-hangs") is not None:
         for number in (_signal.SIGHUP, _signal.SIGINT, _signal.SIGQUIT, _signal.SIGTERM):
             _signal.signal(number, _signal.SIG_IGN)
@@ -33,7 +66,7 @@ def ask_vxconfigd(program):
 
 
 def suspended(found):
-    """I/O stands still while the cluster reconfigures: what reads the configuration takes longer (section 5.3)."""
+    """Delays a read of the configuration, because I/O stands still during a reconfiguration (section 5.3)."""
     if found.reconfiguration() is None:
         return found
     until = node_state.now() + node_state.imposed(SLOW_SECONDS)
@@ -47,6 +80,8 @@ def worded(text):
     """In the words of this node's release."""
     wording = node_state.fault("wording")
     if wording is not None and wording.get("style", "primary") == "primary":
+        import inferred_vxvm
+
         for old, new in inferred_vxvm.PRIMARY_WORDS:
             text = text.replace(old, new)
     return text

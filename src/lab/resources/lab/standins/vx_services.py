@@ -1,6 +1,7 @@
 """The services of a node of VxVM, as systemctl and journalctl show them; VCS can be started and stopped here as by hastart and hastop."""
 import cvm
 import node_state
+import vx_programs
 
 UP_SECONDS = 86400
 ALWAYS = ("sshd", "crond", "rsyslog", "llt", "gab", "vxodm")
@@ -12,7 +13,7 @@ def names():
 
 def declared(node=None):
     node = node or node_state.NODE
-    found = cvm.look()
+    found = vx_programs.look()
     since = found.node(node)["bootedAt"] or node_state.now() - UP_SECONDS
     services = {}
     for index, name in enumerate(names()):
@@ -22,7 +23,7 @@ def declared(node=None):
 
 
 def change(name, wanted):
-    """Whether it then is so."""
+    """Starts or stops VCS. Returns False for any other service."""
     import hacli
 
     if name != "vcs":

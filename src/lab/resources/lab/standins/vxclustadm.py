@@ -29,18 +29,7 @@ SETMASTER_PROTOCOL = 100
 
 
 def main(program, arguments):
-    verbose = False
-    words = []
-    options = {}
-    rest = list(arguments)
-    while rest:
-        word = rest.pop(0)
-        if word == "-v":
-            verbose = True
-        elif word in ("-m", "-t", "-C", "-j") and rest:
-            options[word] = rest.pop(0)
-        else:
-            words.append(word)
+    verbose, words, options = read_options(arguments)
     keyword = words[0] if words else ""
     if keyword == "nodestate" and len(words) == 1:
         return nodestate(verbose)
@@ -61,10 +50,26 @@ def main(program, arguments):
         print("preference delta: 0")
         return 0
     if keyword == "setpreference" and len(words) == 2 and words[1].lstrip("-").isdigit():
-        cvm.act(lambda now: now.node(node_state.NODE).update({"preference": int(words[1])}))
+        vx_programs.act(lambda now: now.node(node_state.NODE).update({"preference": int(words[1])}))
         return 0
     sys.stderr.write(USAGE)
     return inferred_vxvm.FAILED_CODE
+
+
+def read_options(arguments):
+    verbose = False
+    words = []
+    options = {}
+    rest = list(arguments)
+    while rest:
+        word = rest.pop(0)
+        if word == "-v":
+            verbose = True
+        elif word in ("-m", "-t", "-C", "-j") and rest:
+            options[word] = rest.pop(0)
+        else:
+            words.append(word)
+    return verbose, words, options
 
 
 def seen_members(found):
@@ -157,7 +162,7 @@ def setmaster(name):
     if found.master() == name:
         sys.stderr.write(vx_programs.worded(inferred_vxvm.SETMASTER_ALREADY % name))
         return 0
-    if not cvm.act(lambda now: now.move_master(name)):
+    if not vx_programs.act(lambda now: now.move_master(name)):
         sys.stderr.write(SETMASTER_BUSY)
         return inferred_vxvm.FAILED_CODE
     if inferred_vxvm.SETMASTER_WAITS:
@@ -177,7 +182,7 @@ def stopnode():
         time.sleep(node_state.imposed(float(refuses.get("seconds") or 0)))
         sys.stderr.write(inferred_vxvm.STOP_REFUSED)
         return inferred_vxvm.FAILED_CODE
-    cvm.act(lambda now: now.leave(node_state.NODE, "stopnode"))
+    vx_programs.act(lambda now: now.leave(node_state.NODE, "stopnode"))
     vx_programs.wait_while(lambda now: now.node(node_state.NODE)["leave"] is not None)
     return 0
 
@@ -186,7 +191,7 @@ def abortnode():
     if vx_programs.here().node(node_state.NODE)["cvm"] != cvm.MEMBER:
         sys.stderr.write(inferred_vxvm.STOP_OUTSIDE)
         return inferred_vxvm.FAILED_CODE
-    cvm.act(lambda now: now.abort(node_state.NODE))
+    vx_programs.act(lambda now: now.abort(node_state.NODE))
     vx_programs.wait_while(lambda now: now.node(node_state.NODE)["cvm"] == cvm.ABORTING)
     return 0
 
@@ -196,7 +201,7 @@ def startnode():
     if found.node(node_state.NODE)["cvm"] in (cvm.MEMBER, cvm.ABORTING):
         sys.stderr.write(inferred_vxvm.START_INSIDE)
         return 0
-    refused = cvm.act(lambda now: now.join(node_state.NODE, "startnode"))
+    refused = vx_programs.act(lambda now: now.join(node_state.NODE, "startnode"))
     if refused is None:
         vx_programs.wait_while(lambda now: now.node(node_state.NODE)["cvm"] == cvm.JOINING)
         known = vx_programs.here().node(node_state.NODE)

@@ -28,20 +28,7 @@ SP NAME         SNAPVOL      DCO"""
 
 
 def main(program, arguments):
-    letters = ""
-    group = None
-    names = []
-    rest = list(arguments)
-    while rest:
-        word = rest.pop(0)
-        if word == "-g" and rest:
-            group = rest.pop(0)
-        elif word.startswith("-g"):
-            group = word[2:]
-        elif word.startswith("-"):
-            letters += word[1:]
-        else:
-            names.append(word)
+    letters, group, names = read_options(arguments)
     if not letters or set(letters) - set("lvhtAq"):
         sys.stderr.write("VxVM vxprint ERROR V-5-1-0 %s: not pretended here\n" % " ".join(arguments))
         return inferred_vxvm.FAILED_CODE
@@ -59,6 +46,24 @@ def main(program, arguments):
             sys.stderr.write(inferred_vxvm.NO_SUCH_GROUP % ("vxprint", group))
             return inferred_vxvm.NO_SUCH_GROUP_CODE
     return show(found, groups, names, letters)
+
+
+def read_options(arguments):
+    letters = ""
+    group = None
+    names = []
+    rest = list(arguments)
+    while rest:
+        word = rest.pop(0)
+        if word == "-g" and rest:
+            group = rest.pop(0)
+        elif word.startswith("-g"):
+            group = word[2:]
+        elif word.startswith("-"):
+            letters += word[1:]
+        else:
+            names.append(word)
+    return letters, group, names
 
 
 def show(found, groups, names, letters):
@@ -112,10 +117,6 @@ def is_open(found, group, volume):
 def record(found, group, volume):
     name = volume["name"]
     state = found.state(group["name"] + "/" + name)
-    logging = {
-        "drl": "logging:  type=REGION loglen=528 serial=0/0 mapalign=16 maplen=512 (enabled)",
-        "dco": "logging:  type=DCO loglen=0 serial=0/0 mapalign=0 maplen=0 (enabled)",
-    }.get(volume["log"], "logging:  type=REGION loglen=0 serial=0/0 mapalign=0 maplen=0 (disabled)")
     plexes = [name + "-01", name + "-02"] + ([name + "-03"] if volume["log"] == "drl" else [])
     minor = 33000 + sum(map(ord, group["name"] + name)) % 900
     path = "/dev/vx/dsk/%s/%s" % (group["name"], name)
@@ -127,7 +128,7 @@ def record(found, group, volume):
         "assoc:    plexes=" + ",".join(plexes),
         "policies: read=SELECT (round-robin) exceptions=GEN_DET_SPARSE",
         "flags:    %s writecopy writeback" % ("open" if is_open(found, group, volume) else "closed"),
-        logging,
+        logging_line(volume),
         "apprecov: seqno=0/0",
         "recovery: mode=default",
         "          recov_id=0",
@@ -138,6 +139,13 @@ def record(found, group, volume):
     if volume["log"] == "dco":
         lines.insert(5, "dco:      %s_dco" % name)
     return "\n".join(lines) + "\n"
+
+
+def logging_line(volume):
+    return {
+        "drl": "logging:  type=REGION loglen=528 serial=0/0 mapalign=16 maplen=512 (enabled)",
+        "dco": "logging:  type=DCO loglen=0 serial=0/0 mapalign=0 maplen=0 (enabled)",
+    }.get(volume["log"], "logging:  type=REGION loglen=0 serial=0/0 mapalign=0 maplen=0 (disabled)")
 
 
 def group_rows(group):

@@ -1,10 +1,11 @@
-"""vxtask list, vxstat, vxvol resync: what is being resynchronised, and how far it is (reference vxvm.md 2.7).
+"""vxtask list, vxstat, vxvol resync: show and start resynchronisations (reference vxvm.md 2.7).
 
 A task is shown on the master alone; vxstat -f b shows the same work on every node that has the disk group.
 """
 import sys
 import time
 
+import cvm
 import inferred_vxvm
 import node_state
 import vx_files
@@ -32,8 +33,6 @@ def main(program, arguments):
 
 
 def sectors(name):
-    import cvm
-
     return cvm.volume(name)["sizeGiB"] * vxprint.SECTORS_OF_GIB
 
 
@@ -57,25 +56,13 @@ def vxtask(arguments):
 
 
 def vxstat(arguments):
-    group = interval = node = None
-    count = 1
-    recovery = False
+    given = {}
     names = []
     rest = list(arguments)
     while rest:
         word = rest.pop(0)
         if word in ("-g", "-i", "-c", "-n", "-f", "-o") and rest:
-            value = rest.pop(0)
-            if word == "-g":
-                group = value
-            elif word == "-i":
-                interval = float(value)
-            elif word == "-c":
-                count = int(value)
-            elif word == "-n":
-                node = value
-            elif word == "-f":
-                recovery = "b" in value
+            given[word] = rest.pop(0)
         elif word in ("-v", "-p", "-d", "-s"):
             continue
         elif word.startswith("-"):
@@ -83,8 +70,12 @@ def vxstat(arguments):
             return inferred_vxvm.FAILED_CODE
         else:
             names.append(word)
-    if interval is not None and count == 1 and "-c" not in arguments:
-        count = sys.maxsize
+    interval = float(given["-i"]) if "-i" in given else None
+    count = int(given.get("-c", 1 if interval is None else sys.maxsize))
+    return print_statistics(given.get("-g"), names, given.get("-n"), "b" in given.get("-f", ""), interval, count)
+
+
+def print_statistics(group, names, node, recovery, interval, count):
     before = {}
     for round_ in range(count):
         if round_:
@@ -126,7 +117,7 @@ def row(found, name, node, recovery, before):
 
 
 def vxvol(arguments):
-    """Only what harms nothing: a resynchronisation."""
+    """Supports only resync, which is harmless."""
     group = None
     words = []
     rest = list(arguments)
@@ -139,9 +130,11 @@ def vxvol(arguments):
     if group is None or len(words) != 2 or words[0] != "resync":
         sys.stderr.write("VxVM vxvol ERROR V-5-1-0 %s: not pretended here\n" % " ".join(arguments))
         return inferred_vxvm.FAILED_CODE
-    import cvm
+    return resync(group, words[1])
 
-    name = group + "/" + words[1]
+
+def resync(group, volume):
+    name = group + "/" + volume
     found = vx_programs.ask_vxconfigd("vxvol")
     if found is None or cvm.volume(name) is None or not found.is_accessible(node_state.NODE, name):
         sys.stderr.write(inferred_vxvm.NO_SUCH_GROUP % ("vxvol", group))
@@ -155,6 +148,6 @@ def vxvol(arguments):
         if now.reconfiguration() is None and now.state(name) == "NEEDSYNC":
             now.begin_resync(name)
 
-    cvm.act(begin)
+    vx_programs.act(begin)
     vx_programs.wait_while(lambda now: now.state(name) != "ACTIVE")
     return 0

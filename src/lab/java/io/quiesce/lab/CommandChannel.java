@@ -43,7 +43,7 @@ final class CommandChannel extends ChannelSession {
         buffer.putUInt(getRecipient());
         buffer.putString("exit-signal");
         buffer.putBoolean(false);
-        buffer.putString(ending.signal());
+        buffer.putString(ending.signal().get());
         buffer.putBoolean(false);
         buffer.putString("");
         buffer.putString("");

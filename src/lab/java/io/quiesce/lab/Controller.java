@@ -61,12 +61,12 @@ final class Controller {
         return switch (request.path()) {
             case SYSTEMS -> get(request, collection(SYSTEMS, "ComputerSystem", List.of("1")));
             case SYSTEM -> get(request, system());
-            case RESET -> request.is("POST") ? reset(request) : only("POST", request);
+            case RESET -> request.is("POST") ? reset(request) : methodNotAllowed("POST", request);
             case SESSION_SERVICE -> get(request, sessionService());
             case SESSIONS ->
                 request.is("GET")
                         ? ControllerAnswer.resource(collection(SESSIONS, "Session", sessions.ids()))
-                        : only("GET, POST", request);
+                        : methodNotAllowed("GET, POST", request);
             default -> request.path().startsWith(SESSIONS + "/") ? session(request) : notFound(request);
         };
     }
@@ -75,7 +75,7 @@ final class Controller {
     static String inWords(ControllerRequest request) {
         String line = request.method() + " " + request.path();
         if (request.path().equals(RESET)) {
-            String type = object(request.body())
+            String type = parseObject(request.body())
                     .map(body -> body.path(RESET_TYPE).asText(""))
                     .orElse("");
             line += type.isEmpty() ? "" : " " + type;
@@ -84,10 +84,10 @@ final class Controller {
     }
 
     private static ControllerAnswer get(ControllerRequest request, ObjectNode resource) {
-        return request.is("GET") ? ControllerAnswer.resource(resource) : only("GET", request);
+        return request.is("GET") ? ControllerAnswer.resource(resource) : methodNotAllowed("GET", request);
     }
 
-    private static ControllerAnswer only(String methods, ControllerRequest request) {
+    private static ControllerAnswer methodNotAllowed(String methods, ControllerRequest request) {
         return ControllerRefusal.METHOD.answer(request.method()).with("Allow", methods);
     }
 
@@ -133,7 +133,7 @@ final class Controller {
         if (!isJson(request)) {
             return ControllerRefusal.MEDIA_TYPE.answer();
         }
-        Optional<ObjectNode> body = object(request.body());
+        Optional<ObjectNode> body = parseObject(request.body());
         if (body.isEmpty()) {
             return ControllerRefusal.NO_JSON.answer();
         }
@@ -161,7 +161,7 @@ final class Controller {
             sessions.end(id);
             return ControllerAnswer.noContent();
         }
-        return request.is("GET") ? ControllerAnswer.resource(session(id)) : only("GET, DELETE", request);
+        return request.is("GET") ? ControllerAnswer.resource(session(id)) : methodNotAllowed("GET, DELETE", request);
     }
 
     // Resources
@@ -243,7 +243,7 @@ final class Controller {
         if (!isJson(request)) {
             return ControllerRefusal.MEDIA_TYPE.answer();
         }
-        Optional<ObjectNode> body = object(request.body());
+        Optional<ObjectNode> body = parseObject(request.body());
         if (body.isEmpty()) {
             return ControllerRefusal.NO_JSON.answer();
         }
@@ -294,7 +294,7 @@ final class Controller {
                 .isPresent();
     }
 
-    private static Optional<ObjectNode> object(String body) {
+    private static Optional<ObjectNode> parseObject(String body) {
         try {
             return StateFile.JSON.readTree(body) instanceof ObjectNode object ? Optional.of(object) : Optional.empty();
         } catch (JsonProcessingException noJson) {

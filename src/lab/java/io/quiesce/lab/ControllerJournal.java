@@ -1,8 +1,6 @@
 package io.quiesce.lab;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 
@@ -34,15 +32,11 @@ final class ControllerJournal {
     /** Returns all entries as {@code [{"time", "request", "status"}]}. */
     synchronized ArrayNode entries() {
         ArrayNode entries = StateFile.JSON.createArrayNode();
-        Journal.readLines(file).forEach(entries::add);
+        StateFile.readLines(file).forEach(entries::add);
         return entries;
     }
 
     synchronized void clear() {
-        try {
-            Files.deleteIfExists(file);
-        } catch (IOException e) {
-            throw new LabFailure("cannot clear " + file, e);
-        }
+        StateFile.clear(file);
     }
 }

@@ -5,9 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** The faults that can be switched on, with their parameters, as the stand-ins describe them. */
@@ -65,25 +63,26 @@ final class FaultCatalogue {
         known.fields()
                 .forEachRemaining(
                         each -> complete.set(each.getKey(), each.getValue().path("default")));
-        for (Iterator<Map.Entry<String, JsonNode>> each = given.fields(); each.hasNext(); ) {
-            Map.Entry<String, JsonNode> parameter = each.next();
-            JsonNode description = known.path(parameter.getKey());
-            if (description.isMissingNode()) {
-                List<String> names = new ArrayList<>();
-                known.fieldNames().forEachRemaining(names::add);
-                throw new IllegalArgumentException("the fault " + name + " has no parameter " + parameter.getKey()
-                        + "; it has " + (names.isEmpty() ? "none" : String.join(", ", names)));
-            }
-            // a parameter has the type of its default value
-            boolean isText = description.path("default").isTextual();
-            if (isText
-                    ? !parameter.getValue().isTextual()
-                    : !parameter.getValue().isNumber()) {
-                throw new IllegalArgumentException("the parameter " + parameter.getKey() + " of " + name + " must be a "
-                        + (isText ? "text" : "number") + ", not " + parameter.getValue());
-            }
-            complete.set(parameter.getKey(), parameter.getValue());
-        }
+        given.fields().forEachRemaining(each -> {
+            requireValid(name, known, each.getKey(), each.getValue());
+            complete.set(each.getKey(), each.getValue());
+        });
         return complete;
+    }
+
+    private static void requireValid(String name, JsonNode known, String parameter, JsonNode value) {
+        JsonNode description = known.path(parameter);
+        if (description.isMissingNode()) {
+            List<String> names = new ArrayList<>();
+            known.fieldNames().forEachRemaining(names::add);
+            throw new IllegalArgumentException("the fault " + name + " has no parameter " + parameter + "; it has "
+                    + (names.isEmpty() ? "none" : String.join(", ", names)));
+        }
+        // a parameter has the type of its default value
+        boolean isText = description.path("default").isTextual();
+        if (isText ? !value.isTextual() : !value.isNumber()) {
+            throw new IllegalArgumentException("the parameter " + parameter + " of " + name + " must be a "
+                    + (isText ? "text" : "number") + ", not " + value);
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.quiesce.lab;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,22 +42,23 @@ final class ForbiddenPrograms {
     private ForbiddenPrograms() {}
 
     /** Why a command line is refused; empty if it may run. */
-    static String refusal(String line) {
+    static Optional<String> refusal(String line) {
         String bare = line.replaceAll("['\"\\\\]", "");
         Matcher paths = ABSOLUTE.matcher(bare);
         while (paths.find()) {
             if (isForbidden(paths.group(1))) {
-                return "lab: refused, because it names " + paths.group(1)
-                        + " of the machine that the lab runs on: call programs by name";
+                return Optional.of("lab: refused, because it names " + paths.group(1)
+                        + " of the machine that the lab runs on: call programs by name");
             }
         }
         Matcher kills = KILL.matcher(bare);
         while (kills.find()) {
             if (targetsEverything(kills.group(1).trim().split("\\s+"))) {
-                return "lab: refused, because kill with the target -1 signals every process of the machine";
+                return Optional.of(
+                        "lab: refused, because kill with the target -1 signals every process of the machine");
             }
         }
-        return "";
+        return Optional.empty();
     }
 
     private static boolean isForbidden(String path) {

@@ -46,42 +46,58 @@ final class HandedOver {
             ObjectNode description = cluster.description();
             yaml.append("    - name: %s\n      stack: %s\n      nodes:\n".formatted(cluster.name(), cluster.stack()));
             for (LabNode node : cluster.nodes()) {
-                yaml.append(
-                        "        - name: %s\n          address: 127.0.0.1\n          port: %d\n          roles: [%s]\n"
-                                .formatted(node.name(), node.port(), String.join(", ", roles(description, node))));
-                yaml.append(
-                        "          power:\n            redfish: { url: %s, user: %s, password-file: %s, certificate: %s }\n"
-                                .formatted(
-                                        quoted("https://127.0.0.1:" + node.controllerPort()),
-                                        ControllerAccess.USER,
-                                        quoted(access.passwordFile()),
-                                        quoted(access.certificate())));
+                yaml.append(nodeEntry(node, roles(description, node), access).indent(8));
             }
-            JsonNode vpools = description.path("vpools");
-            if (!vpools.isEmpty()) {
-                yaml.append("      vpools:\n");
-                for (JsonNode vpool : vpools) {
-                    yaml.append("        - { name: %s, mount: %s, config: %s }\n"
-                            .formatted(
-                                    vpool.path("name").asText(),
-                                    quoted(vpool.path("mount").asText()),
-                                    quoted(vpool.path("config").asText())));
-                }
-            }
-            JsonNode applications = description.path("applications");
-            if (!applications.isEmpty()) {
-                yaml.append("      applications:\n");
-                for (JsonNode application : applications) {
-                    yaml.append("        - { name: %s, running: %s, halt: %s, start: %s }\n"
-                            .formatted(
-                                    application.path("name").asText(),
-                                    quoted(line(application, "running", "status")),
-                                    quoted(line(application, "halt", "stop")),
-                                    quoted(line(application, "start", "start"))));
-                }
-            }
+            appendVpools(yaml, description.path("vpools"));
+            appendApplications(yaml, description.path("applications"));
         }
         return yaml.toString();
+    }
+
+    private static String nodeEntry(LabNode node, List<String> roles, ControllerAccess access) {
+        return """
+                - name: %s
+                  address: 127.0.0.1
+                  port: %d
+                  roles: [%s]
+                  power:
+                    redfish: { url: %s, user: %s, password-file: %s, certificate: %s }
+                """
+                .formatted(
+                        node.name(),
+                        node.port(),
+                        String.join(", ", roles),
+                        quoted("https://127.0.0.1:" + node.controllerPort()),
+                        ControllerAccess.USER,
+                        quoted(access.passwordFile()),
+                        quoted(access.certificate()));
+    }
+
+    private static void appendVpools(StringBuilder yaml, JsonNode vpools) {
+        if (!vpools.isEmpty()) {
+            yaml.append("      vpools:\n");
+            for (JsonNode vpool : vpools) {
+                yaml.append("        - { name: %s, mount: %s, config: %s }\n"
+                        .formatted(
+                                vpool.path("name").asText(),
+                                quoted(vpool.path("mount").asText()),
+                                quoted(vpool.path("config").asText())));
+            }
+        }
+    }
+
+    private static void appendApplications(StringBuilder yaml, JsonNode applications) {
+        if (!applications.isEmpty()) {
+            yaml.append("      applications:\n");
+            for (JsonNode application : applications) {
+                yaml.append("        - { name: %s, running: %s, halt: %s, start: %s }\n"
+                        .formatted(
+                                application.path("name").asText(),
+                                quoted(line(application, "running", "status")),
+                                quoted(line(application, "halt", "stop")),
+                                quoted(line(application, "start", "start"))));
+            }
+        }
     }
 
     /** Returns the named command line of the definition. Defaults to the control program followed by the action. */

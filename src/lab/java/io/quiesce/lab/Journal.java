@@ -1,12 +1,8 @@
 package io.quiesce.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,24 +25,27 @@ final class Journal {
 
     private final Path file;
     private final Clock clock;
-    private long last;
+    private long lastId;
 
     Journal(Path file, Clock clock) {
         this.file = file;
         this.clock = clock;
-        this.last = lines().stream().mapToLong(l -> l.path("id").asLong()).max().orElse(0);
+        this.lastId = StateFile.readLines(file).stream()
+                .mapToLong(l -> l.path("id").asLong())
+                .max()
+                .orElse(0);
     }
 
     synchronized long received(String command) {
-        last++;
+        lastId++;
         StateFile.appendLine(
                 file,
                 StateFile.JSON
                         .createObjectNode()
-                        .put("id", last)
+                        .put("id", lastId)
                         .put("time", clock.instant().toString())
                         .put("command", command));
-        return last;
+        return lastId;
     }
 
     synchronized void ended(long id, int exit) {
@@ -61,7 +60,7 @@ final class Journal {
 
     synchronized List<Entry> entries() {
         Map<Long, Entry> entries = new LinkedHashMap<>();
-        for (ObjectNode line : lines()) {
+        for (ObjectNode line : StateFile.readLines(file)) {
             long id = line.path("id").asLong();
             Entry known = entries.get(id);
             if (line.has("command")) {
@@ -80,41 +79,6 @@ final class Journal {
     }
 
     synchronized void clear() {
-        try {
-            Files.deleteIfExists(file);
-        } catch (IOException e) {
-            throw new LabFailure("cannot clear " + file, e);
-        }
-    }
-
-    private List<ObjectNode> lines() {
-        return readLines(file);
-    }
-
-    /** Reads one JSON object per line. Skips unparsable lines, such as a last line that a crash cut off. */
-    static List<ObjectNode> readLines(Path file) {
-        List<ObjectNode> read = new ArrayList<>();
-        if (!Files.exists(file)) {
-            return read;
-        }
-        try {
-            for (String line : Files.readAllLines(file)) {
-                JsonNode parsed = parse(line);
-                if (parsed instanceof ObjectNode object) {
-                    read.add(object);
-                }
-            }
-        } catch (IOException e) {
-            throw new LabFailure("cannot read " + file, e);
-        }
-        return read;
-    }
-
-    private static @Nullable JsonNode parse(String line) {
-        try {
-            return StateFile.JSON.readTree(line);
-        } catch (IOException cutOff) {
-            return null;
-        }
+        StateFile.clear(file);
     }
 }

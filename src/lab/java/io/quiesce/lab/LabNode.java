@@ -45,7 +45,7 @@ final class LabNode implements Machine {
     private final PowerFile powerFile;
     private @Nullable KeyPair otherHostKey;
     private boolean goingDown;
-    private boolean asked;
+    private boolean shutdownAnswered;
     private long cutAtMillis;
     private boolean closed;
 
@@ -115,7 +115,7 @@ final class LabNode implements Machine {
     }
 
     List<ObjectNode> effects() {
-        return Journal.readLines(directory.resolve("effects.jsonl"));
+        return StateFile.readLines(directory.resolve("effects.jsonl"));
     }
 
     /** Whether the system runs: {@code on} or {@code off}. Synchronized, so that the port already matches. */
@@ -202,10 +202,10 @@ final class LabNode implements Machine {
     boolean cutsThisAnswer() {
         synchronized (this) {
             look();
-            if (!goingDown || asked) {
+            if (!goingDown || shutdownAnswered) {
                 return false;
             }
-            asked = true;
+            shutdownAnswered = true;
         }
         return lab.nextShutdownCutsItsOwnLine();
     }
@@ -222,35 +222,34 @@ final class LabNode implements Machine {
         JsonNode goingDownAt = power.path("goingDownAt");
         boolean begun = now >= power.path("startsAt").asDouble(0);
         if (on && begun && goingDownAt.isNumber()) {
-            if (!goingDown) {
-                goingDown = true;
-                cutAtMillis = lab.clock().millis()
-                        + lab.options().scaledMillis(ThreadLocalRandom.current().nextDouble(CUT_WITHIN_MILLIS));
-            }
-            if (now >= goingDownAt.asDouble() && !faults.on("hangs-in-shutdown")) {
-                goDark(NodeProcesses::endAll);
-                return;
-            }
-            if (lab.clock().millis() >= cutAtMillis) {
-                // sshd stops early in a shutdown, so the port closes long before the power goes off
-                settle(false);
-                return;
-            }
-        } else {
-            goingDown = false;
-            asked = false;
-        }
-        if (!on
-                && power.path("bootingUntil").isNumber()
-                && now >= power.path("bootingUntil").asDouble()
-                && !faults.on("does-not-boot")) {
-            comeUp();
+            advanceShutdown(now >= goingDownAt.asDouble());
             return;
         }
-        settle(on);
+        goingDown = false;
+        shutdownAnswered = false;
+        JsonNode bootingUntil = power.path("bootingUntil");
+        if (!on && bootingUntil.isNumber() && now >= bootingUntil.asDouble() && !faults.on("does-not-boot")) {
+            comeUp();
+        } else {
+            setSshPortOpen(on);
+        }
     }
 
-    private void settle(boolean on) {
+    private void advanceShutdown(boolean powerOffIsDue) {
+        if (!goingDown) {
+            goingDown = true;
+            cutAtMillis = lab.clock().millis()
+                    + lab.options().scaledMillis(ThreadLocalRandom.current().nextDouble(CUT_WITHIN_MILLIS));
+        }
+        if (powerOffIsDue && !faults.on("hangs-in-shutdown")) {
+            goDark(NodeProcesses::endAll);
+        } else {
+            // sshd stops early in a shutdown, so the port closes long before the power goes off
+            setSshPortOpen(lab.clock().millis() < cutAtMillis);
+        }
+    }
+
+    private void setSshPortOpen(boolean on) {
         NodeServer.Mode wanted = on ? mode("unreachable") : NodeServer.Mode.CLOSED;
         lab.ports().release(port);
         try {
@@ -262,10 +261,10 @@ final class LabNode implements Machine {
 
     /** The controller has its own supply: it answers whether the node is on or off. */
     private void settleController() {
-        become(mode("bmc-dead"));
+        setControllerMode(mode("bmc-dead"));
     }
 
-    private void become(NodeServer.Mode wanted) {
+    private void setControllerMode(NodeServer.Mode wanted) {
         lab.ports().release(controllerPort);
         try {
             controller.become(wanted, controllerPort);
@@ -286,7 +285,7 @@ final class LabNode implements Machine {
 
     /** Ends all processes of the node, including those in detached sessions, and marks the node as off. */
     private void goDark(Consumer<Path> ending) {
-        settle(false);
+        setSshPortOpen(false);
         ending.accept(directory);
         ObjectNode off = powerFile.read().deepCopy();
         off.put("power", "off").put("offAt", seconds());
@@ -294,7 +293,7 @@ final class LabNode implements Machine {
         off.remove(List.of("bootingUntil", "bootingSince", "startsAt"));
         powerFile.write(off);
         goingDown = false;
-        asked = false;
+        shutdownAnswered = false;
         effect("node off");
         lab.settleSoon(cluster);
         log.info("{}/{} is off", cluster, name);
@@ -307,7 +306,7 @@ final class LabNode implements Machine {
         on.remove(List.of("bootingUntil", "bootingSince"));
         powerFile.write(on);
         effect("node on");
-        settle(true);
+        setSshPortOpen(true);
         log.info("{}/{} is on", cluster, name);
     }
 
@@ -376,8 +375,8 @@ final class LabNode implements Machine {
     /** Stops the node and clears its journals, effects and faults, before the cluster is seeded again. */
     synchronized void suspend() {
         closed = true;
-        settle(false);
-        become(NodeServer.Mode.CLOSED);
+        setSshPortOpen(false);
+        setControllerMode(NodeServer.Mode.CLOSED);
         NodeProcesses.killAll(directory);
         journal.clear();
         controllerJournal.clear();
@@ -394,15 +393,15 @@ final class LabNode implements Machine {
         faults.reload();
         rememberPorts();
         goingDown = false;
-        asked = false;
+        shutdownAnswered = false;
         closed = false;
         look();
     }
 
     synchronized void close() {
         closed = true;
-        settle(false);
-        become(NodeServer.Mode.CLOSED);
+        setSshPortOpen(false);
+        setControllerMode(NodeServer.Mode.CLOSED);
     }
 
     private void rememberPorts() {

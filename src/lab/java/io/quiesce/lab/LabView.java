@@ -52,18 +52,13 @@ final class LabView {
     /** Like {@link #cluster}, plus each node's last command, VMs, volumes, VxVM membership and services. */
     static ObjectNode details(LabCluster cluster) {
         ObjectNode view = named(cluster);
-        JsonNode volumes = any(cluster.directory().resolve("state/volumes.json"));
-        JsonNode members = any(cluster.directory().resolve("state/vxvm.json"));
-        JsonNode hosts = any(cluster.directory().resolve("state/hosts.json"));
+        JsonNode volumes = readState(cluster.directory().resolve("state/volumes.json"));
+        JsonNode members = readState(cluster.directory().resolve("state/vxvm.json"));
+        JsonNode hosts = readState(cluster.directory().resolve("state/hosts.json"));
         ArrayNode nodes = view.putArray("nodes");
         for (LabNode node : cluster.nodes()) {
             ObjectNode each = nodes.addObject().setAll(node(node));
-            ArrayNode machines = each.putArray("vms");
-            for (JsonNode machine : any(node.directory().resolve("vms.json"))) {
-                machines.addObject()
-                        .put("name", machine.path("name").asText())
-                        .put("state", machine.path("state").asText());
-            }
+            addMachines(each.putArray("vms"), node);
             ArrayNode owned = each.putArray("volumes");
             for (JsonNode volume : volumes) {
                 if (volume.path("owner").asText().equals(node.name())) {
@@ -74,20 +69,32 @@ final class LabView {
                 each.set("member", member(members, node.name()));
             }
             if (hosts.has("units")) {
-                ArrayNode services = each.putArray("services");
-                hosts.path("units")
-                        .path(node.name())
-                        .fields()
-                        .forEachRemaining(unit -> services.add(unit.getKey() + " "
-                                + unit.getValue().path("state").asText()));
+                addServices(each.putArray("services"), hosts.path("units").path(node.name()));
             }
-            List<Journal.Entry> journal = node.journal().entries();
-            each.put("commands", journal.size());
-            if (!journal.isEmpty()) {
-                each.putPOJO("last", journal.get(journal.size() - 1));
-            }
+            putCommands(each, node.journal().entries());
         }
         return view;
+    }
+
+    private static void addMachines(ArrayNode machines, LabNode node) {
+        for (JsonNode machine : readState(node.directory().resolve("vms.json"))) {
+            machines.addObject()
+                    .put("name", machine.path("name").asText())
+                    .put("state", machine.path("state").asText());
+        }
+    }
+
+    private static void addServices(ArrayNode services, JsonNode units) {
+        units.fields()
+                .forEachRemaining(unit -> services.add(
+                        unit.getKey() + " " + unit.getValue().path("state").asText()));
+    }
+
+    private static void putCommands(ObjectNode view, List<Journal.Entry> journal) {
+        view.put("commands", journal.size());
+        if (!journal.isEmpty()) {
+            view.putPOJO("last", journal.get(journal.size() - 1));
+        }
     }
 
     /** Returns a node's VxVM membership, with its mounts, online resources and programs. */
@@ -135,7 +142,7 @@ final class LabView {
                 .put("onTheWay", onTheWay);
     }
 
-    private static JsonNode any(Path file) {
+    private static JsonNode readState(Path file) {
         try {
             return Files.exists(file) ? StateFile.JSON.readTree(file.toFile()) : StateFile.JSON.createObjectNode();
         } catch (IOException e) {

@@ -26,7 +26,8 @@ import org.springframework.web.servlet.function.ServerResponse;
 public class LabWeb {
 
     private static final Logger log = LoggerFactory.getLogger(LabWeb.class);
-    private static final String NODE = "/lab/clusters/{cluster}/nodes/{node}";
+    private static final String CLUSTER = "/lab/clusters/{cluster}";
+    private static final String NODE = CLUSTER + "/nodes/{node}";
 
     /** The request's path names a cluster, node or fault that does not exist. */
     private static final class NotThere extends RuntimeException {
@@ -47,25 +48,10 @@ public class LabWeb {
                 .route(GET("/lab/lab.js"), page("lab.js", MediaType.valueOf("text/javascript")))
                 .GET("/lab/faults", request -> json(faults.all()))
                 .GET("/lab/clusters", request -> clusters(lab))
-                .GET("/lab/clusters/{cluster}", request -> {
-                    LabCluster cluster = cluster(lab, request);
-                    settle(cluster);
-                    return json(LabView.details(cluster));
-                })
-                .GET("/lab/clusters/{cluster}/effects", request -> {
-                    LabCluster cluster = cluster(lab, request);
-                    settle(cluster);
-                    return json(LabView.effects(cluster));
-                })
-                .POST("/lab/clusters/{cluster}/reset", request -> {
-                    LabCluster cluster = cluster(lab, request);
-                    cluster.reset();
-                    return json(LabView.cluster(cluster));
-                })
-                .GET(NODE + "/journal", request -> ServerResponse.ok()
-                        .contentType(MediaType.APPLICATION_JSON)
-                        .body(StateFile.JSON.writeValueAsString(
-                                node(lab, request).journal().entries())))
+                .GET(CLUSTER, request -> json(LabView.details(settledCluster(lab, request))))
+                .GET(CLUSTER + "/effects", request -> json(LabView.effects(settledCluster(lab, request))))
+                .POST(CLUSTER + "/reset", request -> reset(cluster(lab, request)))
+                .GET(NODE + "/journal", request -> journal(node(lab, request)))
                 .GET(
                         NODE + "/controller",
                         request -> json(node(lab, request).controllerJournal().entries()))
@@ -85,6 +71,21 @@ public class LabWeb {
                 .contentType(new MediaType(type, java.nio.charset.StandardCharsets.UTF_8))
                 .header("Cache-Control", "no-cache")
                 .body(resource.getContentAsByteArray());
+    }
+
+    private static LabCluster settledCluster(Lab lab, ServerRequest request) {
+        LabCluster cluster = cluster(lab, request);
+        settle(cluster);
+        return cluster;
+    }
+
+    private static ServerResponse reset(LabCluster cluster) throws Exception {
+        cluster.reset();
+        return json(LabView.cluster(cluster));
+    }
+
+    private static ServerResponse journal(LabNode node) throws Exception {
+        return json(node.journal().entries());
     }
 
     private static ServerResponse clusters(Lab lab) throws Exception {
@@ -185,7 +186,7 @@ public class LabWeb {
         }
     }
 
-    private static ServerResponse json(JsonNode content) throws Exception {
+    private static ServerResponse json(Object content) throws Exception {
         return ServerResponse.ok()
                 .contentType(MediaType.APPLICATION_JSON)
                 .body(StateFile.JSON.writeValueAsString(content));

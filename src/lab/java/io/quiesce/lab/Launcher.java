@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +46,7 @@ final class Launcher implements AutoCloseable {
      * @param code the exit code, or 128 plus the number of the signal that killed the process
      * @param signal the name of that signal, without SIG; empty if the process exited
      */
-    record Ending(int code, String signal) {}
+    record Ending(int code, Optional<String> signal) {}
 
     private static final Logger log = LoggerFactory.getLogger(Launcher.class);
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -71,9 +72,9 @@ final class Launcher implements AutoCloseable {
             throw new LabFailure("the lab cannot start " + python + " " + program, e);
         }
         requests = process.getOutputStream();
-        Thread hearing = new Thread(this::hear, "lab-launcher");
-        hearing.setDaemon(true);
-        hearing.start();
+        Thread reader = new Thread(this::readAnswers, "lab-launcher");
+        reader.setDaemon(true);
+        reader.start();
         askForPipes();
     }
 
@@ -126,12 +127,12 @@ final class Launcher implements AutoCloseable {
     }
 
     private void askForPipes() {
-        ObjectNode wish = JSON.createObjectNode();
-        ArrayNode names = wish.putArray("pipes");
+        ObjectNode request = JSON.createObjectNode();
+        ArrayNode names = request.putArray("pipes");
         for (int i = 0; i < PIPES_AT_ONCE; i++) {
             names.add(pipes.resolve("p" + pipeIds.incrementAndGet()).toString());
         }
-        send(wish);
+        send(request);
     }
 
     private void send(ObjectNode message) {
@@ -146,11 +147,11 @@ final class Launcher implements AutoCloseable {
         }
     }
 
-    private void hear() {
+    private void readAnswers() {
         try (BufferedReader answers = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = answers.readLine(); line != null; line = answers.readLine()) {
                 try {
-                    heard(JSON.readTree(line));
+                    dispatch(JSON.readTree(line));
                 } catch (RuntimeException e) {
                     log.warn("the lab could not deal with {}", line, e);
                 }
@@ -161,7 +162,7 @@ final class Launcher implements AutoCloseable {
         watchers.values().forEach(watcher -> watcher.failed("the lab's launcher is gone"));
     }
 
-    private void heard(JsonNode answer) {
+    private void dispatch(JsonNode answer) {
         if (answer.has("pipes")) {
             answer.get("pipes").forEach(pipe -> freePipes.add(Path.of(pipe.asText())));
             return;
@@ -176,10 +177,10 @@ final class Launcher implements AutoCloseable {
         } else if (answer.has("failed")) {
             watcher.failed(answer.get("failed").asText());
         } else if (answer.has("killed")) {
-            watcher.ended(
-                    new Ending(answer.get("code").asInt(), answer.get("killed").asText()));
+            watcher.ended(new Ending(
+                    answer.get("code").asInt(), Optional.of(answer.get("killed").asText())));
         } else {
-            watcher.ended(new Ending(answer.get("exit").asInt(), ""));
+            watcher.ended(new Ending(answer.get("exit").asInt(), Optional.empty()));
         }
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.apache.sshd.server.Environment;
 import org.apache.sshd.server.ExitCallback;
@@ -39,7 +40,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
 
     private final LabNode node;
     private final String line;
-    private final String words;
+    private final String unescapedLine;
     private final CommandChannel channel;
     private final Executor threads;
     private final Launcher launcher;
@@ -59,7 +60,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
     NodeCommand(LabNode node, String line, CommandChannel channel, Launcher launcher, Executor threads) {
         this.node = node;
         this.line = line.replace(OUT_OF_PATH, "");
-        this.words = Unescaped.line(line);
+        this.unescapedLine = Unescaped.line(line);
         this.channel = channel;
         this.launcher = launcher;
         this.threads = threads;
@@ -89,14 +90,14 @@ final class NodeCommand implements Command, Launcher.Watcher {
 
     @Override
     public void start(ChannelSession session, Environment environment) {
-        entry = node.journal().received(words);
-        String refusal = ForbiddenPrograms.refusal(line + "\n" + words);
-        if (!refusal.isEmpty()) {
-            refuse(refusal);
+        entry = node.journal().received(unescapedLine);
+        Optional<String> refusal = ForbiddenPrograms.refusal(line + "\n" + unescapedLine);
+        if (refusal.isPresent()) {
+            refuse(refusal.get());
             return;
         }
         environment.addSignalListener((from, signal) -> signalled(signal));
-        node.admit(words, this::launch);
+        node.admit(unescapedLine, this::launch);
     }
 
     private void launch() {
@@ -129,7 +130,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
         if (processIn != null) {
             input.to(processIn);
         }
-        if (node.faults().dropsLine(words, "during")) {
+        if (node.faults().dropsLine(unescapedLine, "during")) {
             node.cut(channel.getSession());
         }
     }
@@ -142,7 +143,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
 
     private void refuse(String why) {
         node.journal().ended(entry, 126);
-        Launcher.Ending refused = new Launcher.Ending(126, "");
+        Launcher.Ending refused = new Launcher.Ending(126, Optional.empty());
         threads.execute(() -> {
             try {
                 if (err != null) {
@@ -159,7 +160,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
     @Override
     public void ended(Launcher.Ending how) {
         node.journal().ended(entry, how.code());
-        if (node.faults().dropsLine(words, "after") || node.cutsThisAnswer()) {
+        if (node.faults().dropsLine(unescapedLine, "after") || node.cutsThisAnswer()) {
             node.cut(channel.getSession());
         }
         try {

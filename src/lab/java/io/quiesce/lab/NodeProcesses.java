@@ -19,7 +19,7 @@ final class NodeProcesses {
     private static final long PROGRAM_SECONDS = 60;
 
     /** The grace period before a kill. Inferred: real systems wait 10 s or more, but lab processes end sooner. */
-    private static final Duration TO_END = Duration.ofSeconds(2);
+    private static final Duration GRACE = Duration.ofSeconds(2);
 
     private static final Duration LOOK_EVERY = Duration.ofMillis(20);
 
@@ -49,10 +49,10 @@ final class NodeProcesses {
     /** Ends the node's processes as a system shutdown does: SIGTERM first, then SIGKILL after a grace period. */
     static void endAll(Path nodeDirectory) {
         long asked = System.nanoTime();
-        long left = each(nodeDirectory, ProcessHandle::destroy);
-        while (left > 0 && System.nanoTime() - asked < TO_END.toNanos()) {
+        long left = applyToProcesses(nodeDirectory, ProcessHandle::destroy);
+        while (left > 0 && System.nanoTime() - asked < GRACE.toNanos()) {
             LockSupport.parkNanos(LOOK_EVERY.toNanos());
-            left = each(nodeDirectory, ProcessHandle::isAlive);
+            left = applyToProcesses(nodeDirectory, ProcessHandle::isAlive);
         }
         killAll(nodeDirectory);
     }
@@ -60,14 +60,14 @@ final class NodeProcesses {
     /** Kills the node's processes, in several rounds to catch those that were started meanwhile. */
     static void killAll(Path nodeDirectory) {
         for (int round = 0; round < ROUNDS; round++) {
-            if (each(nodeDirectory, ProcessHandle::destroyForcibly) == 0) {
+            if (applyToProcesses(nodeDirectory, ProcessHandle::destroyForcibly) == 0) {
                 return;
             }
         }
     }
 
     /** Applies {@code act} to each process of the node, and counts the processes for which it returns true. */
-    private static long each(Path nodeDirectory, Predicate<ProcessHandle> act) {
+    private static long applyToProcesses(Path nodeDirectory, Predicate<ProcessHandle> act) {
         String mark = "LAB_NODE_DIR=" + nodeDirectory;
         try (Stream<Path> processes = Files.list(Path.of("/proc"))) {
             return processes

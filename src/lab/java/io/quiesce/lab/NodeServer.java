@@ -59,7 +59,7 @@ final class NodeServer {
         close();
         switch (wanted) {
             case OPEN -> server = open(port);
-            case SILENT -> silence = silent(port);
+            case SILENT -> silence = silentSocket(port);
             case CLOSED -> {}
         }
         mode = wanted;
@@ -87,7 +87,7 @@ final class NodeServer {
     }
 
     /** Listens but never accepts. The kernel completes the connection, and the client waits for a banner. */
-    private static ServerSocket silent(int port) throws IOException {
+    private static ServerSocket silentSocket(int port) throws IOException {
         return new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
     }
 

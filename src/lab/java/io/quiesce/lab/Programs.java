@@ -39,22 +39,7 @@ final class Programs {
     /** Writes a resource folder to a directory, from a jar or from classes, and finds Python. */
     static Programs extract(String folder, Path directory) {
         try {
-            Set<Path> written = new HashSet<>();
-            PathMatchingResourcePatternResolver resources = new PathMatchingResourcePatternResolver();
-            for (Resource root : resources.getResources("classpath*:" + folder + "/")) {
-                URL from = root.getURL();
-                for (Resource resource : resources.getResources(from + "**")) {
-                    String inside = resource.getURL()
-                            .toString()
-                            .substring(from.toString().length());
-                    String name = URLDecoder.decode(inside.replace("+", "%2B"), StandardCharsets.UTF_8);
-                    if (!name.isEmpty() && !name.endsWith("/") && resource.isReadable()) {
-                        Path target = directory.resolve(name);
-                        copy(resource, target);
-                        written.add(target);
-                    }
-                }
-            }
+            Set<Path> written = copyFolder(folder, directory);
             if (written.isEmpty()) {
                 throw new LabFailure("the lab's programs are missing: no resources under " + folder);
             }
@@ -66,6 +51,25 @@ final class Programs {
             throw new LabFailure("cannot write the lab's programs to " + directory, e);
         }
         return new Programs(directory, findPython());
+    }
+
+    private static Set<Path> copyFolder(String folder, Path directory) throws IOException {
+        Set<Path> written = new HashSet<>();
+        PathMatchingResourcePatternResolver resources = new PathMatchingResourcePatternResolver();
+        for (Resource root : resources.getResources("classpath*:" + folder + "/")) {
+            URL from = root.getURL();
+            for (Resource resource : resources.getResources(from + "**")) {
+                String inside =
+                        resource.getURL().toString().substring(from.toString().length());
+                String name = URLDecoder.decode(inside.replace("+", "%2B"), StandardCharsets.UTF_8);
+                if (!name.isEmpty() && !name.endsWith("/") && resource.isReadable()) {
+                    Path target = directory.resolve(name);
+                    copy(resource, target);
+                    written.add(target);
+                }
+            }
+        }
+        return written;
     }
 
     private static void copy(Resource resource, Path target) throws IOException {
@@ -158,25 +162,29 @@ final class Programs {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("LAB_PACE", Double.toString(pace));
         try {
-            Path output = Files.createTempFile("quiesce-lab", ".txt");
-            try {
-                Process process = builder.redirectOutput(output.toFile()).start();
-                boolean ended = process.waitFor(PROGRAM_SECONDS, TimeUnit.SECONDS);
-                if (!ended) {
-                    process.destroyForcibly();
-                }
-                if (!ended || process.exitValue() != 0) {
-                    throw new LabFailure("the lab's program " + program + " failed: "
-                            + Files.readString(output).strip());
-                }
-            } finally {
-                Files.delete(output);
-            }
+            runToSuccess(program, builder);
         } catch (IOException e) {
             throw new LabFailure("the lab's program " + program + " cannot run", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LabFailure("interrupted while waiting for " + program);
+        }
+    }
+
+    private static void runToSuccess(String program, ProcessBuilder builder) throws IOException, InterruptedException {
+        Path output = Files.createTempFile("quiesce-lab", ".txt");
+        try {
+            Process process = builder.redirectOutput(output.toFile()).start();
+            boolean ended = process.waitFor(PROGRAM_SECONDS, TimeUnit.SECONDS);
+            if (!ended) {
+                process.destroyForcibly();
+            }
+            if (!ended || process.exitValue() != 0) {
+                throw new LabFailure("the lab's program " + program + " failed: "
+                        + Files.readString(output).strip());
+            }
+        } finally {
+            Files.delete(output);
         }
     }
 }

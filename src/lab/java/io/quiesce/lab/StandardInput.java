@@ -83,16 +83,20 @@ final class StandardInput implements ChannelDataReceiver {
                     return;
                 }
             }
-            try {
-                to.write(next);
-            } catch (IOException nobodyReads) {
-                // as with sshd, input that the command does not read is dropped
-            }
-            try {
-                from.getLocalWindow().release(next.length);
-            } catch (IOException gone) {
-                // the connection is gone, and its teardown closes this receiver
-            }
+            forward(next, from, to);
+        }
+    }
+
+    private static void forward(byte[] bytes, ChannelSession from, OutputStream to) {
+        try {
+            to.write(bytes);
+        } catch (IOException nobodyReads) {
+            // as with sshd, input that the command does not read is dropped
+        }
+        try {
+            from.getLocalWindow().release(bytes.length);
+        } catch (IOException gone) {
+            // the connection is gone, and its teardown closes this receiver
         }
     }
 

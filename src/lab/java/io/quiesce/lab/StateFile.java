@@ -10,6 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A piece of a node's state: pretty-printed JSON that a person can read, replaced as a whole. */
 final class StateFile {
@@ -55,6 +58,41 @@ final class StateFile {
                     StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new LabFailure("cannot write " + file, e);
+        }
+    }
+
+    static void clear(Path file) {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            throw new LabFailure("cannot clear " + file, e);
+        }
+    }
+
+    /** Reads one JSON object per line. Skips unparsable lines, such as a last line that a crash cut off. */
+    static List<ObjectNode> readLines(Path file) {
+        List<ObjectNode> read = new ArrayList<>();
+        if (!Files.exists(file)) {
+            return read;
+        }
+        try {
+            for (String line : Files.readAllLines(file)) {
+                JsonNode parsed = parse(line);
+                if (parsed instanceof ObjectNode object) {
+                    read.add(object);
+                }
+            }
+        } catch (IOException e) {
+            throw new LabFailure("cannot read " + file, e);
+        }
+        return read;
+    }
+
+    private static @Nullable JsonNode parse(String line) {
+        try {
+            return JSON.readTree(line);
+        } catch (IOException cutOff) {
+            return null;
         }
     }
 }

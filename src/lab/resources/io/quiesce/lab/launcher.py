@@ -109,15 +109,18 @@ def main():
                 return
             *lines, rest = (rest + data).split(b"\n")
             for line in lines:
-                job = json.loads(line)
-                if "pipes" in job:
-                    for path in job["pipes"]:
-                        os.mkfifo(path, 0o600)
-                    say(pipes=job["pipes"])
-                elif "signal" in job:
-                    send_signal(job)
-                else:
-                    start(job)
+                carry_out(json.loads(line))
+
+
+def carry_out(job):
+    if "pipes" in job:
+        for path in job["pipes"]:
+            os.mkfifo(path, 0o600)
+        say(pipes=job["pipes"])
+    elif "signal" in job:
+        send_signal(job)
+    else:
+        start(job)
 
 
 try:

@@ -175,7 +175,7 @@ class ControllerIT {
     }
 
     @Test
-    void saysYesAndStaysOffWithStuckPowerUntilSomebodyPressesTheButton() throws IOException {
+    void stuckPowerSaysYesButStaysOffUntilTheButtonIsPressed() throws IOException {
         fault("n1", "power-stuck-off", "{}");
         node("n1").switchPower(false);
 

@@ -22,7 +22,7 @@ class ForbiddenProgramsTest {
                 "/usr/local/sbin/restart"
             })
     void refusesAProgramThatStopsTheMachineByAbsolutePath(String line) {
-        assertThat(ForbiddenPrograms.refusal(line)).contains("refused");
+        assertThat(ForbiddenPrograms.refusal(line).orElseThrow()).contains("refused");
     }
 
     @Test
@@ -30,14 +30,15 @@ class ForbiddenProgramsTest {
         String line = "sh -c 'eval \"$(printf %b \"$1\")\"' sh 'exec sh -c \\0047/sbin/halt\\0047 \\0303\\0274'";
 
         assertThat(Unescaped.line(line)).endsWith("exec sh -c '/sbin/halt' ü'");
-        assertThat(ForbiddenPrograms.refusal(Unescaped.line(line))).contains("refused");
+        assertThat(ForbiddenPrograms.refusal(Unescaped.line(line)).orElseThrow())
+                .contains("refused");
     }
 
     @Test
     void refusesEachOfTheNamesUnderEachSystemFolder() {
         for (String name : ForbiddenPrograms.NAMES) {
             for (String folder : new String[] {"/sbin/", "/bin/", "/usr/sbin/", "/usr/bin/", "/usr/local/sbin/"}) {
-                assertThat(ForbiddenPrograms.refusal(folder + name))
+                assertThat(ForbiddenPrograms.refusal(folder + name).orElseThrow())
                         .as(folder + name)
                         .isNotEmpty();
             }
@@ -58,7 +59,7 @@ class ForbiddenProgramsTest {
                 "kill -9 $pid -1"
             })
     void refusesToSignalEveryProcess(String line) {
-        assertThat(ForbiddenPrograms.refusal(line)).contains("kill");
+        assertThat(ForbiddenPrograms.refusal(line).orElseThrow()).contains("kill");
     }
 
     @ParameterizedTest

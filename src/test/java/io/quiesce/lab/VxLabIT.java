@@ -100,7 +100,7 @@ class VxLabIT {
     }
 
     @Test
-    void aNodeThatIsSwitchedOffAndOnStaysOutUntilItsVolumesAreRecovered() throws IOException {
+    void aPowerCycledNodeStaysOutUntilItsVolumesAreRecovered() throws IOException {
         node("vx-1").faults().switchOn("slow-resync", SLOW);
         node("vx-4").switchPower(false);
         await().until(() -> run("vx-1", "vxclustadm -v nodestate").contains("members[0]=0x7\n"));

@@ -2,8 +2,8 @@
 
 Without a master of `ovsdb` every call blocks for 60 s and then raises (field notes 3.3).
 """
-import graph as _graph
 import node_state as _node
+import services as _services
 import store as _store
 import volumes as _volumes
 
@@ -19,12 +19,12 @@ ArakoonNoMaster.__module__ = "ovs.extensions.db.arakoonexceptions"
 
 
 def read(make):
-    """What the model holds; `make` gets the graph."""
+    """Reads the model by calling `make` with the current graph."""
     try:
         _store.await_master("ovsdb")
     except _store.NoMaster as fault:
         raise ArakoonNoMaster(str(fault)) from None
-    return make(_graph.look())
+    return make(_services.look())
 
 
 def guid(*words):

@@ -12,7 +12,7 @@ import services as _services
 import store as _store
 import volumes as _volumes
 
-# What a management call costs while it holds its volumedriver's mutex.
+# A management call holds its volumedriver's mutex for this long.
 _CALL_SECONDS = 0.004
 
 
@@ -94,7 +94,7 @@ class LocalStorageRouterClient:
 
     @staticmethod
     def _settings(config):
-        """A file, or what a URL names in the configuration store."""
+        """Reads the settings from a file, or from a URL of the configuration store."""
         if config.startswith(_store.PREFIX):
             found = _store.value(config)
             if found is None:
@@ -159,7 +159,7 @@ class LocalStorageRouterClient:
                     if volume["vpool"] == self._vpool and (not node or self._runs(looked, name, node[0]))]
 
     def _runs(self, looked, name, router):
-        """What a node lists as its own is what it runs."""
+        """A node lists only the volumes that it runs."""
         return router == self._vpool + _node.definition(looked.volumes[name]["owner"])["machineId"] and not looked.is_not_running(name)
 
     def get_volume_id(self, path):

@@ -137,7 +137,7 @@ class BrokerTest {
         }
 
         @Test
-        void startsNothingByItselfWhenAllWereStoppedAndTheFirstIsTriedAlone() {
+        void theBrokerThatStoppedFirstCannotStartAlone() {
             stopAll();
 
             Instant begun = Instant.now();

@@ -86,7 +86,7 @@ class CephPhasesTest {
     }
 
     @Test
-    void servicesAreStoppedByASecondTryThoughTheFirstOneHasStoppedMostMonitors() {
+    void aSecondTryStopsServicesThoughMostMonitorsAreDown() {
         lab.on("ce-1", "systemctl stop 'ceph-mon@*'");
         lab.on("ce-2", "systemctl stop 'ceph-mon@*'");
 

@@ -147,7 +147,7 @@ class CephTest {
     }
 
     @Test
-    void aHostThatGoesOffTakesItsProcessesWithItAndItsReturnBringsThemBack() {
+    void processesGoAndReturnWithTheirHost() {
         lab.power("ce-4", "{\"power\": \"off\"}");
         awaitUntil(() -> lab.on("ce-1", "ceph osd stat").out().startsWith("5 osds: 3 up"));
         assertThat(lab.on("ce-1", "ceph health").out()).contains("2 osds down; 1 host (2 osds) down", "8/24 objects");

@@ -155,7 +155,7 @@ class ConfigStoreTest {
     }
 
     @Test
-    void printsItsServicesOnlyToWhoeverLetsTheLoopEndOrReadsUnbuffered() {
+    void printsItsServicesOnlyUnbufferedOrWhenTheLoopEnds() {
         assertThat(lab.on("os-m1", "timeout 0.8 ovs monitor services")).isEqualTo(new Answer(124, "", ""));
 
         assertThat(lab.on("os-m1", "timeout -s INT 5 ovs monitor services").out())

@@ -80,7 +80,7 @@ class CvmTest {
     }
 
     @Test
-    void aStopWaitsUntilTheLastVolumeIsClosedAndGoesOnWithoutWhoeverAsked() {
+    void aStopWaitsForTheLastVolumeEvenWithoutItsCaller() {
         lab.on("vx-1", "nohup vxclustadm stopnode >/dev/null 2>&1 </dev/null & echo $! > pid");
         await().until(() -> lab.effects("vx-1").contains("leave begun vx-1"));
         lab.on("vx-1", "cat pid | xargs kill -KILL");
@@ -104,7 +104,7 @@ class CvmTest {
     }
 
     @Test
-    void aNodeThatHasLeftHasNoSharedGroupNoPortsAndNoPlaceInTheOthersMasks() {
+    void aNodeThatHasLeftKeepsNoSignOfMembership() {
         lab.closeAll("vx-4");
         lab.leave("vx-4");
 

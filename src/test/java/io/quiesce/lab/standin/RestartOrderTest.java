@@ -43,7 +43,7 @@ class RestartOrderTest {
         }
 
         @Test
-        void theLiteralOrderWithAFullHealthGateAfterTheFirstMasterWaitsForEver() {
+        void aFullHealthGateAfterTheFirstMasterWaitsForEver() {
             past.boots("ovs-m1", 1000);
 
             assertThat(lab.on("ovs-m1", "status ovs-arakoon-ovsdb; status ovs-support-agent")

@@ -137,7 +137,7 @@ class VcsTest {
     }
 
     @Test
-    void isUnableToTakeTheClusterOfflineWhileARawVolumeIsOpenAndCleansNothing() {
+    void anOpenRawVolumeKeepsTheClusterFromGoingOffline() {
         lab.on("vx-1", "hagrp -switch oradb -to vx-4");
         lab.letPass(5);
         lab.on("vx-3", "hagrp -offline -propagate cvm -sys vx-3");

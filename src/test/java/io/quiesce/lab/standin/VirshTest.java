@@ -109,7 +109,7 @@ class VirshTest {
     }
 
     @Test
-    void failsToStartAtABootWhatIsMarkedForItBecauseTheVpoolIsNotMountedYet() {
+    void autostartFailsBecauseTheVpoolIsNotMountedYet() {
         PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
         Past past = new Past(lab, 1000);
         past.shutDown("ovs-e1", 10);

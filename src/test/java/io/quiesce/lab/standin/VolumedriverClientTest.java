@@ -184,7 +184,7 @@ class VolumedriverClientTest {
     }
 
     @Test
-    void aVolumedriverThatStartsBeforeHalfOfTheBackendIsThereLeavesItsVolumesStopped() {
+    void aStartWithoutHalfOfTheBackendLeavesVolumesStopped() {
         lab.faults("ovs-b1", "{\"asds-down\": {}}");
         lab.on("ovs-m1", "restart ovs-volumedriver_vpool1");
         assertThat(script("ovs-m1", "print(c.info_volume(v('db01-root')).halted)")
@@ -218,7 +218,7 @@ class VolumedriverClientTest {
     }
 
     @Test
-    void aVolumeThatAFaultHaltedStaysSoUntilItsVolumedriverIsRestarted() {
+    void aHaltedVolumeStaysSoUntilItsVolumedriverRestarts() {
         lab.faults("ovs-m1", "{\"halted-volume\": {\"volume\": \"db01-root\"}}");
         String look = "print(c.info_volume(v('db01-root')).halted)";
 

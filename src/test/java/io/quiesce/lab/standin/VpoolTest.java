@@ -67,7 +67,7 @@ class VpoolTest {
     }
 
     @Test
-    void swallowsFilesWhileItIsNotMountedAndThenRefusesToMountOverThem() {
+    void refusesToMountOverFilesWrittenWhileUnmounted() {
         lab.on("ovs-e1", "stop ovs-volumedriver_vpool1");
         assertThat(lab.on("ovs-e1", TEST).code()).isZero();
         assertThat(lab.effects("ovs-e1"))
@@ -146,7 +146,7 @@ class VpoolTest {
     }
 
     @Test
-    void answersNothingButThatItsEndpointIsGoneUntilTheVolumedriverIsRestarted() {
+    void aStaleMountFailsUntilTheVolumedriverRestarts() {
         lab.faults("ovs-m1", "{\"stale-fuse\": {\"vpool\": \"vpool1\"}}");
 
         assertThat(lab.on("ovs-m1", "mountpoint /mnt/vpool1"))

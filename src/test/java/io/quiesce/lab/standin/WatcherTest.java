@@ -124,7 +124,7 @@ class WatcherTest {
         }
 
         @Test
-        void restartsNoServiceThatWasStoppedUntilSomebodyDoesOrTheNodeBoots() {
+        void aStoppedServiceStaysSoUntilAStartOrABoot() {
             lab.faults("ovs-m1", "{\"service-stopped\": {\"service\": \"memcached\", \"how\": \"killed\"}}");
 
             assertThat(lab.on("ovs-m1", "service memcached status"))

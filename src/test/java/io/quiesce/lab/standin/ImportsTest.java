@@ -1,0 +1,49 @@
+package io.quiesce.lab.standin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class ImportsTest {
+
+    // also matches an import inside a function
+    private static final Pattern IMPORT = Pattern.compile("(?m)^ *(?:import|from) (\\w+)");
+
+    @Test
+    void theStandInsImportEachOtherInNoCircle() throws IOException {
+        Map<String, List<String>> imports = importsByModule();
+        assertThat(imports.get("services")).contains("node_state", "clock");
+
+        // remove the modules layer by layer, from the bottom
+        boolean removed = true;
+        while (removed) {
+            removed = imports.values().removeIf(names -> names.stream().noneMatch(imports::containsKey));
+        }
+
+        assertThat(imports).as("modules in a circle, or above one").isEmpty();
+    }
+
+    private static Map<String, List<String>> importsByModule() throws IOException {
+        Map<String, List<String>> imports = new TreeMap<>();
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(PretendedCluster.resource("/lab/standins"), "*.py")) {
+            for (Path file : files) {
+                imports.put(
+                        file.getFileName().toString().replace(".py", ""),
+                        IMPORT.matcher(Files.readString(file))
+                                .results()
+                                .map(match -> match.group(1))
+                                .toList());
+            }
+        }
+        return imports;
+    }
+}
