@@ -1,12 +1,12 @@
-// Loads what is taken over from others. Both are made for a plain <script>; where a page has RequireJS (Tasklist), they
-// would hand themselves to it, so its `define` is hidden meanwhile.
+// Loads bpmn-js and uPlot on demand. They would register with Tasklist's RequireJS instead of setting their globals, so
+// `define` is hidden while they load.
 
-// A page that holds all that it needs has both already, and their styles.
+// A self-contained page already includes both libraries and their styles.
 const selfContained = 'selfContained' in document.documentElement.dataset;
 const assets = new URL('../', import.meta.url);
 const loaded = new Map();
 
-function script(path) {
+function loadScript(path) {
   return new Promise((resolve, reject) => {
     const tag = document.createElement('script');
     tag.src = new URL(path, assets).href;
@@ -16,7 +16,7 @@ function script(path) {
   });
 }
 
-export function style(path) {
+export function loadStyle(path) {
   const href = new URL(path, assets).href;
   if (!selfContained && ![...document.styleSheets].some(sheet => sheet.href === href)) {
     const link = document.createElement('link');
@@ -26,34 +26,34 @@ export function style(path) {
   }
 }
 
-let turn = Promise.resolve();
+let loadQueue = Promise.resolve();
 
-function once(path, global) {
+function loadOnce(path, global) {
   if (selfContained) {
     return Promise.resolve(window[global]);
   }
   if (!loaded.has(path)) {
-    turn = turn.then(async () => {
+    loadQueue = loadQueue.then(async () => {
       const define = window.define;
       window.define = undefined;
       try {
-        await script(path);
+        await loadScript(path);
       } finally {
         window.define = define;
       }
     });
-    loaded.set(path, turn.then(() => window[global]));
+    loaded.set(path, loadQueue.then(() => window[global]));
   }
   return loaded.get(path);
 }
 
-export function diagramViewer() {
-  style('vendor/bpmn-js/diagram-js.css');
-  style('vendor/bpmn-js/bpmn-js.css');
-  return once('vendor/bpmn-js/bpmn-navigated-viewer.production.min.js', 'BpmnJS');
+export function loadDiagramViewer() {
+  loadStyle('vendor/bpmn-js/diagram-js.css');
+  loadStyle('vendor/bpmn-js/bpmn-js.css');
+  return loadOnce('vendor/bpmn-js/bpmn-navigated-viewer.production.min.js', 'BpmnJS');
 }
 
-export function plot() {
-  style('vendor/uplot/uPlot.min.css');
-  return once('vendor/uplot/uPlot.iife.min.js', 'uPlot');
+export function loadPlotLibrary() {
+  loadStyle('vendor/uplot/uPlot.min.css');
+  return loadOnce('vendor/uplot/uPlot.iife.min.js', 'uPlot');
 }
