@@ -39,7 +39,8 @@ public final class SeenNodes implements Lookout {
 
     SeenNodes(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
-        this.clock = clock;
+        // the column would round a finer time up, past the next sighting
+        this.clock = Clock.tick(clock, Duration.ofMillis(1));
     }
 
     /** A node as it was seen last. */

@@ -13,6 +13,7 @@ import io.quiesce.command.Target;
 import io.quiesce.transcript.SeenNodes.Seen;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,8 +24,9 @@ class SeenNodesTest {
     private static final Target NODE = new Target("ovs", "m1");
 
     private final JdbcClient jdbc = JdbcClient.create(migratedDatabase());
-    /** The column keeps milliseconds. A finer time may be rounded up, and then seem newer than the next sighting. */
-    private final SeenNodes seen = new SeenNodes(jdbc, Clock.tickMillis(ZoneOffset.UTC));
+    /** The column keeps milliseconds, and would round this time up past the next sighting. */
+    private final SeenNodes seen =
+            new SeenNodes(jdbc, Clock.fixed(Instant.parse("2026-03-01T03:00:00.0007Z"), ZoneOffset.UTC));
 
     private void asked(ScriptedCommandRunner node) {
         CommandRunner watched = seen.watching(node);
