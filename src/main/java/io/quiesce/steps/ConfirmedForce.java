@@ -8,6 +8,7 @@ import io.quiesce.work.Failure;
 import io.quiesce.work.StepRefused;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
@@ -27,8 +28,7 @@ public final class ConfirmedForce {
 
     /** Returns the names of the nodes that the confirmation form showed as silent. The force covers only these. */
     public Set<String> silentNodes(String rootId) {
-        return silentNodes(Json.readTree(
-                "what a decision was about", transcript.lastShown(rootId).orElse("{}")));
+        return silentNodes(confirmation(rootId));
     }
 
     static Set<String> silentNodes(JsonNode shown) {
@@ -39,6 +39,27 @@ public final class ConfirmedForce {
             }
         }
         return silent;
+    }
+
+    /**
+     * Returns the names in the drain rows that the confirmation form listed. The force covers only these.
+     *
+     * @return empty if the form had no list, or only the beginning of a long one
+     */
+    public Optional<Set<String>> listedNames(String rootId) {
+        return listedNames(confirmation(rootId));
+    }
+
+    static Optional<Set<String>> listedNames(JsonNode shown) {
+        JsonNode rows = shown.path("force").path("what");
+        return rows.isEmpty() || rows.size() >= Drains.MOST_ROWS
+                ? Optional.empty()
+                : Optional.of(Set.copyOf(rows.findValuesAsText("what")));
+    }
+
+    private JsonNode confirmation(String rootId) {
+        return Json.readTree(
+                "what a decision was about", transcript.lastShown(rootId).orElse("{}"));
     }
 
     private static boolean answered(JsonNode row) {

@@ -54,7 +54,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Drains {
 
-    private static final int MOST_ROWS = 100;
+    static final int MOST_ROWS = 100;
 
     private final Transcript transcript;
     private final DrainSettings settings;

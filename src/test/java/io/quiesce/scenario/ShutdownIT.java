@@ -234,7 +234,15 @@ class ShutdownIT extends ScenarioIT {
         run.decide("operator", "Task_ConfirmForce", "refuse"); // the requester withdraws
         run.decide("operator", "Task_DecideLongVmDrain", "destroy");
         assertThat(hosts.effects("vm destroyed")).isEmpty();
+        // neither person is shown this guest
+        byHand("ovs-m3", "virsh start build01");
         run.decide("approver", "Task_ConfirmForce", "confirm");
+
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(
+                        run.shown("Task_DecideLongVmDrain", "drain").asText())
+                .contains("build01")
+                .doesNotContain("web01"));
+        byHand("ovs-m3", "virsh shutdown build01");
 
         assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
         assertThat(hosts.effects("vm destroyed")).extracting(Effect::object).containsExactly("web01");
@@ -351,9 +359,5 @@ class ShutdownIT extends ScenarioIT {
         assertThat(hosts.effects()).noneMatch(effect -> !effect.effect().startsWith("service"));
         run.decide("operator", "Task_ResolveFailure", "abandon");
         assertThat(run.end()).isEqualTo("End_ShutdownWasAbandoned");
-    }
-
-    private static <T> T last(List<T> list) {
-        return list.get(list.size() - 1);
     }
 }

@@ -2,12 +2,14 @@ package io.quiesce.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.json.Json;
 import io.quiesce.transcript.Transcript.Decision;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ConfirmedForceTest {
@@ -64,5 +66,19 @@ class ConfirmedForceTest {
 
     private static boolean proceed(Decision... latestFirst) {
         return ConfirmedForce.wasConfirmed(List.of(latestFirst), "proceed", Instant.ofEpochSecond(3));
+    }
+
+    @Test
+    void onlyACompleteListLimitsTheForce() {
+        assertThat(ConfirmedForce.listedNames(confirmationOfGuests(2))).contains(Set.of("vm0", "vm1"));
+        assertThat(ConfirmedForce.listedNames(confirmationOfGuests(0))).isEmpty();
+        assertThat(ConfirmedForce.listedNames(confirmationOfGuests(100))).isEmpty();
+    }
+
+    private static JsonNode confirmationOfGuests(int count) {
+        var rows = IntStream.range(0, count)
+                .mapToObj(i -> Map.of("what", "vm" + i))
+                .toList();
+        return Json.treeOf(Map.of("force", Map.of("what", rows)));
     }
 }

@@ -28,6 +28,7 @@ final class AskVirtualMachinesToStop implements Step {
     public Outcome run(Assignment assignment) {
         return machines.stop(
                 assignment,
+                machines.read(assignment),
                 VirtualMachines::askToStop,
                 name(),
                 "The virtual machines of these nodes are not asked to stop.");

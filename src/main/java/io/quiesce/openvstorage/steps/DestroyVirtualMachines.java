@@ -10,9 +10,11 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Destroy virtual machines",
+        version = 2,
         text = "Cuts the power of the virtual machines that still run on the nodes of the approved plan; "
                 + "their disks stay. Refuses unless the last two decisions of the run are the choice "
-                + "destroy and its confirmation by another person.",
+                + "destroy and its confirmation by another person. Spares a machine that is "
+                + "missing from a complete list on the confirmation form.",
         destructive = true,
         plan = true,
         force = "destroy")
@@ -30,7 +32,14 @@ final class DestroyVirtualMachines implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         force.mustBeConfirmed(assignment, "destroy");
+        Machines running = machines.read(assignment);
+        Machines agreed =
+                force.listedNames(assignment.rootId()).map(running::only).orElse(running);
         return machines.stop(
-                assignment, VirtualMachines::destroy, name(), "The virtual machines of these nodes are not destroyed.");
+                assignment,
+                agreed,
+                VirtualMachines::destroy,
+                name(),
+                "The virtual machines of these nodes are not destroyed.");
     }
 }

@@ -62,6 +62,14 @@ record Machines(Map<Target, List<VirtualMachine>> running, Map<Target, Reading.N
         return names.stream().map(name -> new Target(plan.cluster(), name)).toList();
     }
 
+    Machines only(Set<String> names) {
+        Map<Target, List<VirtualMachine>> named = new TreeMap<>(running);
+        named.replaceAll((target, onNode) -> onNode.stream()
+                .filter(machine -> names.contains(machine.name()))
+                .toList());
+        return new Machines(named, failed);
+    }
+
     /** Why a node could not be read. */
     Map<Target, String> notRead() {
         Map<Target, String> reasons = new TreeMap<>();

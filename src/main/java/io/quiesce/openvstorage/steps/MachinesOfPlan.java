@@ -43,9 +43,8 @@ final class MachinesOfPlan {
         return Machines.read(plan, skipped.of(assignment.rootId())::contains, assignment.runner(), fanOut);
     }
 
-    /** Sends the request to every running machine. The nodes are handled in parallel. */
-    Outcome stop(Assignment assignment, StopRequest request, String step, String whatSkipMeans) {
-        Machines machines = read(assignment);
+    /** Sends the request to each of these running machines. The nodes are handled in parallel. */
+    Outcome stop(Assignment assignment, Machines machines, StopRequest request, String step, String whatSkipMeans) {
         Map<Target, String> problems = new TreeMap<>(machines.notRead());
         if (!machines.running().isEmpty()) {
             VirtualMachines libvirt = new VirtualMachines(assignment.runner());
