@@ -157,7 +157,11 @@ final class FormRules {
 
     private static boolean isShown(JsonNode field) {
         return FIELD_TYPES.contains(type(field))
-                && (!type(field).equals("iframe") || field.path("url").asText().startsWith("https://"));
+                && (!type(field).equals("iframe") || url(field).startsWith("https://"));
+    }
+
+    private static String url(JsonNode field) {
+        return field.path("url").asText();
     }
 
     private static String type(JsonNode field) {
