@@ -62,6 +62,7 @@ class ArchitectureTest {
             "org.slf4j..",
             "org.springframework.beans.factory..",
             "org.springframework.boot.context.properties..",
+            "org.springframework.context.annotation..",
             "org.springframework.stereotype..");
 
     /**
@@ -402,7 +403,7 @@ class ArchitectureTest {
                         .map(call -> call.getOriginOwner().getSimpleName())
                         .distinct())
                 .as("who gives a command an input without a word, and who only hands one on")
-                .containsExactlyInAnyOrder("Command", "Recorded");
+                .containsExactlyInAnyOrder("Command", "TranscribingRunner");
     }
 
     @Test
@@ -410,7 +411,7 @@ class ArchitectureTest {
         assertThat(readersOf("io.quiesce.work.Failure"))
                 .as("who hands the text of a failure on to the engine")
                 .containsExactlyInAnyOrder("StepBehavior", "StepRefused");
-        assertThat(readersOf("io.quiesce.runs.LiveRun$Note"))
+        assertThat(readersOf("io.quiesce.runs.ListedNote"))
                 .as("notes are shown, as JSON")
                 .isEmpty();
         try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {

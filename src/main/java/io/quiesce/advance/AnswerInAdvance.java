@@ -79,7 +79,7 @@ final class AnswerInAdvance {
     }
 
     private static void logFailure(RuntimeException e) {
-        // the class Work already logs a database outage, once
+        // the package work already logs a database outage, once
         if (DatabaseTrouble.of(e).isEmpty()) {
             log.warn("looking after the runs of a power failure failed and is tried again: {}", e.toString());
         }

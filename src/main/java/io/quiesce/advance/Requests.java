@@ -67,7 +67,7 @@ public final class Requests {
                 transaction.executeWithoutResult(status -> appeal.over(subject(no), "Its last day is over."));
             }
         } catch (RuntimeException e) {
-            // the class Work already logs a database outage, once
+            // the package work already logs a database outage, once
             if (DatabaseTrouble.of(e).isEmpty()) {
                 log.warn("looking for requests that have run out failed and is tried again: {}", e.toString());
             }

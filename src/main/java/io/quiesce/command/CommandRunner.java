@@ -11,7 +11,7 @@ package io.quiesce.command;
  * CommandResult result = assignment.runner().run(new Target("lab", "node1"), command);
  * String message = result instanceof CommandResult.Exited exited && exited.ok()
  *         ? "kernel " + exited.out().text().strip()
- *         : "kernel unknown: " + Reading.why(result);
+ *         : "kernel unknown: " + Reading.endingText(result);
  * }</pre>
  *
  * <p>An interrupt of the calling thread ends the wait: a read is killed on its node, and an act keeps running. If the

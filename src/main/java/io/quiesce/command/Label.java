@@ -17,8 +17,4 @@ public final class Label {
         }
         return verb + "-" + readable + "-" + Sha256.of(name).substring(0, 8);
     }
-
-    public static String sha256(String text) {
-        return Sha256.of(text);
-    }
 }

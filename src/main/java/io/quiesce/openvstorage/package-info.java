@@ -16,7 +16,7 @@
  *     {@code ssh.Scripts}</td><td>{@code files.py}</td></tr>
  * <tr><td>{@code date}</td><td>{@link NodeLook}</td><td>{@code date.py}</td></tr>
  * <tr><td>{@code dd}, {@code rm}</td><td>{@link VPoolProbe}, {@code ssh.Scripts}</td><td>{@code files.py}</td></tr>
- * <tr><td>{@code df}</td><td>{@link NodeLook}</td><td>{@code mounts.py}</td></tr>
+ * <tr><td>{@code df}</td><td>{@link NodeLook}</td><td>{@code df.py}</td></tr>
  * <tr><td>{@code dmidecode}</td><td>{@code steps.ControllerLook}, on a node whose kernel does not show its UUID</td>
  *     <td>none</td></tr>
  * <tr><td>{@code dpkg-query}</td><td>{@link Versions}</td><td>{@code dpkg_query.py}</td></tr>
@@ -28,7 +28,7 @@
  * <tr><td>{@code journalctl}</td><td>{@link Logs}</td><td>{@code journalctl.py}</td></tr>
  * <tr><td>{@code ls}</td><td>{@link HealthLook}</td><td>{@code files.py}</td></tr>
  * <tr><td>{@code mountpoint}</td><td>{@link NodeLook}, {@link HealthLook}, {@link VPoolProbe}</td>
- *     <td>{@code mounts.py}</td></tr>
+ *     <td>{@code df.py}</td></tr>
  * <tr><td>{@code ovs}</td><td>{@link NodeLook}</td><td>{@code ovs.py}</td></tr>
  * <tr><td>{@code ps}</td><td>{@code ssh.Scripts}</td><td>{@code processes.py}</td></tr>
  * <tr><td>{@code python2.7}</td><td>{@link Volumes}</td><td>{@code python27.py}</td></tr>

@@ -105,7 +105,7 @@ final class OldRuns {
                 log.info("{} runs were removed that ended more than {} days ago", removed, keepFor.toDays());
             }
         } catch (RuntimeException e) {
-            // Work already logs a database outage, once
+            // the package work already logs a database outage, once
             if (DatabaseTrouble.of(e).isEmpty()) {
                 throw e;
             }

@@ -3,7 +3,6 @@ package io.quiesce.steps;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quiesce.json.Json;
-import io.quiesce.plan.Moments;
 import io.quiesce.plan.Naming;
 import io.quiesce.plan.Remainder;
 import io.quiesce.steps.DrainProgress.Verdict;
@@ -234,10 +233,6 @@ public final class Drains {
                 .map(VariableInstance::getValue)
                 .filter(String.class::isInstance)
                 .map(String.class::cast);
-    }
-
-    public static String moment(Instant instant) {
-        return Moments.text(instant);
     }
 
     private static List<Row> bounded(List<Row> rows) {

@@ -1,6 +1,5 @@
 package io.quiesce.steps;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.json.Json;
 import io.quiesce.lease.Leases;
 import io.quiesce.transcript.RunRecords;
@@ -38,10 +37,5 @@ public final class RecordPerRun<T> {
 
     public T read(String body) {
         return Json.read("a " + type.getSimpleName(), body, type);
-    }
-
-    public RecordPerRun(
-            RunRecords rows, RunRecords.Kind kind, Leases leases, ObjectMapper json, T empty, Class<T> type) {
-        this(rows, kind, leases, empty, type);
     }
 }

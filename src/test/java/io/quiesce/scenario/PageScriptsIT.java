@@ -68,14 +68,14 @@ class PageScriptsIT {
         assertThat(
                         run(
                                 """
-                        const { counted, named } = await import('/assets/runs/nodes.js');
+                        const { countsByPresence, namesByPresence } = await import('/assets/runs/nodes.js');
                         const at = '2026-12-19T02:00:00Z';
                         const nodes = [
                           { name: 'm1', presence: 'UP', at }, { name: 'm2', presence: 'UNKNOWN', at },
                           { name: 'm3', presence: 'DOWN', at }, { name: 'e1', presence: 'UNKNOWN', at: null },
                           { name: 'e2', presence: 'DOWN', at },
                         ];
-                        return [counted(nodes), named(nodes)];
+                        return [countsByPresence(nodes), namesByPresence(nodes)];
                         """))
                 .isEqualTo(List.of(
                         "1 on, 2 off, 1 unknown, 1 not seen yet",

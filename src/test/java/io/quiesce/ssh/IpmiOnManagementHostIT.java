@@ -135,6 +135,6 @@ class IpmiOnManagementHostIT {
                 Optional.of(new SshAccess.Jump("ops", "127.0.0.1", port)));
         Node node = new Node("n1", "127.0.0.1", 22, Set.of(), ssh, Optional.of(control));
         Inventory inventory = new Inventory(List.of(new Cluster("ovs", OpenVStorage.STACK, List.of(node), List.of())));
-        return new PoweredRunner(shells, inventory, new PowerControls(Map.of("BMC", password), shells::runOn));
+        return new PoweredRunner(shells, inventory, new PowerControls(Map.of("BMC", password), shells::runOn, () -> true));
     }
 }

@@ -77,7 +77,7 @@ class StillThereTest {
                 OpenVStorage.STACK,
                 List.of(node(PLAIN, Optional.empty()), node(GUARDED, Optional.of(redfish))),
                 List.of())));
-        controls = new PowerControls(Map.of("BMC", "s3cret"));
+        controls = new PowerControls(Map.of("BMC", "s3cret"), (host, like, command) -> null, () -> true);
         stillThere = new StillThere(new FanOut(threads, 4), inventory, told::put);
     }
 

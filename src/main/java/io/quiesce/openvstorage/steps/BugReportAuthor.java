@@ -11,6 +11,7 @@ import io.quiesce.openvstorage.Inquiry;
 import io.quiesce.openvstorage.Inquiry.Answers;
 import io.quiesce.openvstorage.Inquiry.Wanted;
 import io.quiesce.openvstorage.Problem;
+import io.quiesce.plan.Moments;
 import io.quiesce.steps.Drains;
 import io.quiesce.transcript.Transcript;
 import java.time.Clock;
@@ -88,7 +89,7 @@ final class BugReportAuthor {
                 .formatted(
                         answers.size(),
                         record.since()
-                                .map(since -> ", from " + Drains.moment(since) + " on")
+                                .map(since -> ", from " + Moments.text(since) + " on")
                                 .orElse(""),
                         record.tried().size(),
                         silent == 0 ? "" : " Nodes that did not answer when this was written: " + silent + ".");

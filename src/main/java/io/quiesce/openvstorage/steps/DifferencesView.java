@@ -2,6 +2,7 @@ package io.quiesce.openvstorage.steps;
 
 import io.quiesce.openvstorage.Comparison.Difference;
 import io.quiesce.plan.Naming;
+import io.quiesce.plan.Moments;
 import io.quiesce.steps.Drains;
 import io.quiesce.steps.Excerpt;
 import java.time.Instant;
@@ -27,7 +28,7 @@ record DifferencesView(String headline, List<Row> rows) {
         List<Difference> differences =
                 all.stream().filter(difference -> !difference.isMore()).toList();
 
-        String when = shutdown.map(moment -> " of " + Drains.moment(moment)).orElse("");
+        String when = shutdown.map(moment -> " of " + Moments.text(moment)).orElse("");
         return new DifferencesView(
                 summary(differences.size(), all) + " from before the shutdown" + when + ".",
                 differences.stream().limit(MOST_ROWS).map(DifferencesView::row).toList());

@@ -5,6 +5,7 @@ import io.quiesce.openvstorage.RestartPlan.Machine;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.plan.Debt;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.plan.Moments;
 import io.quiesce.steps.Drains;
 import io.quiesce.transcript.Debts;
 import java.time.Instant;
@@ -79,7 +80,7 @@ final class LastShutdown {
         return lastRestart(cluster)
                 .filter(run -> run.getStartTime().toInstant().isAfter(before.at()))
                 .map(run -> "a restart of %s that ended at %s"
-                        .formatted(person(run), Drains.moment(run.getEndTime().toInstant())));
+                        .formatted(person(run), Moments.text(run.getEndTime().toInstant())));
     }
 
     /** The last run that brought the environment back. */

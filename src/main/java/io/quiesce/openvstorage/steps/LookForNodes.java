@@ -10,6 +10,7 @@ import io.quiesce.openvstorage.HealthLook;
 import io.quiesce.openvstorage.HealthLook.Quick;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.plan.Moments;
 import io.quiesce.steps.Drains;
 import io.quiesce.steps.NodesView;
 import io.quiesce.steps.OwnControllers;
@@ -88,7 +89,7 @@ final class LookForNodes implements Step {
                         new NodesView(
                                 "%d of %d not there yet".formatted(missing.size(), targets.size()),
                                 Durations.text(waited),
-                                Drains.moment(Instant.now(clock)),
+                                Moments.text(Instant.now(clock)),
                                 List.copyOf(missing.values()))));
     }
 

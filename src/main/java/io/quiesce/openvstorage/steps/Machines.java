@@ -104,10 +104,10 @@ record Machines(Map<Target, List<VirtualMachine>> running, Map<Target, Reading.N
     List<Drains.Row> rows(ShutdownPlan plan) {
         List<Drains.Row> rows = new ArrayList<>();
         running.forEach((target, onNode) -> onNode.forEach(machine -> rows.add(
-                new Drains.Row(machine.name(), target.node(), machine.state().word(), ""))));
+                new Drains.Row(machine.name(), target.node(), machine.state().word()))));
         plan.machines().stream()
                 .filter(machine -> failed.containsKey(new Target(plan.cluster(), machine.node())))
-                .forEach(machine -> rows.add(new Drains.Row(machine.name(), machine.node(), "not known", "")));
+                .forEach(machine -> rows.add(new Drains.Row(machine.name(), machine.node(), "not known")));
         return rows;
     }
 

@@ -39,7 +39,7 @@ record NodesNow(Map<Target, Reading<NodeFacts>> facts, Map<Target, Reading<Liste
     }
 
     private static Visit visit(Target target, CommandRunner runner, Clock clock) {
-        Reading<NodeFacts> facts = Reading.readable(() -> new NodeLook(runner, clock).look(target, List.of()));
+        Reading<NodeFacts> facts = Reading.readable(() -> new NodeLook(runner, clock).look(target));
         if (facts instanceof Reading.Read<NodeFacts> read
                 && !read.value().role().equals(Optional.of(OpenVStorage.BACKEND))) {
             return new Visit(facts, Optional.of(Reading.readable(() -> new VirtualMachines(runner).list(target))));

@@ -6,6 +6,7 @@ import io.quiesce.openvstorage.BrokerStart;
 import io.quiesce.openvstorage.BrokerStart.Next;
 import io.quiesce.openvstorage.Repair;
 import io.quiesce.openvstorage.RestartPlan;
+import io.quiesce.plan.Moments;
 import io.quiesce.steps.Drains;
 import io.quiesce.steps.Excerpt;
 import java.time.Instant;
@@ -41,7 +42,7 @@ record RabbitView(
         Optional<Target> forced = BrokerStart.forced(brokers);
         return new RabbitView(
                 "RabbitMQ runs on %d of %d masters".formatted(running, brokers.size()),
-                Drains.moment(at),
+                Moments.text(at),
                 orderSentence(plan),
                 next instanceof Next.Ask ask ? ask.why() : "",
                 forceSentence(forced, running),

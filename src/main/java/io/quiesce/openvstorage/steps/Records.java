@@ -1,6 +1,5 @@
 package io.quiesce.openvstorage.steps;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.steps.RecordPerRun;
@@ -40,10 +39,10 @@ final class Records {
         }
     }
 
-    Records(RunRecords rows, Leases leases, ObjectMapper json) {
+    Records(RunRecords rows, Leases leases) {
         this.rows = rows;
         this.records = new RecordPerRun<>(
-                rows, RunRecords.Kind.SHUTDOWN, leases, json, ShutdownRecord.EMPTY, ShutdownRecord.class);
+                rows, RunRecords.Kind.SHUTDOWN, leases, ShutdownRecord.EMPTY, ShutdownRecord.class);
     }
 
     ShutdownRecord of(String rootId) {

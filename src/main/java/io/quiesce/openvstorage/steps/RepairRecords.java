@@ -1,6 +1,5 @@
 package io.quiesce.openvstorage.steps;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.lease.Leases;
 import io.quiesce.steps.RecordPerRun;
 import io.quiesce.transcript.RunRecords;
@@ -12,12 +11,12 @@ import org.springframework.context.annotation.Configuration;
 final class RepairRecords {
 
     @Bean
-    RecordPerRun<HealthRecord> healthRecords(RunRecords rows, Leases leases, ObjectMapper json) {
-        return new RecordPerRun<>(rows, RunRecords.Kind.HEALTH, leases, json, HealthRecord.EMPTY, HealthRecord.class);
+    RecordPerRun<HealthRecord> healthRecords(RunRecords rows, Leases leases) {
+        return new RecordPerRun<>(rows, RunRecords.Kind.HEALTH, leases, HealthRecord.EMPTY, HealthRecord.class);
     }
 
     @Bean
-    RecordPerRun<RabbitRecord> rabbitRecords(RunRecords rows, Leases leases, ObjectMapper json) {
-        return new RecordPerRun<>(rows, RunRecords.Kind.RABBITMQ, leases, json, RabbitRecord.EMPTY, RabbitRecord.class);
+    RecordPerRun<RabbitRecord> rabbitRecords(RunRecords rows, Leases leases) {
+        return new RecordPerRun<>(rows, RunRecords.Kind.RABBITMQ, leases, RabbitRecord.EMPTY, RabbitRecord.class);
     }
 }

@@ -11,6 +11,7 @@ import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.openvstorage.RestartPlan.Machine;
 import io.quiesce.openvstorage.steps.PlanTable.PlanTableRow;
 import io.quiesce.plan.Naming;
+import io.quiesce.plan.Moments;
 import io.quiesce.steps.Drains;
 import io.quiesce.steps.ShownFinding;
 import java.time.Duration;
@@ -63,7 +64,7 @@ record RestartView(
                 ? "the stop of %s, ".formatted(String.join(", ", before.stopped()))
                 : "the shutdown of ";
         return what
-                + Drains.moment(before.at())
+                + Moments.text(before.at())
                 + (before.person().isEmpty() ? "" : " by " + before.person())
                 + (before.isBrokenOffEarly() ? ", which was broken off" : "");
     }

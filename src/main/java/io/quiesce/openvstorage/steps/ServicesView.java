@@ -4,6 +4,7 @@ import io.quiesce.openvstorage.Problem;
 import io.quiesce.openvstorage.Problem.Severity;
 import io.quiesce.openvstorage.Subject;
 import io.quiesce.plan.Naming;
+import io.quiesce.plan.Moments;
 import io.quiesce.steps.Drains;
 import io.quiesce.steps.Excerpt;
 import java.time.Instant;
@@ -23,7 +24,7 @@ record ServicesView(String headline, String at, List<Row> rows, String logs) {
     static ServicesView of(List<Problem> problems, Instant at, String logs) {
         return new ServicesView(
                 headline(problems),
-                Drains.moment(at),
+                Moments.text(at),
                 problems.stream().limit(MOST_ROWS).map(ServicesView::row).toList(),
                 Excerpt.of(logs, LONGEST_LOGS));
     }

@@ -69,7 +69,7 @@ final class WaitForBackend implements Step {
         Set<String> oldProblems = Set.copyOf(plan.known());
         Map<String, String> obstacles = new TreeMap<>();
         List<Target> backends = NodeTargets.of(plan.cluster(), plan.backends());
-        fanOut.over(backends, target -> Reading.readable(() -> look.look(target, List.of())))
+        fanOut.over(backends, target -> Reading.readable(() -> look.look(target)))
                 .forEach((target, reading) -> {
                     if (reading instanceof Reading.NotRead<?> failed) {
                         obstacles.put(target.node(), "not looked at: " + failed.why());

@@ -1,6 +1,5 @@
 package io.quiesce.vxvm.steps;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.lease.Leases;
 import io.quiesce.steps.RecordPerRun;
 import io.quiesce.transcript.RunRecords;
@@ -28,10 +27,10 @@ final class LeaveRecords {
     /** A run's record and the time at which it was created. */
     record Kept(String run, Instant at, LeaveRecord record) {}
 
-    LeaveRecords(RunRecords rows, Leases leases, ObjectMapper json) {
+    LeaveRecords(RunRecords rows, Leases leases) {
         this.rows = rows;
         this.records =
-                new RecordPerRun<>(rows, RunRecords.Kind.LEAVE, leases, json, LeaveRecord.EMPTY, LeaveRecord.class);
+                new RecordPerRun<>(rows, RunRecords.Kind.LEAVE, leases, LeaveRecord.EMPTY, LeaveRecord.class);
     }
 
     LeaveRecord of(String rootId) {

@@ -79,7 +79,7 @@ final class LeaveSteps {
 
     /** A reason for waiting has no amount that is left. */
     static Drains.Row reasonRow(String reason, String node, String state) {
-        return new Drains.Row(reason, node, state, "");
+        return new Drains.Row(reason, node, state);
     }
 
     /** Whether the probe could not even be started. A failed or unparseable probe does not mean the host is down. */

@@ -8,6 +8,7 @@ import io.quiesce.lease.Leases;
 import io.quiesce.plan.Finding;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.ApprovedPlan.Shown;
+import io.quiesce.plan.Moments;
 import io.quiesce.steps.Drains;
 import io.quiesce.steps.PlanSurvey;
 import io.quiesce.vxvm.Actor;
@@ -92,7 +93,7 @@ final class SurveyBeforeRejoin implements PlanSurvey {
                 others.stream().map(Member::node).toList(),
                 own.map(member -> member.membership().reason()).orElse(""),
                 lastLeave.map(LeaveRecords.Kept::run).orElse(""),
-                lastLeave.map(leave -> Drains.moment(leave.at())).orElse(""),
+                lastLeave.map(leave -> Moments.text(leave.at())).orElse(""),
                 lastLeave.map(leave -> VxvmActs.undoing(leave.record())).orElse(List.of()));
     }
 

@@ -2,6 +2,7 @@ package io.quiesce.openvstorage.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.json.Json;
 import io.quiesce.openvstorage.Flush;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.ShutdownPlan.Machine;
@@ -45,7 +46,7 @@ class LeftOutOfPlanTest {
         assertThat(plan.notFlushed()).isEmpty();
         assertThat(plan.masters()).hasSize(1);
         assertThat(plan.hash()).isNotEqualTo(WHOLE.hash());
-        assertThat(ShutdownPlan.fromJson(plan.json())).isEqualTo(plan);
+        assertThat(Json.read("the plan", Json.write(plan), ShutdownPlan.class)).isEqualTo(plan);
         assertThat(findings("vp2")).singleElement().satisfies(finding -> {
             assertThat(finding.severity()).isEqualTo(Finding.Severity.NEEDS_CONSENT);
             assertThat(finding.kind()).isEqualTo(LeaveOut.NOT_FLUSHED);

@@ -56,6 +56,6 @@ class MachinesTest {
 
         assertThat(SEEN.rows(plan))
                 .containsExactly(
-                        new Drains.Row("web01", "e1", "running", ""), new Drains.Row("wiki01", "e2", "not known", ""));
+                        new Drains.Row("web01", "e1", "running"), new Drains.Row("wiki01", "e2", "not known"));
     }
 }
