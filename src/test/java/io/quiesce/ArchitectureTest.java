@@ -18,7 +18,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandRunner;
-import io.quiesce.transcript.Recorded;
+import io.quiesce.transcript.TranscribingRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -383,7 +383,7 @@ class ArchitectureTest {
                         .or(describe(
                                 "send commands",
                                 (JavaClass type) -> type.isEquivalentTo(CommandRunner.class)
-                                        || type.isEquivalentTo(Recorded.class))))
+                                        || type.isEquivalentTo(TranscribingRunner.class))))
                 .because("whoever only reads must not be able to act")
                 .allowEmptyShould(true)
                 .check(PRODUCT);

@@ -25,8 +25,9 @@ class WireIT {
 
     @Test
     void asksThePowerControlOfTheInventory() {
-        assertThat(new Power(wire).on(NODE)).isInstanceOfSatisfying(Switched.Refused.class, it -> assertThat(it.why())
-                .contains("n1 has no power control"));
+        assertThat(new Power(wire).on(NODE))
+                .isInstanceOfSatisfying(
+                        Switched.SwitchRefused.class, it -> assertThat(it.why()).contains("n1 has no power control"));
     }
 
     @Test

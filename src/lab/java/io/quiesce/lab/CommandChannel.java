@@ -31,7 +31,7 @@ final class CommandChannel extends ChannelSession {
     }
 
     /** Sends the exit status or the exit signal to the client. The channel stays open. */
-    void tell(Launcher.Ending ending) throws IOException {
+    void tell(ProcessEnding ending) throws IOException {
         if (ending.signal().isEmpty()) {
             sendExitStatus(ending.code());
             return;
@@ -51,7 +51,7 @@ final class CommandChannel extends ChannelSession {
     }
 
     /** Closes the channel once all written output is sent. */
-    void finish(Launcher.Ending ending) throws IOException {
+    void finish(ProcessEnding ending) throws IOException {
         closeShell(ending.code(), false);
     }
 }

@@ -34,11 +34,11 @@ final class Controller {
 
     private static final int LONGEST_SHOWN = 200;
 
-    private final Machine machine;
+    private final ControlledMachine machine;
     private final ControllerAccess access;
     private final ControllerSessions sessions;
 
-    Controller(Machine machine, ControllerAccess access, ControllerSessions sessions) {
+    Controller(ControlledMachine machine, ControllerAccess access, ControllerSessions sessions) {
         this.machine = machine;
         this.access = access;
         this.sessions = sessions;
@@ -72,7 +72,7 @@ final class Controller {
     }
 
     /** Returns the method, the path and the reset type in one line. The rest of a request may contain secrets. */
-    static String inWords(ControllerRequest request) {
+    static String requestSummary(ControllerRequest request) {
         String line = request.method() + " " + request.path();
         if (request.path().equals(RESET)) {
             String type = parseObject(request.body())

@@ -31,24 +31,24 @@ final class ControllerServer {
 
     private static final int MOST_BODY_BYTES = 64 * 1024;
 
-    private final Machine machine;
+    private final ControlledMachine machine;
     private final ControllerJournal journal;
     private final Lab lab;
-    private NodeServer.Mode mode = NodeServer.Mode.CLOSED;
+    private PortMode mode = PortMode.CLOSED;
     private volatile @Nullable HttpsServer server;
     private @Nullable ServerSocket silence;
 
-    ControllerServer(Machine machine, ControllerJournal journal, Lab lab) {
+    ControllerServer(ControlledMachine machine, ControllerJournal journal, Lab lab) {
         this.machine = machine;
         this.journal = journal;
         this.lab = lab;
     }
 
-    NodeServer.Mode mode() {
+    PortMode mode() {
         return mode;
     }
 
-    void become(NodeServer.Mode wanted, int port) throws IOException {
+    void become(PortMode wanted, int port) throws IOException {
         if (wanted == mode) {
             return;
         }
@@ -71,7 +71,7 @@ final class ControllerServer {
             silence.close();
             silence = null;
         }
-        mode = NodeServer.Mode.CLOSED;
+        mode = PortMode.CLOSED;
     }
 
     private void open(int port) throws IOException {
@@ -124,7 +124,7 @@ final class ControllerServer {
                 return;
             }
             ControllerAnswer answer = answer(controller, request);
-            journal.answered(arrived, Controller.inWords(request), answer.status());
+            journal.answered(arrived, Controller.requestSummary(request), answer.status());
             send(exchange, answer);
         } catch (IOException gone) {
             log.debug("{}: nobody waits for the answer of the controller", machine.name(), gone);
@@ -135,7 +135,7 @@ final class ControllerServer {
         try {
             return controller.answer(request);
         } catch (RuntimeException e) {
-            log.warn("{}: the controller failed at {}", machine.name(), Controller.inWords(request), e);
+            log.warn("{}: the controller failed at {}", machine.name(), Controller.requestSummary(request), e);
             return ControllerRefusal.INTERNAL.answer();
         }
     }

@@ -34,7 +34,7 @@ public final class Lab implements AutoCloseable {
     private final Path directory;
     private final LabOptions options;
     private final Clock clock;
-    private final Programs programs;
+    private final LabPrograms programs;
     private final Launcher launcher;
     private final KeyPair client;
     private final ControllerAccess controllerAccess;
@@ -50,10 +50,10 @@ public final class Lab implements AutoCloseable {
         this.directory = directory;
         this.options = options;
         this.clock = clock;
-        programs = Programs.extract(resources, directory.resolve("programs"));
+        programs = LabPrograms.extract(resources, directory.resolve("programs"));
         client = KeyFiles.keyPair(directory.resolve("identity"), "quiesce-lab");
         controllerAccess = ControllerAccess.in(directory);
-        launcher = new Launcher(programs.python(), programs.file(Programs.LAUNCHER), directory.resolve(".pipes"));
+        launcher = new Launcher(programs.python(), programs.file(LabPrograms.LAUNCHER), directory.resolve(".pipes"));
         threads = Executors.newCachedThreadPool(daemon("lab-stream"));
         timer = Executors.newSingleThreadScheduledExecutor(daemon("lab-clock"));
     }
@@ -88,9 +88,9 @@ public final class Lab implements AutoCloseable {
 
     private void open() {
         for (Path definition : programs.clusterDefinitions()) {
-            clusters.add(new LabCluster(this, directory.resolve(Programs.clusterName(definition)), definition));
+            clusters.add(new LabCluster(this, directory.resolve(LabPrograms.clusterName(definition)), definition));
         }
-        HandedOver.write(directory, clusters, controllerAccess);
+        LabInventoryFiles.write(directory, clusters, controllerAccess);
         clusters.forEach(cluster -> cluster.nodes().forEach(LabNode::look));
         timer.scheduleWithFixedDelay(this::look, LOOK_EVERY_MILLIS, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -149,7 +149,7 @@ public final class Lab implements AutoCloseable {
         return clock;
     }
 
-    Programs programs() {
+    LabPrograms programs() {
         return programs;
     }
 

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * <p>The state is stored in the node's directory. The lab calls {@link #look} often to apply changes that depend on
  * time. Thread-safe.
  */
-final class LabNode implements Machine {
+final class LabNode implements ControlledMachine {
 
     private static final Logger log = LoggerFactory.getLogger(LabNode.class);
     private static final double BOOT_MILLIS = 10_000;
@@ -63,8 +63,8 @@ final class LabNode implements Machine {
         this.controller = new ControllerServer(this, controllerJournal, lab);
         this.powerFile = new PowerFile(directory.resolve("power.json"));
         ObjectNode known = StateFile.read(directory.resolve("node.json"));
-        this.port = lab.ports().settle(known.path("port").asInt(0));
-        this.controllerPort = lab.ports().settle(known.path("controllerPort").asInt(0));
+        this.port = lab.ports().reserve(known.path("port").asInt(0));
+        this.controllerPort = lab.ports().reserve(known.path("controllerPort").asInt(0));
         rememberPorts();
     }
 
@@ -98,7 +98,7 @@ final class LabNode implements Machine {
     }
 
     synchronized boolean controllerAnswers() {
-        return controller.mode() == NodeServer.Mode.OPEN;
+        return controller.mode() == PortMode.OPEN;
     }
 
     Journal journal() {
@@ -250,7 +250,7 @@ final class LabNode implements Machine {
     }
 
     private void setSshPortOpen(boolean on) {
-        NodeServer.Mode wanted = on ? mode("unreachable") : NodeServer.Mode.CLOSED;
+        PortMode wanted = on ? mode("unreachable") : PortMode.CLOSED;
         lab.ports().release(port);
         try {
             server.become(wanted, port);
@@ -264,7 +264,7 @@ final class LabNode implements Machine {
         setControllerMode(mode("bmc-dead"));
     }
 
-    private void setControllerMode(NodeServer.Mode wanted) {
+    private void setControllerMode(PortMode wanted) {
         lab.ports().release(controllerPort);
         try {
             controller.become(wanted, controllerPort);
@@ -275,12 +275,10 @@ final class LabNode implements Machine {
     }
 
     /** Returns the mode of a port under this fault: silent or closed while the fault is on, otherwise open. */
-    private NodeServer.Mode mode(String fault) {
+    private PortMode mode(String fault) {
         return faults.parameters(fault)
-                .map(p -> p.path("mode").asText("refused").equals("silent")
-                        ? NodeServer.Mode.SILENT
-                        : NodeServer.Mode.CLOSED)
-                .orElse(NodeServer.Mode.OPEN);
+                .map(p -> p.path("mode").asText("refused").equals("silent") ? PortMode.SILENT : PortMode.CLOSED)
+                .orElse(PortMode.OPEN);
     }
 
     /** Ends all processes of the node, including those in detached sessions, and marks the node as off. */
@@ -311,10 +309,10 @@ final class LabNode implements Machine {
     }
 
     @Override
-    public synchronized PowerState powerState() {
+    public synchronized LabPowerState powerState() {
         look();
-        return PowerState.of(
-                powerFile.read(), seconds(), lab.options().scaledMillis(PowerState.BETWEEN_MILLIS) / 1000.0);
+        return LabPowerState.of(
+                powerFile.read(), seconds(), lab.options().scaledMillis(LabPowerState.BETWEEN_MILLIS) / 1000.0);
     }
 
     /** Switching on takes the time of a boot. Switching off is immediate. */
@@ -376,7 +374,7 @@ final class LabNode implements Machine {
     synchronized void suspend() {
         closed = true;
         setSshPortOpen(false);
-        setControllerMode(NodeServer.Mode.CLOSED);
+        setControllerMode(PortMode.CLOSED);
         NodeProcesses.killAll(directory);
         journal.clear();
         controllerJournal.clear();
@@ -401,7 +399,7 @@ final class LabNode implements Machine {
     synchronized void close() {
         closed = true;
         setSshPortOpen(false);
-        setControllerMode(NodeServer.Mode.CLOSED);
+        setControllerMode(PortMode.CLOSED);
     }
 
     private void rememberPorts() {

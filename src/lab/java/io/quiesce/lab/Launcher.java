@@ -37,16 +37,8 @@ final class Launcher implements AutoCloseable {
         /** The command could not be started, or the launcher died before the command ended. */
         void failed(String why);
 
-        void ended(Ending ending);
+        void ended(ProcessEnding ending);
     }
-
-    /**
-     * How a process ended.
-     *
-     * @param code the exit code, or 128 plus the number of the signal that killed the process
-     * @param signal the name of that signal, without SIG; empty if the process exited
-     */
-    record Ending(int code, Optional<String> signal) {}
 
     private static final Logger log = LoggerFactory.getLogger(Launcher.class);
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -177,10 +169,10 @@ final class Launcher implements AutoCloseable {
         } else if (answer.has("failed")) {
             watcher.failed(answer.get("failed").asText());
         } else if (answer.has("killed")) {
-            watcher.ended(new Ending(
+            watcher.ended(new ProcessEnding(
                     answer.get("code").asInt(), Optional.of(answer.get("killed").asText())));
         } else {
-            watcher.ended(new Ending(answer.get("exit").asInt(), Optional.empty()));
+            watcher.ended(new ProcessEnding(answer.get("exit").asInt(), Optional.empty()));
         }
     }
 

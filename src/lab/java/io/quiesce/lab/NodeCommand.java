@@ -55,7 +55,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
     private long id;
     private long entry;
     private int streaming;
-    private Launcher.@Nullable Ending ending;
+    private ProcessEnding ending;
 
     NodeCommand(LabNode node, String line, CommandChannel channel, Launcher launcher, Executor threads) {
         this.node = node;
@@ -143,7 +143,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
 
     private void refuse(String why) {
         node.journal().ended(entry, 126);
-        Launcher.Ending refused = new Launcher.Ending(126, Optional.empty());
+        ProcessEnding refused = new ProcessEnding(126, Optional.empty());
         threads.execute(() -> {
             try {
                 if (err != null) {
@@ -158,7 +158,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
     }
 
     @Override
-    public void ended(Launcher.Ending how) {
+    public void ended(ProcessEnding how) {
         node.journal().ended(entry, how.code());
         if (node.faults().dropsLine(unescapedLine, "after") || node.cutsThisAnswer()) {
             node.cut(channel.getSession());
@@ -202,7 +202,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
     }
 
     private void finishWhenDone() {
-        Launcher.Ending how;
+        ProcessEnding how;
         synchronized (this) {
             how = ending;
             if (how == null || streaming > 0) {

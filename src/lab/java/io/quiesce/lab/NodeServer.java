@@ -24,20 +24,13 @@ import org.jspecify.annotations.Nullable;
 /** A node's SSH port: open, silent (connects, no banner) or closed. Not thread-safe: {@link LabNode} synchronizes. */
 final class NodeServer {
 
-    /** How the port responds to a connection attempt. */
-    enum Mode {
-        OPEN,
-        SILENT,
-        CLOSED
-    }
-
     private static final Duration NEVER = Duration.ofDays(365);
 
     private final LabNode node;
     private final KeyPair client;
     private final Launcher launcher;
     private final Executor threads;
-    private Mode mode = Mode.CLOSED;
+    private PortMode mode = PortMode.CLOSED;
     private @Nullable SshServer server;
     private @Nullable ServerSocket silence;
 
@@ -48,11 +41,11 @@ final class NodeServer {
         this.threads = threads;
     }
 
-    Mode mode() {
+    PortMode mode() {
         return mode;
     }
 
-    void become(Mode wanted, int port) throws IOException {
+    void become(PortMode wanted, int port) throws IOException {
         if (wanted == mode) {
             return;
         }
@@ -74,7 +67,7 @@ final class NodeServer {
             silence.close();
             silence = null;
         }
-        mode = Mode.CLOSED;
+        mode = PortMode.CLOSED;
     }
 
     /** Cuts every connection; the port stays as it is. */

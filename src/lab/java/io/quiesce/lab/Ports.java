@@ -30,7 +30,7 @@ final class Ports {
      *
      * @param known the port from before the restart, which is reused if it is free; 0 if there was none
      */
-    synchronized int settle(int known) {
+    synchronized int reserve(int known) {
         int port = known;
         while (port == 0 || given.contains(port) || !hold(port)) {
             port = next;

@@ -218,11 +218,12 @@ class AccessConfiguration {
     SecurityFilterChain monitoring(HttpSecurity http, EngineLogin login) throws Exception {
         return withBasicLogin(http, login, LoginFirst.forRest())
                 .securityMatcher(paths("/actuator/health", "/actuator/health/**", "/actuator/prometheus"))
-                .exceptionHandling(refused -> refused.accessDeniedHandler((request, response, why) -> Refusal.write(
-                        response,
-                        HttpStatus.FORBIDDEN.value(),
-                        "Forbidden",
-                        "Only operators, approvers, auditors and administrators may look at this.")))
+                .exceptionHandling(
+                        refused -> refused.accessDeniedHandler((request, response, why) -> AccessRefusal.write(
+                                response,
+                                HttpStatus.FORBIDDEN.value(),
+                                "Forbidden",
+                                "Only operators, approvers, auditors and administrators may look at this.")))
                 .authorizeHttpRequests(requests -> requests.dispatcherTypeMatchers(ERROR, FORWARD)
                         .permitAll()
                         .requestMatchers(paths("/actuator/health/liveness", "/actuator/health/readiness"))

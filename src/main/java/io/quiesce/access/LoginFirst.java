@@ -46,7 +46,7 @@ final class LoginFirst implements AuthenticationEntryPoint {
         if (!pages && !isBrowser(request)) {
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"Quiesce\", charset=\"UTF-8\"");
         }
-        Refusal.write(
+        AccessRefusal.write(
                 response,
                 HttpServletResponse.SC_UNAUTHORIZED,
                 "Unauthorized",

@@ -50,7 +50,7 @@ final class LoginPage {
         }
         // start a new session, because an attacker may know the old session's id
         AuthenticationUtil.revalidateSession(request, AuthenticationUtil.createAuthentication(engine, user));
-        return "redirect:" + encoded(local(to));
+        return "redirect:" + encoded(localPath(to));
     }
 
     @PostMapping("/logout")
@@ -63,7 +63,7 @@ final class LoginPage {
     }
 
     private String page(String to, boolean refused, Model model) {
-        model.addAttribute("to", local(to));
+        model.addAttribute("to", localPath(to));
         model.addAttribute("refused", refused);
         model.addAttribute("lab", lab);
         return "login";
@@ -76,7 +76,7 @@ final class LoginPage {
     }
 
     /** Returns the target if it is a local path, or else the front page. This prevents an open redirect. */
-    static String local(String to) {
+    static String localPath(String to) {
         boolean plain = to.startsWith("/") && !to.startsWith("//") && to.chars().noneMatch(c -> c < ' ' || c == '\\');
         return plain ? to : "/";
     }

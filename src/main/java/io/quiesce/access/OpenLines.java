@@ -24,14 +24,14 @@ final class OpenLines {
     private static final Logger log = LoggerFactory.getLogger(OpenLines.class);
 
     private final IdentityService identities;
-    private final Map<AsyncContext, Standing> lines = new ConcurrentHashMap<>();
+    private final Map<AsyncContext, LoginSnapshot> lines = new ConcurrentHashMap<>();
 
     OpenLines(IdentityService identities) {
         this.identities = identities;
     }
 
     /** A snapshot of a user's password hash and groups. */
-    private record Standing(String person, @Nullable String passwordHash, Set<String> groups) {}
+    private record LoginSnapshot(String person, @Nullable String passwordHash, Set<String> groups) {}
 
     void watch(AsyncContext line, String person) {
         lines.put(line, standing(person));
@@ -47,8 +47,8 @@ final class OpenLines {
     }
 
     private void endOutdated() {
-        Map<String, Standing> now = lines.values().stream()
-                .map(Standing::person)
+        Map<String, LoginSnapshot> now = lines.values().stream()
+                .map(LoginSnapshot::person)
                 .distinct()
                 .collect(Collectors.toMap(person -> person, this::standing));
         lines.forEach((line, then) -> {
@@ -70,11 +70,11 @@ final class OpenLines {
         }
     }
 
-    private Standing standing(String person) {
+    private LoginSnapshot standing(String person) {
         User user = identities.createUserQuery().userId(person).singleResult();
         Set<String> groups = identities.createGroupQuery().groupMember(person).list().stream()
                 .map(Group::getId)
                 .collect(Collectors.toSet());
-        return new Standing(person, user == null ? null : user.getPassword(), groups);
+        return new LoginSnapshot(person, user == null ? null : user.getPassword(), groups);
     }
 }

@@ -33,7 +33,7 @@ final class SameOriginFilter extends OncePerRequestFilter {
         if (READS.contains(request.getMethod()) || isOurs(request)) {
             chain.doFilter(request, response);
         } else {
-            Refusal.write(
+            AccessRefusal.write(
                     response,
                     HttpServletResponse.SC_FORBIDDEN,
                     "CrossSiteRequest",

@@ -1,6 +1,5 @@
 package io.quiesce.advance;
 
-import io.quiesce.advance.PowerFailureRuns.Question;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.notices.Alarm;
@@ -66,7 +65,7 @@ final class AnswerInAdvance {
     }
 
     /** Catches exceptions, so that one failing question does not block the others. */
-    private void look(Question question) {
+    private void look(PowerFailureQuestion question) {
         try {
             leases.ofRunIfAny(question.run()).ifPresent(lease -> answer(question, lease));
         } catch (DuplicateKeyException anotherEngineWasFaster) {
@@ -85,7 +84,7 @@ final class AnswerInAdvance {
         }
     }
 
-    private void answer(Question question, Lease lease) {
+    private void answer(PowerFailureQuestion question, Lease lease) {
         Optional<TaskQuestion> form = questions.of(question.task(), "", List.of());
         boolean isPlan =
                 form.map(TaskQuestion::question).filter(APPROVE_PLAN::equals).isPresent();
@@ -103,7 +102,8 @@ final class AnswerInAdvance {
     }
 
     /** Raises an alarm, and another after each new report. The people alerted an hour ago may have gone home. */
-    private void raiseAlarm(Question question, Lease lease, Optional<TaskQuestion> form, Optional<String> refusal) {
+    private void raiseAlarm(
+            PowerFailureQuestion question, Lease lease, Optional<TaskQuestion> form, Optional<String> refusal) {
         String sentence = form.isPresent()
                 ? PlainQuestion.of(lease.cluster(), question.name(), form.get()).sentence()
                 : question.name();

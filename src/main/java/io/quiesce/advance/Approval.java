@@ -1,7 +1,7 @@
 package io.quiesce.advance;
 
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Finding.Severity;
+import io.quiesce.plan.FindingSeverity;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -44,7 +44,7 @@ public record Approval(
     }
 
     /** The state of an approval, with the label that people see. */
-    public enum State {
+    public enum ApprovalState {
         ASKED("waits for a second person"),
         APPROVED("approved"),
         OVER("over"),
@@ -52,7 +52,7 @@ public record Approval(
 
         private final String word;
 
-        State(String word) {
+        ApprovalState(String word) {
             this.word = word;
         }
 
@@ -70,27 +70,27 @@ public record Approval(
         return LocalDate.ofInstant(until.minusMillis(1), zone);
     }
 
-    public State state(Instant now) {
+    public ApprovalState state(Instant now) {
         if (withdrawnBy != null) {
-            return State.WITHDRAWN;
+            return ApprovalState.WITHDRAWN;
         }
         if (!now.isBefore(until)) {
-            return State.OVER;
+            return ApprovalState.OVER;
         }
-        return approvedBy == null ? State.ASKED : State.APPROVED;
+        return approvedBy == null ? ApprovalState.ASKED : ApprovalState.APPROVED;
     }
 
     /** Whether the approval was valid when the power failed. One that is given later covers only later failures. */
     boolean covers(String cluster, Instant failure) {
         return clusters.contains(cluster)
-                && state(failure) == State.APPROVED
+                && state(failure) == ApprovalState.APPROVED
                 && approvedAt != null
                 && !approvedAt.isAfter(failure);
     }
 
     /** Returns why this person may not approve the request; empty if the person may. */
     public Optional<String> refusal(String person, Collection<String> groups, Instant now) {
-        if (state(now) != State.ASKED) {
+        if (state(now) != ApprovalState.ASKED) {
             return Optional.of("Nobody can approve this any more: it is %s."
                     .formatted(state(now).word()));
         }
@@ -113,7 +113,7 @@ public record Approval(
             return Optional.of("The backend nodes shall go off too, which was not approved in advance.");
         }
         List<Finding> grave = findings.stream()
-                .filter(finding -> finding.severity() != Severity.INFORMS)
+                .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
                 .toList();
         if (grave.isEmpty()) {
             return Optional.empty();

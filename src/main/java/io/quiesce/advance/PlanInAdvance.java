@@ -1,13 +1,13 @@
 package io.quiesce.advance;
 
-import io.quiesce.advance.PowerFailureRuns.Question;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Plans;
+import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.Moments;
 import io.quiesce.runbooks.ForWhoeverAsked;
 import io.quiesce.steps.PlanBody;
-import io.quiesce.work.Passing;
+import io.quiesce.work.TransientErrors;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +57,7 @@ final class PlanInAdvance {
         this.clock = clock;
     }
 
-    void reject(Question question) {
+    void reject(PowerFailureQuestion question) {
         String comment = "The power is back, as %s reported.".formatted(question.reportedBy());
         onBehalf.ofOperator(question.reportedBy(), () -> complete(question, "reject", comment));
     }
@@ -67,14 +67,14 @@ final class PlanInAdvance {
      *
      * @return why the plan was not approved; empty if it was
      */
-    Optional<String> approve(Question question, Lease lease) {
+    Optional<String> approve(PowerFailureQuestion question, Lease lease) {
         if (question.reported().plus(FRESH).isBefore(Instant.now(clock))) {
             return Optional.of("Nobody has reported since %s that the power is away."
                     .formatted(Moments.text(question.reported())));
         }
         boolean backendToo = "true".equals(lease.settings().get("powerOffBackend"));
         // leave two cases to people: a question that an editor added after the approval, and a changed plan
-        Optional<Plans.Kept> plan = plans.of(question.run());
+        Optional<StoredPlan> plan = plans.of(question.run());
         if (plan.isEmpty() || plan.get().lastAgreed().isPresent()) {
             return Optional.of("The plan has changed since it was made.");
         }
@@ -91,7 +91,7 @@ final class PlanInAdvance {
         return refusal;
     }
 
-    private Optional<String> approveBy(Approval approval, Question question) {
+    private Optional<String> approveBy(Approval approval, PowerFailureQuestion question) {
         String comment = comment(approval);
         try {
             boolean isApproved = onBehalf.of(
@@ -100,7 +100,7 @@ final class PlanInAdvance {
         } catch (DuplicateKeyException | OutdatedReport e) {
             throw e;
         } catch (RuntimeException e) {
-            if (Passing.is(e)) {
+            if (TransientErrors.isTransient(e)) {
                 throw e;
             }
             log.error("the plan of run {} could not be approved as people had agreed", question.run(), e);
@@ -110,7 +110,7 @@ final class PlanInAdvance {
         }
     }
 
-    private boolean approveUnlessWithdrawn(Approval approval, Question question, String comment) {
+    private boolean approveUnlessWithdrawn(Approval approval, PowerFailureQuestion question, String comment) {
         return Boolean.TRUE.equals(transaction.execute(status -> {
             boolean stillCounts = approvals.stillCounts(approval.no());
             if (stillCounts) {
@@ -127,7 +127,7 @@ final class PlanInAdvance {
                 .formatted(approval.askedBy(), approval.approvedBy(), approvedAt, until, approval.reason());
     }
 
-    private void complete(Question question, String decision, String comment) {
+    private void complete(PowerFailureQuestion question, String decision, String comment) {
         transaction.executeWithoutResult(status -> {
             runs.take(question);
             forms.submitTaskForm(question.task(), Map.of("decision", decision, "comment", comment));

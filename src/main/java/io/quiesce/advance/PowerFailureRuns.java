@@ -9,7 +9,6 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -85,25 +84,8 @@ final class PowerFailureRuns {
                 .optional();
     }
 
-    /**
-     * An open question of a run for which a power failure was reported.
-     *
-     * @param failure when the failure was first reported; a report after the power came back is a new failure
-     * @param reported when the failure was last reported
-     * @param back when the power came back; null while it is still out
-     */
-    record Question(
-            String run,
-            String task,
-            String name,
-            boolean begunByIt,
-            String reportedBy,
-            Instant failure,
-            Instant reported,
-            @Nullable Instant back) {}
-
     /** Returns the open questions that no engine has handled yet, oldest first. */
-    List<Question> questions() {
+    List<PowerFailureQuestion> questions() {
         return jdbc.sql(
                         """
                         select r.*, T.ID_ as task, coalesce(T.NAME_, T.TASK_DEF_KEY_, '') as name
@@ -118,9 +100,9 @@ final class PowerFailureRuns {
                 .list();
     }
 
-    private static Question question(ResultSet row, String task, String name) throws SQLException {
+    private static PowerFailureQuestion question(ResultSet row, String task, String name) throws SQLException {
         OffsetDateTime back = row.getObject("back_at", OffsetDateTime.class);
-        return new Question(
+        return new PowerFailureQuestion(
                 row.getString("root_id"),
                 task,
                 name,
@@ -137,8 +119,8 @@ final class PowerFailureRuns {
      * @throws org.springframework.dao.DuplicateKeyException if another engine was faster
      * @throws OutdatedReport if a report has arrived since the question was read
      */
-    void take(Question question) {
-        Question current = jdbc.sql("select * from power_failure_run where root_id = ? for update")
+    void take(PowerFailureQuestion question) {
+        PowerFailureQuestion current = jdbc.sql("select * from power_failure_run where root_id = ? for update")
                 .param(question.run())
                 .query((row, index) -> question(row, question.task(), question.name()))
                 .single();

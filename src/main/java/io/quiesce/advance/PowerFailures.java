@@ -49,7 +49,7 @@ public final class PowerFailures {
      * @param run the id of the run that shuts the cluster down; empty if there is none
      * @param text a sentence for people
      */
-    public record Begun(String cluster, String run, String text) {}
+    public record PowerReportOutcome(String cluster, String run, String text) {}
 
     /** Returns the clusters that Quiesce can shut down by itself. */
     public List<String> clusters() {
@@ -75,7 +75,7 @@ public final class PowerFailures {
      * @param person the login that reports the failure
      * @param isOff tests whether a run ended with its cluster off, and the cluster has been untouched since
      */
-    public List<Begun> begin(Collection<String> names, String person, Predicate<String> isOff) {
+    public List<PowerReportOutcome> begin(Collection<String> names, String person, Predicate<String> isOff) {
         List<String> known = clusters();
         return names.stream()
                 .distinct()
@@ -86,22 +86,22 @@ public final class PowerFailures {
     }
 
     /** Handles a report that names no cluster: raises an alarm and shuts nothing down. */
-    public Begun withoutClusters(String person) {
+    public PowerReportOutcome withoutClusters(String person) {
         return blocked("", person, "%s reported it, but named no cluster.".formatted(person));
     }
 
-    private Begun begin(String cluster, String person, Predicate<String> isOff) {
-        Optional<Begun> onItsWay = joinRunningShutdown(cluster, person);
+    private PowerReportOutcome begin(String cluster, String person, Predicate<String> isOff) {
+        Optional<PowerReportOutcome> onItsWay = joinRunningShutdown(cluster, person);
         if (onItsWay.isPresent()) {
             return onItsWay.get();
         }
         Optional<String> finished = runs.latest(cluster).filter(isOff);
         if (finished.isPresent()) {
-            return new Begun(cluster, finished.get(), "The cluster is off already.");
+            return new PowerReportOutcome(cluster, finished.get(), "The cluster is off already.");
         }
         try {
             String run = onBehalf.ofOperator(person, () -> transaction.execute(status -> start(cluster, person)));
-            return new Begun(cluster, Objects.requireNonNull(run), "The shutdown has begun.");
+            return new PowerReportOutcome(cluster, Objects.requireNonNull(run), "The shutdown has begun.");
         } catch (RuntimeException e) {
             String why =
                     ForWhoeverAsked.among(e).map(ForWhoeverAsked::getMessage).orElse(e.toString());
@@ -110,7 +110,7 @@ public final class PowerFailures {
         }
     }
 
-    private Optional<Begun> joinRunningShutdown(String cluster, String person) {
+    private Optional<PowerReportOutcome> joinRunningShutdown(String cluster, String person) {
         Optional<String> run = shutdowns.running(cluster);
         if (run.isEmpty() || shutdowns.isAborted(run.get())) {
             return Optional.empty();
@@ -119,7 +119,7 @@ public final class PowerFailures {
             runs.report(run.get(), cluster, false, person);
             alarms.shutdownIsOnItsWay(run.get(), cluster);
         });
-        return Optional.of(new Begun(cluster, run.get(), "A shutdown is on its way already."));
+        return Optional.of(new PowerReportOutcome(cluster, run.get(), "A shutdown is on its way already."));
     }
 
     /** Runs the write in a transaction. Ignores a duplicate key, which means that a concurrent report was faster. */
@@ -138,10 +138,10 @@ public final class PowerFailures {
         return run;
     }
 
-    private Begun blocked(String cluster, String person, String why) {
+    private PowerReportOutcome blocked(String cluster, String person, String why) {
         log.error("the power of the cluster '{}' fails, and its shutdown cannot begin: {}", cluster, why);
         writeOnce(() -> alarms.shutdownCannotBegin(cluster, person, why));
-        return new Begun(cluster, "", why);
+        return new PowerReportOutcome(cluster, "", why);
     }
 
     /**
@@ -149,13 +149,13 @@ public final class PowerFailures {
      *
      * @return the clusters with a shutdown in progress for which a power failure had been reported
      */
-    public List<Begun> back(Collection<String> names, String person) {
-        List<Begun> goingOn = new ArrayList<>();
+    public List<PowerReportOutcome> back(Collection<String> names, String person) {
+        List<PowerReportOutcome> goingOn = new ArrayList<>();
         for (String cluster : new LinkedHashSet<>(names)) {
             Optional<String> run = shutdowns.running(cluster);
             if (run.isPresent()
                     && Boolean.TRUE.equals(transaction.execute(status -> back(run.get(), cluster, person)))) {
-                goingOn.add(new Begun(cluster, run.get(), PowerAlarms.GOES_ON));
+                goingOn.add(new PowerReportOutcome(cluster, run.get(), PowerAlarms.GOES_ON));
             }
         }
         return goingOn;

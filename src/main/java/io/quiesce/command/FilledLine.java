@@ -27,9 +27,9 @@ public final class FilledLine {
     private static final Set<String> GO_KEYWORDS = Set.of("break", "continue", "else", "end");
 
     private final String line;
-    private final List<Place> places;
+    private final List<LinePlaceholder> places;
 
-    private record Place(String name, int from, int to) {}
+    private record LinePlaceholder(String name, int from, int to) {}
 
     private FilledLine(String line) {
         this.line = line;
@@ -41,21 +41,21 @@ public final class FilledLine {
         return new FilledLine(line);
     }
 
-    private static List<Place> places(String line) {
-        List<Place> places = new ArrayList<>();
+    private static List<LinePlaceholder> places(String line) {
+        List<LinePlaceholder> places = new ArrayList<>();
         Matcher found = PLACE.matcher(line);
         while (found.find()) {
-            places.add(new Place(found.group(1), found.start(), found.end()));
+            places.add(new LinePlaceholder(found.group(1), found.start(), found.end()));
         }
         return List.copyOf(places);
     }
 
     /** Returns the names of the placeholders, in order of appearance. */
     public Set<String> names() {
-        return shellPlaces().stream().map(Place::name).collect(Collectors.toCollection(LinkedHashSet::new));
+        return shellPlaces().stream().map(LinePlaceholder::name).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    private List<Place> shellPlaces() {
+    private List<LinePlaceholder> shellPlaces() {
         return places.stream()
                 .filter(place ->
                         !GO_KEYWORDS.contains(place.name()) || fault(place).isEmpty())
@@ -67,7 +67,7 @@ public final class FilledLine {
         return shellPlaces().stream().flatMap(place -> fault(place).stream()).findFirst();
     }
 
-    private Optional<String> fault(Place place) {
+    private Optional<String> fault(LinePlaceholder place) {
         String written = line.substring(place.from(), place.to());
         if (place.from() > 0 && "\\$".indexOf(line.charAt(place.from() - 1)) >= 0) {
             return Optional.of("'%s' stands behind '%s', expected a blank or the beginning of an argument"
@@ -84,7 +84,7 @@ public final class FilledLine {
      * @throws IllegalArgumentException if a placeholder has no value, or its values cannot be inserted safely
      */
     public String with(Map<String, List<String>> values) {
-        return shown(values, name -> {
+        return preview(values, name -> {
             throw new IllegalArgumentException("there is no value for '%s'".formatted(name));
         });
     }
@@ -95,7 +95,7 @@ public final class FilledLine {
      * @param gap maps a placeholder's name to the text shown until a later step supplies the value
      * @throws IllegalArgumentException if a value cannot be inserted safely
      */
-    public String shown(Map<String, List<String>> values, Function<String, String> gap) {
+    public String preview(Map<String, List<String>> values, Function<String, String> gap) {
         fault().ifPresent(why -> {
             throw new IllegalArgumentException(why);
         });
@@ -113,17 +113,17 @@ public final class FilledLine {
                         ", ", values.getOrDefault(place.name(), List.of(line.substring(place.from(), place.to())))));
     }
 
-    private String filled(List<Place> toFill, Function<Place, String> value) {
+    private String filled(List<LinePlaceholder> toFill, Function<LinePlaceholder, String> value) {
         StringBuilder filled = new StringBuilder();
         int done = 0;
-        for (Place place : toFill) {
+        for (LinePlaceholder place : toFill) {
             filled.append(line, done, place.from()).append(value.apply(place));
             done = place.to();
         }
         return filled.append(line.substring(done)).toString();
     }
 
-    private String quoted(Place place, List<String> values) {
+    private String quoted(LinePlaceholder place, List<String> values) {
         if (values.size() > 1 && !standsAlone(place)) {
             throw new IllegalArgumentException(
                     "'%s' has %d values and is only a part of an argument; put blanks around it"
@@ -138,7 +138,7 @@ public final class FilledLine {
         return quoted.equals(value) ? "'" + value + "'" : quoted;
     }
 
-    private boolean standsAlone(Place place) {
+    private boolean standsAlone(LinePlaceholder place) {
         return (place.from() == 0 || ShellNesting.endsWord(line.charAt(place.from() - 1)))
                 && (place.to() == line.length() || ShellNesting.endsWord(line.charAt(place.to())));
     }

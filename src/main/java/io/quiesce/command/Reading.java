@@ -59,7 +59,7 @@ public sealed interface Reading<T> {
                             exited)
                     : reader.apply(exited);
         }
-        return new NotRead<>(why(result), result);
+        return new NotRead<>(endingText(result), result);
     }
 
     /** Runs {@code look} and turns {@link Unreadable} into {@link NotRead}. The reason quotes the unknown line. */
@@ -72,7 +72,7 @@ public sealed interface Reading<T> {
     }
 
     /** How a command ended, as a sentence. */
-    static String why(CommandResult result) {
+    static String endingText(CommandResult result) {
         if (result instanceof NotStarted notStarted) {
             return "nothing was sent: " + notStarted.why();
         }

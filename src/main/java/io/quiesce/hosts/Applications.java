@@ -36,21 +36,21 @@ public final class Applications {
                         ? new Read<>(exited.ok())
                         : new NotRead<>(
                                 "whether the application %s runs is not known: %s"
-                                        .formatted(application.name(), Reading.why(exited)),
+                                        .formatted(application.name(), Reading.endingText(exited)),
                                 exited));
     }
 
-    public Reading<Asked> halt(Target target, Application application) {
+    public Reading<ActReceipt> halt(Target target, Application application) {
         return act(target, Label.of("application-halt", application.name()), application.halt());
     }
 
     /** Starts the application. Its processes survive when the run's own processes are ended. */
-    public Reading<Asked> start(Target target, Application application) {
+    public Reading<ActReceipt> start(Target target, Application application) {
         String line = CommandLine.leavingDaemon("sh", "-c", application.start());
         return act(target, Label.of("application-start", application.name()), line);
     }
 
-    private Reading<Asked> act(Target target, String id, String line) {
-        return Asked.by(runner, target, Command.act(id, line, ACT_DEADLINE));
+    private Reading<ActReceipt> act(Target target, String id, String line) {
+        return ActReceipt.by(runner, target, Command.act(id, line, ACT_DEADLINE));
     }
 }

@@ -29,16 +29,16 @@ public final class PowerOff {
     }
 
     /** The answer of the machine that was asked. */
-    public sealed interface Answer {
+    public sealed interface PowerOffAnswer {
         /** The node will go down in a moment. */
-        record Requested() implements Answer {}
+        record Requested() implements PowerOffAnswer {}
 
         /**
          * Another machine answered at this address; nothing was done.
          *
-         * @param found the id of that machine; empty if it reported none
+         * @param machineId the id of that machine; empty if it reported none
          */
-        record WrongNode(String found) implements Answer {}
+        record WrongNode(String machineId) implements PowerOffAnswer {}
     }
 
     /**
@@ -46,7 +46,7 @@ public final class PowerOff {
      *
      * @param expectedMachineId the node's machine id when the plan was made; never blank
      */
-    public Reading<Answer> request(Target target, String expectedMachineId) {
+    public Reading<PowerOffAnswer> request(Target target, String expectedMachineId) {
         Command command = Command.lastAct("power-off", script(expectedMachineId), DEADLINE);
         CommandResult result = runner.run(target, command);
         if (result instanceof Exited exited && !exited.ok()) {
@@ -56,12 +56,12 @@ public final class PowerOff {
         return Reading.of(result, exited -> {
             if (exited.code() == WRONG_NODE) {
                 String output = exited.out().text().strip();
-                return new Reading.Read<>(new Answer.WrongNode(output.replaceFirst("^wrong node:\\s*", "")));
+                return new Reading.Read<>(new PowerOffAnswer.WrongNode(output.replaceFirst("^wrong node:\\s*", "")));
             }
             if (exited.ok()) {
-                return new Reading.Read<>(new Answer.Requested());
+                return new Reading.Read<>(new PowerOffAnswer.Requested());
             }
-            return new Reading.NotRead<>("the shutdown was refused: " + Reading.why(exited), exited);
+            return new Reading.NotRead<>("the shutdown was refused: " + Reading.endingText(exited), exited);
         });
     }
 

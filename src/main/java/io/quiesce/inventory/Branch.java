@@ -1,6 +1,5 @@
 package io.quiesce.inventory;
 
-import io.quiesce.inventory.InventoryFaults.Fault;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +23,7 @@ import org.yaml.snakeyaml.nodes.Tag;
  * <p>A fault never stops the reading: a method records the fault and returns an empty result. Scalars are read as text,
  * so {@code 52:54:00:12:34:56} does not become a number, nor {@code no} a boolean.
  */
-record Branch(String path, Node node, List<Fault> faults) {
+record Branch(String path, Node node, List<FaultInInventory> faults) {
 
     private static final int SHOWN_CHARACTERS = 80;
 
@@ -37,7 +36,7 @@ record Branch(String path, Node node, List<Fault> faults) {
         Mark start = node.getStartMark();
         OptionalInt line = start == null ? OptionalInt.empty() : OptionalInt.of(start.getLine() + 1);
         OptionalInt column = start == null ? OptionalInt.empty() : OptionalInt.of(start.getColumn() + 1);
-        faults.add(new Fault(path, line, column, value, expected));
+        faults.add(new FaultInInventory(path, line, column, value, expected));
     }
 
     /** Reads a map and records a fault for each unknown key. Any other value gives a fault and no fields. */

@@ -31,7 +31,7 @@ record Grammar(Path folder, Path home) {
             Pattern.compile("(?:(?<user>[^@\\s]+)@)?(?<host>\\[[^\\]]+]|[^@:\\s\\[\\]]+)(?::(?<port>[0-9]{1,5}))?");
 
     /** A machine's address; the port is empty if the inventory gives none. */
-    record Place(String host, Optional<Integer> port) {}
+    record HostAndPort(String host, Optional<Integer> port) {}
 
     static Optional<Duration> duration(String text) {
         return WrittenDuration.parse(text).filter(Grammar::isSensible);
@@ -46,14 +46,14 @@ record Grammar(Path folder, Path home) {
     }
 
     /** An address with or without a port. One with several colons and no brackets is an IPv6 address without a port. */
-    static Optional<Place> place(String text) {
+    static Optional<HostAndPort> place(String text) {
         Matcher written = HOST_AND_PORT.matcher(text);
         if (!written.matches()) {
-            return address(text).map(host -> new Place(host, Optional.empty()));
+            return address(text).map(host -> new HostAndPort(host, Optional.empty()));
         }
         Optional<Integer> port = Optional.ofNullable(written.group("port")).map(Integer::parseInt);
         String host = written.group("host") == null ? written.group("ipv6") : written.group("host");
-        return address(host).filter(it -> port.isEmpty() || isPort(port.get())).map(it -> new Place(it, port));
+        return address(host).filter(it -> port.isEmpty() || isPort(port.get())).map(it -> new HostAndPort(it, port));
     }
 
     private static boolean isPort(int number) {
@@ -69,7 +69,7 @@ record Grammar(Path folder, Path home) {
     }
 
     /** Parses a jump host; the port defaults to 22. */
-    static Optional<SshAccess.Jump> hop(String text) {
+    static Optional<JumpHost> hop(String text) {
         Matcher written = JUMP_HOST.matcher(text);
         if (!written.matches() || written.group("user") == null) {
             return Optional.empty();
@@ -78,7 +78,7 @@ record Grammar(Path folder, Path home) {
         int port = written.group("port") == null ? 22 : Integer.parseInt(written.group("port"));
         boolean isValid =
                 user(written.group("user")).isPresent() && address(host).isPresent() && isPort(port);
-        return isValid ? Optional.of(new SshAccess.Jump(written.group("user"), host, port)) : Optional.empty();
+        return isValid ? Optional.of(new JumpHost(written.group("user"), host, port)) : Optional.empty();
     }
 
     static Optional<String> mac(String text) {

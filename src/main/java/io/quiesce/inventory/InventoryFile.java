@@ -1,6 +1,5 @@
 package io.quiesce.inventory;
 
-import io.quiesce.inventory.InventoryFaults.Fault;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
@@ -52,7 +51,7 @@ public final class InventoryFile {
     }
 
     static Inventory read(Path file, List<Stack> builtInStacks, Path home) {
-        List<Fault> faults = new ArrayList<>();
+        List<FaultInInventory> faults = new ArrayList<>();
         Path absolute = file.toAbsolutePath();
         Grammar grammar = new Grammar(Optional.ofNullable(absolute.getParent()).orElse(absolute), home);
         Inventory inventory = tree(file, faults)
@@ -67,7 +66,7 @@ public final class InventoryFile {
         return inventory;
     }
 
-    private static Optional<Node> tree(Path file, List<Fault> faults) {
+    private static Optional<Node> tree(Path file, List<FaultInInventory> faults) {
         try {
             return tree(text(file), faults);
         } catch (NoSuchFileException missing) {
@@ -80,7 +79,7 @@ public final class InventoryFile {
         return Optional.empty();
     }
 
-    private static Optional<Node> tree(String text, List<Fault> faults) {
+    private static Optional<Node> tree(String text, List<FaultInInventory> faults) {
         LoaderOptions options = new LoaderOptions();
         options.setMaxAliasesForCollections(MOST_ALIASES);
         try {
@@ -111,17 +110,17 @@ public final class InventoryFile {
                         || bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF && bytes[2] == 0 && bytes[3] != 0);
     }
 
-    private static Fault faultOfFile(String value, String expected) {
-        return new Fault("the file", OptionalInt.empty(), value, expected);
+    private static FaultInInventory faultOfFile(String value, String expected) {
+        return new FaultInInventory("the file", OptionalInt.empty(), value, expected);
     }
 
     /** Text copied from a web page may contain Unicode spaces. They look like blanks, but are letters to YAML. */
-    private static Optional<Fault> oddBlank(String text) {
+    private static Optional<FaultInInventory> oddBlank(String text) {
         List<String> lines = text.lines().toList();
         for (int line = 0; line < lines.size(); line++) {
             Matcher blank = ODD_BLANK.matcher(lines.get(line));
             if (blank.find()) {
-                return Optional.of(new Fault(
+                return Optional.of(new FaultInInventory(
                         "the file",
                         OptionalInt.of(line + 1),
                         "the blank U+%04X at column %d"
@@ -132,18 +131,18 @@ public final class InventoryFile {
         return Optional.empty();
     }
 
-    private static Fault notYaml(MarkedYAMLException broken) {
+    private static FaultInInventory notYaml(MarkedYAMLException broken) {
         Mark mark = broken.getProblemMark();
         if (mark == null) {
             return faultOfFile("no YAML: " + broken.getProblem(), "a YAML file");
         }
         String value = "no YAML at column " + (mark.getColumn() + 1) + ": " + broken.getProblem();
-        return new Fault("the file", OptionalInt.of(mark.getLine() + 1), value, "a YAML file");
+        return new FaultInInventory("the file", OptionalInt.of(mark.getLine() + 1), value, "a YAML file");
     }
 
     /** Tidies the path of a fault: the root becomes "the file", and top-level keys lose their leading dot. */
-    private static Fault withTidyPath(Fault fault) {
+    private static FaultInInventory withTidyPath(FaultInInventory fault) {
         String path = fault.path().isEmpty() ? "the file" : fault.path().replaceFirst("^\\.", "");
-        return new Fault(path, fault.line(), fault.column(), fault.value(), fault.expected());
+        return new FaultInInventory(path, fault.line(), fault.column(), fault.value(), fault.expected());
     }
 }

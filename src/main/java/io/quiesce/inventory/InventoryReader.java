@@ -43,8 +43,8 @@ final class InventoryReader {
 
     Inventory read(Branch root) {
         Fields quiesce = root.fields("ssh", "clusters");
-        SshSettings ssh = ssh(quiesce);
-        SshSettings.Defaults defaults = new SshSettings.Defaults(grammar, quiesce);
+        SshLevel ssh = ssh(quiesce);
+        SshLevel.Defaults defaults = new SshLevel.Defaults(grammar, quiesce);
         Map<String, String> names = new HashMap<>();
         List<Cluster> clusters = new ArrayList<>();
         for (Branch at : members(quiesce, "clusters", "a list of at least one cluster")) {
@@ -53,11 +53,11 @@ final class InventoryReader {
         return new Inventory(clusters);
     }
 
-    private Cluster cluster(Branch at, SshSettings above, SshSettings.Defaults defaults, Map<String, String> names) {
+    private Cluster cluster(Branch at, SshLevel above, SshLevel.Defaults defaults, Map<String, String> names) {
         Fields fields = at.fields("name", "stack", "ssh", "nodes", "vpools", "applications", "facts");
         String name = name(fields, "cluster", names);
         Optional<Stack> stack = fields.require("stack", expectedStack()).flatMap(this::stack);
-        SshSettings ssh = ssh(fields).over(above);
+        SshLevel ssh = ssh(fields).over(above);
 
         Map<String, String> nodeNames = new HashMap<>();
         List<Node> nodes = members(fields, "nodes", "a list of at least one node").stream()
@@ -103,29 +103,25 @@ final class InventoryReader {
     }
 
     private Node node(
-            Branch at,
-            Optional<Stack> stack,
-            SshSettings above,
-            SshSettings.Defaults defaults,
-            Map<String, String> names) {
+            Branch at, Optional<Stack> stack, SshLevel above, SshLevel.Defaults defaults, Map<String, String> names) {
         Fields fields = at.fields(NODE_KEYS);
         String name = name(fields, "node", names);
-        Optional<Grammar.Place> place = fields.readRequired("address", Grammar.PLACE, Grammar::place);
+        Optional<Grammar.HostAndPort> place = fields.readRequired("address", Grammar.PLACE, Grammar::place);
         Set<Role> roles = roles(fields, stack);
-        SshSettings ssh = nodeSsh(fields).over(above);
+        SshLevel ssh = nodeSsh(fields).over(above);
         Optional<PowerControl> control = fields.get("power").flatMap(power::read);
         control.flatMap(PowerControl::controller).ifPresent(controller -> requireOwnController(fields, controller));
         int port = port(fields, place, ssh);
-        if (place.isPresent() && port != SshSettings.UNREAD_PORT) {
+        if (place.isPresent() && port != SshLevel.UNREAD_PORT) {
             requireOwnAddress(fields, place.get().host(), port);
         }
-        String host = place.map(Grammar.Place::host).orElse(UNREAD);
+        String host = place.map(Grammar.HostAndPort::host).orElse(UNREAD);
         return new Node(name, host, Math.max(port, 1), roles, ssh.complete(defaults), control);
     }
 
     /** A port in the address overrides the SSH settings. It is a fault if the node also has the key {@code port}. */
-    private static int port(Fields fields, Optional<Grammar.Place> place, SshSettings ssh) {
-        Optional<Integer> inAddress = place.flatMap(Grammar.Place::port);
+    private static int port(Fields fields, Optional<Grammar.HostAndPort> place, SshLevel ssh) {
+        Optional<Integer> inAddress = place.flatMap(Grammar.HostAndPort::port);
         if (inAddress.isPresent()) {
             fields.wrong("port", "written here and behind the address", "one of the two");
         }
@@ -133,19 +129,19 @@ final class InventoryReader {
     }
 
     /** Merges a node's own SSH keys with its {@code ssh} map. A key in both places is a fault. */
-    private SshSettings nodeSsh(Fields fields) {
-        SshSettings direct = SshSettings.read(fields, grammar);
+    private SshLevel nodeSsh(Fields fields) {
+        SshLevel direct = SshLevel.read(fields, grammar);
         Optional<Branch> at = fields.get("ssh");
         if (at.isEmpty()) {
             return direct;
         }
-        Fields underSsh = at.get().fields(SshSettings.KEYS);
+        Fields underSsh = at.get().fields(SshLevel.KEYS);
         for (String key : List.of("user", "port", "identity", "sudo")) {
             if (underSsh.get(key).isPresent()) {
                 fields.wrong(key, "written here and under ssh", "one of the two");
             }
         }
-        return direct.over(SshSettings.read(underSsh, grammar));
+        return direct.over(SshLevel.read(underSsh, grammar));
     }
 
     private Set<Role> roles(Fields fields, Optional<Stack> stack) {
@@ -189,19 +185,20 @@ final class InventoryReader {
                 .map(at -> at.entries("a map of names and values, such as pools: [images, backups]"))
                 .orElse(Map.of())
                 .forEach((name, value) -> {
-                    if (Facts.isName(name)) {
+                    if (FactSyntax.isName(name)) {
                         facts.put(name, values(value));
                     } else {
-                        value.wrong("the name " + Branch.quoted(name), Facts.EXPECTED_NAME);
+                        value.wrong("the name " + Branch.quoted(name), FactSyntax.EXPECTED_NAME);
                     }
                 });
         return facts;
     }
 
     private static List<String> values(Branch at) {
-        List<Branch> items = at.node() instanceof SequenceNode ? at.atLeastOneItem(Facts.EXPECTED_VALUE) : List.of(at);
+        List<Branch> items =
+                at.node() instanceof SequenceNode ? at.atLeastOneItem(FactSyntax.EXPECTED_VALUE) : List.of(at);
         return items.stream()
-                .flatMap(item -> item.text(Facts.EXPECTED_VALUE).stream())
+                .flatMap(item -> item.text(FactSyntax.EXPECTED_VALUE).stream())
                 .toList();
     }
 
@@ -245,10 +242,10 @@ final class InventoryReader {
         return new VPool(name, mount, config);
     }
 
-    private SshSettings ssh(Fields fields) {
+    private SshLevel ssh(Fields fields) {
         return fields.get("ssh")
-                .map(at -> SshSettings.read(at.fields(SshSettings.KEYS), grammar))
-                .orElse(SshSettings.UNSET);
+                .map(at -> SshLevel.read(at.fields(SshLevel.KEYS), grammar))
+                .orElse(SshLevel.UNSET);
     }
 
     private void requireOwnAddress(Fields fields, String host, int port) {

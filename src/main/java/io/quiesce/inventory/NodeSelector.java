@@ -23,10 +23,10 @@ public final class NodeSelector {
 
     private NodeSelector() {}
 
-    public sealed interface Selection {
+    public sealed interface NodeSelection {
 
         /** At least one node, without duplicates. A role or {@code all} expands in inventory order. */
-        record Selected(List<Node> nodes) implements Selection {
+        record Selected(List<Node> nodes) implements NodeSelection {
             public Selected {
                 nodes = List.copyOf(nodes);
                 if (nodes.isEmpty()) {
@@ -36,7 +36,7 @@ public final class NodeSelector {
         }
 
         /** The selector is invalid or matches no node; {@code why} is a sentence for the user. */
-        record Refused(String why) implements Selection {}
+        record BadSelector(String why) implements NodeSelection {}
     }
 
     /**
@@ -44,7 +44,7 @@ public final class NodeSelector {
      *
      * @param node the name of the run's node; empty if the run concerns the whole cluster
      */
-    public static Selection select(String text, Cluster cluster, Optional<String> node) {
+    public static NodeSelection select(String text, Cluster cluster, Optional<String> node) {
         String word = text.strip();
         if (word.isEmpty()) {
             return SelectorSentences.blank();
@@ -69,7 +69,7 @@ public final class NodeSelector {
     public static Optional<String> refusal(String text, Collection<Cluster> clusters) {
         List<String> refusals = new ArrayList<>();
         for (Cluster cluster : clusters) {
-            if (!(select(text, cluster, Optional.empty()) instanceof Selection.Refused refused)) {
+            if (!(select(text, cluster, Optional.empty()) instanceof NodeSelection.BadSelector refused)) {
                 return Optional.empty();
             }
             refusals.add(refused.why());
@@ -84,7 +84,7 @@ public final class NodeSelector {
     public static Optional<String> unknownNodes(String text, Cluster cluster) {
         String word = text.strip();
         return !isKeywordOrRole(word, cluster)
-                        && select(word, cluster, Optional.empty()) instanceof Selection.Refused refused
+                        && select(word, cluster, Optional.empty()) instanceof NodeSelection.BadSelector refused
                 ? Optional.of(refused.why())
                 : Optional.empty();
     }
@@ -93,15 +93,15 @@ public final class NodeSelector {
         return word.equals(ALL) || word.equals(NODE) || roles(cluster).contains(word);
     }
 
-    private static Selection selectedOr(List<Node> nodes, Selection refusal) {
-        return nodes.isEmpty() ? refusal : new Selection.Selected(nodes);
+    private static NodeSelection selectedOr(List<Node> nodes, NodeSelection refusal) {
+        return nodes.isEmpty() ? refusal : new NodeSelection.Selected(nodes);
     }
 
     private static List<Node> withRole(String word, Cluster cluster) {
         return roles(cluster).contains(word) ? cluster.nodes(new Role(word)) : List.of();
     }
 
-    private static Selection named(String text, Cluster cluster) {
+    private static NodeSelection named(String text, Cluster cluster) {
         Set<Node> nodes = new LinkedHashSet<>();
         // a limit below zero keeps the empty words at the end
         for (String part : text.split(",", -1)) {
@@ -115,7 +115,7 @@ public final class NodeSelector {
             }
             nodes.addAll(matches);
         }
-        return new Selection.Selected(List.copyOf(nodes));
+        return new NodeSelection.Selected(List.copyOf(nodes));
     }
 
     /** Returns the roles that the stack defines and the roles that the nodes have. */

@@ -68,12 +68,11 @@ public sealed interface PowerControl {
             SecretSource password,
             int cipherSuite,
             IpmiPrivilege privilege,
-            Optional<SshAccess.Jump> through)
+            Optional<JumpHost> through)
             implements PowerControl {
 
         /** Requests administrator privilege. */
-        public Ipmi(
-                String address, String user, SecretSource password, int cipherSuite, Optional<SshAccess.Jump> through) {
+        public Ipmi(String address, String user, SecretSource password, int cipherSuite, Optional<JumpHost> through) {
             this(address, user, password, cipherSuite, IpmiPrivilege.ADMINISTRATOR, through);
         }
 
@@ -111,7 +110,7 @@ public sealed interface PowerControl {
     }
 
     /** A person goes and presses the button. */
-    record ByHand() implements PowerControl {
+    record PowerButton() implements PowerControl {
 
         @Override
         public boolean switchesOn() {

@@ -38,7 +38,7 @@ final class PowerReader {
 
     Optional<PowerControl> read(Branch at) {
         if (at.scalar().filter("by-hand"::equals).isPresent()) {
-            return Optional.of(new PowerControl.ByHand());
+            return Optional.of(new PowerControl.PowerButton());
         }
         Fields kinds = at.fields(KINDS);
         List<String> given = Stream.of(KINDS).filter(kinds::has).toList();
@@ -64,7 +64,7 @@ final class PowerReader {
 
     private static Optional<PowerControl> byHand(Fields kinds) {
         kinds.get("by-hand").ifPresent(extra -> extra.wrong("nothing under it: write power: by-hand"));
-        return Optional.of(new PowerControl.ByHand());
+        return Optional.of(new PowerControl.PowerButton());
     }
 
     private Optional<PowerControl> redfish(Branch at) {
@@ -73,7 +73,7 @@ final class PowerReader {
         Optional<String> user = user(fields);
         Optional<SecretSource> password = password(fields);
         Optional<String> system = fields.get("system").flatMap(it -> it.text("the id of a system"));
-        Optional<Path> certificate = fields.get("certificate").map(it -> SshSettings.file(it, grammar));
+        Optional<Path> certificate = fields.get("certificate").map(it -> SshLevel.file(it, grammar));
         RedfishLogin login =
                 fields.readOptional("auth", LOGINS, RedfishLogin::of).orElse(RedfishLogin.BASIC);
         if (url.isEmpty() || user.isEmpty() || password.isEmpty()) {
@@ -92,7 +92,7 @@ final class PowerReader {
                 fields.get("cipher-suite").flatMap(it -> it.number(0, 17)).orElse(DEFAULT_CIPHER_SUITE);
         IpmiPrivilege privilege =
                 fields.readOptional("privilege", PRIVILEGES, IpmiPrivilege::of).orElse(IpmiPrivilege.ADMINISTRATOR);
-        Optional<SshAccess.Jump> through = fields.readOptional("through", Grammar.HOP, Grammar::hop);
+        Optional<JumpHost> through = fields.readOptional("through", Grammar.HOP, Grammar::hop);
         if (address.isEmpty() || user.isEmpty() || password.isEmpty()) {
             return Optional.empty(); // the missing value is already reported
         }
@@ -121,7 +121,7 @@ final class PowerReader {
             fields.owner().wrong(value, "one of password-file and password-env");
         }
         Optional<SecretSource> fromFile =
-                file.map(it -> SshSettings.file(it, grammar)).map(SecretSource.SecretFile::new);
+                file.map(it -> SshLevel.file(it, grammar)).map(SecretSource.SecretFile::new);
         Optional<SecretSource> fromVariable = variable.flatMap(
                         it -> it.text(VARIABLE, VARIABLE_NAME.asMatchPredicate()))
                 .map(SecretSource.SecretVariable::new);

@@ -1,6 +1,6 @@
 package io.quiesce.inventory;
 
-import io.quiesce.inventory.NodeSelector.Selection.Refused;
+import io.quiesce.inventory.NodeSelector.NodeSelection.BadSelector;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -13,38 +13,38 @@ final class SelectorSentences {
 
     private SelectorSentences() {}
 
-    static Refused blank() {
-        return new Refused("No nodes are given, %s.".formatted(EXPECTED));
+    static BadSelector blank() {
+        return new BadSelector("No nodes are given, %s.".formatted(EXPECTED));
     }
 
-    static Refused missingName(String text) {
-        return new Refused("A name is missing between the commas of '%s', %s.".formatted(text, EXPECTED));
+    static BadSelector missingName(String text) {
+        return new BadSelector("A name is missing between the commas of '%s', %s.".formatted(text, EXPECTED));
     }
 
-    static Refused ambiguous(String word, Cluster cluster) {
-        return new Refused(
+    static BadSelector ambiguous(String word, Cluster cluster) {
+        return new BadSelector(
                 "'%1$s' stands for nodes of the cluster '%2$s', and one of them is called so: give it another name in the inventory, or write '%1$s,%1$s' for this one alone."
                         .formatted(word, cluster.name()));
     }
 
-    static Refused noNodes(Cluster cluster) {
-        return new Refused("The cluster '%s' has no nodes.".formatted(cluster.name()));
+    static BadSelector noNodes(Cluster cluster) {
+        return new BadSelector("The cluster '%s' has no nodes.".formatted(cluster.name()));
     }
 
-    static Refused runHasNoNode(Cluster cluster) {
-        return new Refused(
+    static BadSelector runHasNoNode(Cluster cluster) {
+        return new BadSelector(
                 "The run is about the cluster '%s' and not about one node of it, so there is none that '%s' stands for."
                         .formatted(cluster.name(), NodeSelector.NODE));
     }
 
-    static Refused noNodeWithRole(String role, Cluster cluster) {
-        return new Refused("The cluster '%s' has no node with the role '%s'.".formatted(cluster.name(), role));
+    static BadSelector noNodeWithRole(String role, Cluster cluster) {
+        return new BadSelector("The cluster '%s' has no node with the role '%s'.".formatted(cluster.name(), role));
     }
 
-    static Refused unknownNode(String name, Optional<String> nearest, Cluster cluster) {
+    static BadSelector unknownNode(String name, Optional<String> nearest, Cluster cluster) {
         String hint = nearest.map(", perhaps '%s' is meant"::formatted).orElse("");
         String nodes = cluster.nodes().stream().map(Node::name).sorted().collect(Collectors.joining(", "));
-        return new Refused(
+        return new BadSelector(
                 "The cluster '%s' has no node '%s'%s; it has %s.".formatted(cluster.name(), name, hint, nodes));
     }
 }

@@ -15,8 +15,4 @@ import java.util.Optional;
  * @param sudo whether commands are run through {@code sudo -n}
  */
 public record SshAccess(
-        String user, Path identity, Path knownHosts, Duration connectTimeout, Optional<Jump> jump, boolean sudo) {
-
-    /** A jump host: {@code user@host:port}, reached with the same identity and known hosts. */
-    public record Jump(String user, String host, int port) {}
-}
+        String user, Path identity, Path knownHosts, Duration connectTimeout, Optional<JumpHost> jump, boolean sudo) {}

@@ -16,13 +16,13 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Controllers {
 
-    private static final RowMapper<Known> KNOWN = (row, index) -> new Known(
+    private static final RowMapper<StoredNodeIdentity> KNOWN = (row, index) -> new StoredNodeIdentity(
             row.getString("cluster"),
             row.getString("node"),
             row.getString("node_address"),
             row.getString("machine_id"),
             row.getString("system_uuid"),
-            new Changed(row.getString("changed_address"), row.getString("changed_uuid")));
+            new ProvedController(row.getString("changed_address"), row.getString("changed_uuid")));
 
     private final JdbcClient jdbc;
     private final Transcript transcript;
@@ -33,36 +33,25 @@ public final class Controllers {
     }
 
     /**
-     * A controller whose power was seen to change with a node.
-     *
-     * @param address the controller's address; empty if no such change was seen
-     * @param uuid the UUID that the controller reported then; empty if it reported none
-     */
-    public record Changed(String address, String uuid) {
-
-        /** No controller. */
-        public static final Changed NONE = new Changed("", "");
-
-        public Changed {
-            address = ColumnText.cut(address);
-        }
-    }
-
-    /**
      * The stored facts about one node.
      *
      * @param address where the node was reached; the facts hold only for this address
      * @param machineId the machine's id when it last answered; empty if it had none
      * @param systemUuid the UUID that the node reported; empty if it reported none
      */
-    public record Known(
-            String cluster, String node, String address, String machineId, String systemUuid, Changed changed) {
-        public Known {
+    public record StoredNodeIdentity(
+            String cluster,
+            String node,
+            String address,
+            String machineId,
+            String systemUuid,
+            ProvedController changed) {
+        public StoredNodeIdentity {
             machineId = ColumnText.cut(machineId);
         }
     }
 
-    public List<Known> all() {
+    public List<StoredNodeIdentity> all() {
         return jdbc.sql("select * from controller order by cluster, node")
                 .query(KNOWN)
                 .list();
@@ -75,35 +64,38 @@ public final class Controllers {
      * @param systemUuid empty if the node reported none; an earlier UUID of the same machine is then kept
      */
     public void answered(String cluster, String node, String address, String machineId, String systemUuid) {
-        Optional<Known> before =
+        Optional<StoredNodeIdentity> before =
                 of(cluster, node).filter(known -> known.machineId().equals(ColumnText.cut(machineId)));
-        Known now = new Known(
+        StoredNodeIdentity now = new StoredNodeIdentity(
                 cluster,
                 node,
                 address,
                 machineId,
-                systemUuid.isEmpty() ? before.map(Known::systemUuid).orElse("") : systemUuid,
-                before.map(Known::changed).orElse(Changed.NONE));
+                systemUuid.isEmpty()
+                        ? before.map(StoredNodeIdentity::systemUuid).orElse("")
+                        : systemUuid,
+                before.map(StoredNodeIdentity::changed).orElse(ProvedController.NONE));
         if (!before.equals(Optional.of(now))) {
             transcript.write(() -> replace(now));
         }
     }
 
-    /** Records that a controller's power changed with a node. {@link Changed#NONE} revokes that proof. */
-    public void changed(String cluster, String node, Changed changed) {
+    /** Records that a controller's power changed with a node. {@link ProvedController#NONE} revokes that proof. */
+    public void changed(String cluster, String node, ProvedController changed) {
         of(cluster, node)
-                .map(known -> new Known(cluster, node, known.address(), known.machineId(), known.systemUuid(), changed))
+                .map(known -> new StoredNodeIdentity(
+                        cluster, node, known.address(), known.machineId(), known.systemUuid(), changed))
                 .ifPresent(now -> transcript.write(() -> replace(now)));
     }
 
-    private Optional<Known> of(String cluster, String node) {
+    private Optional<StoredNodeIdentity> of(String cluster, String node) {
         return jdbc.sql("select * from controller where cluster = ? and node = ?")
                 .params(cluster, node)
                 .query(KNOWN)
                 .optional();
     }
 
-    private void replace(Known known) {
+    private void replace(StoredNodeIdentity known) {
         jdbc.sql("delete from controller where cluster = ? and node = ?")
                 .params(known.cluster(), known.node())
                 .update();

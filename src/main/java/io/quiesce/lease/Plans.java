@@ -11,47 +11,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Stores the plan of each run and who approved it. Thread-safe; works in the caller's transaction. */
 @Component
 public final class Plans {
-
-    /**
-     * A stored plan.
-     *
-     * @param rootId the run
-     * @param hash the plan's fingerprint
-     * @param body the plan, as JSON
-     * @param madeAt when its survey ended
-     * @param survey the bean name of the step that made the plan; null if an earlier release stored it
-     * @param approvedBy the approver; null until the plan is approved
-     * @param before the last plan approved before this one was made; null if there is none
-     */
-    public record Kept(
-            String rootId,
-            String hash,
-            String body,
-            Instant madeAt,
-            @Nullable String survey,
-            @Nullable String approvedBy,
-            @Nullable Agreed before) {
-
-        /** The last plan that a person agreed to: this one, or one that it has replaced. */
-        public Optional<Agreed> lastAgreed() {
-            return approvedBy == null ? Optional.ofNullable(before) : Optional.of(new Agreed(body, approvedBy));
-        }
-    }
-
-    /**
-     * An approved plan.
-     *
-     * @param body the plan, as JSON
-     * @param by the approver
-     */
-    public record Agreed(String body, String by) {}
 
     private final JdbcClient jdbc;
     private final Clock clock;
@@ -93,7 +58,7 @@ public final class Plans {
         }
     }
 
-    public Optional<Kept> of(String rootId) {
+    public Optional<StoredPlan> of(String rootId) {
         return jdbc.sql("select * from plan where root_id = ?")
                 .param(rootId)
                 .query(Plans::read)
@@ -113,16 +78,16 @@ public final class Plans {
         return approvers;
     }
 
-    private static Kept read(ResultSet row, int index) throws SQLException {
+    private static StoredPlan read(ResultSet row, int index) throws SQLException {
         String agreed = row.getString("agreed_body");
-        return new Kept(
+        return new StoredPlan(
                 row.getString("root_id"),
                 row.getString("hash"),
                 row.getString("body"),
                 row.getObject("made_at", OffsetDateTime.class).toInstant(),
                 row.getString("survey"),
                 row.getString("approved_by"),
-                agreed == null ? null : new Agreed(agreed, row.getString("agreed_by")));
+                agreed == null ? null : new AgreedPlan(agreed, row.getString("agreed_by")));
     }
 
     /** Writes down that a person agreed to the plan of a run as it is now. */

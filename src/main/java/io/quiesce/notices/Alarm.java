@@ -1,7 +1,5 @@
 package io.quiesce.notices;
 
-import io.quiesce.notices.MatterRows.Matter;
-import io.quiesce.notices.Notice.Kind;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
@@ -36,7 +34,7 @@ public final class Alarm {
      */
     public boolean raise(String subject, String run, String cluster, String what, String detail) {
         Instant now = Instant.now(clock);
-        Optional<Matter> matter = matters.once(Kind.ALARM, "alarm-" + subject, run, now);
+        Optional<Matter> matter = matters.recordOnce(NoticeKind.ALARM, "alarm-" + subject, run, now);
         if (matter.isEmpty()) {
             return false;
         }

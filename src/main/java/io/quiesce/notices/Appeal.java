@@ -1,8 +1,5 @@
 package io.quiesce.notices;
 
-import io.quiesce.notices.MatterRows.Matter;
-import io.quiesce.notices.Notice.Kind;
-import io.quiesce.notices.Notice.Stage;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -44,8 +41,8 @@ public final class Appeal {
         Instant now = Instant.now(clock);
         Matter matter = rows.appeal(subject, now);
         Notice notice = new Notice(
-                Kind.QUESTION,
-                Stage.FIRST,
+                NoticeKind.QUESTION,
+                NoticeStage.FIRST,
                 "",
                 subject,
                 cluster,
@@ -63,7 +60,7 @@ public final class Appeal {
     }
 
     /** Closes a question that no longer needs an answer. */
-    public void over(String subject, String how) {
+    public void close(String subject, String how) {
         rows.of(subject).ifPresent(matter -> matters.close(matter, how, Instant.now(clock)));
     }
 }

@@ -1,10 +1,7 @@
 package io.quiesce.notices;
 
-import io.quiesce.notices.KnownRuns.KnownRun;
-import io.quiesce.notices.MatterRows.Matter;
-import io.quiesce.notices.Notice.Kind;
-import io.quiesce.notices.Notice.Stage;
 import io.quiesce.work.Messenger;
+import io.quiesce.work.RunbookMessage;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -19,7 +16,7 @@ final class Bulletin implements Messenger {
 
     private final MatterRows matters;
     private final Outbox outbox;
-    private final KnownRuns runs;
+    private final RunWordings runs;
     private final HomeAddress home;
     private final TransactionTemplate transaction;
     private final Clock clock;
@@ -27,7 +24,7 @@ final class Bulletin implements Messenger {
     Bulletin(
             MatterRows matters,
             Outbox outbox,
-            KnownRuns runs,
+            RunWordings runs,
             HomeAddress home,
             PlatformTransactionManager transactions,
             Clock clock) {
@@ -40,10 +37,11 @@ final class Bulletin implements Messenger {
     }
 
     @Override
-    public void take(Message message) {
+    public void take(RunbookMessage message) {
         Notice notice = notice(message, Instant.now(clock));
-        transaction.executeWithoutResult(status -> matters.once(Kind.MESSAGE, message.id(), message.run(), notice.at())
-                .ifPresent(matter -> tell(matter, message.groups(), notice)));
+        transaction.executeWithoutResult(
+                status -> matters.recordOnce(NoticeKind.MESSAGE, message.id(), message.run(), notice.at())
+                        .ifPresent(matter -> tell(matter, message.groups(), notice)));
     }
 
     private void tell(Matter matter, List<String> groups, Notice notice) {
@@ -51,17 +49,17 @@ final class Bulletin implements Messenger {
         outbox.noteUntold(matter, groups, notice);
     }
 
-    private Notice notice(Message message, Instant now) {
-        Optional<KnownRun> run = runs.of(message.run());
+    private Notice notice(RunbookMessage message, Instant now) {
+        Optional<RunWording> run = runs.of(message.run());
         String[] text = message.text().strip().split("\\R", 2);
         return new Notice(
-                Kind.MESSAGE,
-                Stage.FIRST,
+                NoticeKind.MESSAGE,
+                NoticeStage.FIRST,
                 message.run(),
                 message.id(),
                 message.cluster(),
-                run.map(KnownRun::node).orElse(""),
-                run.map(KnownRun::runbook).orElse(""),
+                run.map(RunWording::node).orElse(""),
+                run.map(RunWording::runbook).orElse(""),
                 text[0],
                 "",
                 text.length > 1 ? text[1].strip() : "",

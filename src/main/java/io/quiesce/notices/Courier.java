@@ -1,6 +1,5 @@
 package io.quiesce.notices;
 
-import io.quiesce.notices.Way.Means;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -23,11 +22,11 @@ final class Courier {
      *
      * @return the mail addresses in brackets, for the transcript; empty for a webhook, whose address is secret
      */
-    String send(Way way, Notice notice, String id) throws NotDelivered {
-        if (way.means() == Means.WEBHOOK) {
+    String send(NoticeRoute way, Notice notice, String id) throws NotDelivered {
+        if (way.means() == NoticeChannel.WEBHOOK) {
             Webhook webhook =
                     receivers.webhook(way).orElseThrow(() -> new NotDelivered("no webhook is set for them any more"));
-            webhook.take(webhook.form().body(notice), settings.answerWithin());
+            webhook.post(webhook.form().body(notice), settings.answerWithin());
             return "";
         }
         List<String> addresses = receivers.mail(way.groups());

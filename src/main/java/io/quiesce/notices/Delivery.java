@@ -1,7 +1,7 @@
 package io.quiesce.notices;
 
 import io.quiesce.basics.DaemonThreads;
-import io.quiesce.notices.NoticeRows.Waiting;
+import io.quiesce.notices.NoticeRows.QueuedNotice;
 import io.quiesce.work.DatabaseTrouble;
 import io.quiesce.work.WorkSettings;
 import java.time.Clock;
@@ -87,7 +87,7 @@ final class Delivery implements DisposableBean {
             }
             matters.look();
             rows.takeOver();
-            Map<Optional<Webhook>, List<Waiting>> due = rows.due(Instant.now(clock)).stream()
+            Map<Optional<Webhook>, List<QueuedNotice>> due = rows.due(Instant.now(clock)).stream()
                     .collect(Collectors.groupingBy(
                             notice -> receivers.webhook(notice.way()), LinkedHashMap::new, Collectors.toList()));
             due.forEach(this::begin);
@@ -99,7 +99,7 @@ final class Delivery implements DisposableBean {
         }
     }
 
-    private void begin(Optional<Webhook> receiver, List<Waiting> notices) {
+    private void begin(Optional<Webhook> receiver, List<QueuedNotice> notices) {
         if (!busy.add(receiver)) {
             return;
         }

@@ -1,6 +1,6 @@
 package io.quiesce.notices;
 
-import io.quiesce.notices.NoticeRows.Waiting;
+import io.quiesce.notices.NoticeRows.QueuedNotice;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.WorkSettings;
 import java.time.Clock;
@@ -47,9 +47,9 @@ final class DeliveryTries {
     }
 
     /** Sends in order until one notice fails. The rest would fail too, and wait for the next poll. */
-    void deliver(List<Waiting> notices) {
+    void deliver(List<QueuedNotice> notices) {
         try {
-            for (Waiting queued : notices) {
+            for (QueuedNotice queued : notices) {
                 if (rows.claim(queued, engine) && !deliver(queued)) {
                     return;
                 }
@@ -59,26 +59,26 @@ final class DeliveryTries {
         }
     }
 
-    private boolean deliver(Waiting queued) {
-        String sentence = Wording.ended(Wording.sentence(queued.notice()));
+    private boolean deliver(QueuedNotice queued) {
+        String sentence = Wording.withFullStop(Wording.sentence(queued.notice()));
         try {
             String to = courier.send(
                     queued.way(),
                     queued.notice(),
                     "notice-%d-%s".formatted(queued.no(), queued.notice().subject()));
             transaction.executeWithoutResult(status -> {
-                if (rows.sent(queued, engine)) {
+                if (rows.markSent(queued, engine)) {
                     note(queued, "Told %s%s: %s".formatted(queued.way(), to, sentence));
                 }
             });
             return true;
         } catch (NotDelivered e) {
-            recordFailure(queued, sentence, e.why());
+            recordFailure(queued, sentence, e.reason());
             return false;
         }
     }
 
-    private void recordFailure(Waiting queued, String sentence, String why) {
+    private void recordFailure(QueuedNotice queued, String sentence, String why) {
         int tries = queued.tries() + 1;
         Duration pause = pauseAfter(tries);
         log.warn("run {}: {} could not be told: {}", queued.notice().run(), queued.way(), why);
@@ -93,7 +93,7 @@ final class DeliveryTries {
     }
 
     /** Adds a note to the run's transcript. Some notices, such as alarms, may have no run. */
-    private void note(Waiting queued, String text) {
+    private void note(QueuedNotice queued, String text) {
         if (!queued.notice().run().isEmpty()) {
             transcript.note(queued.notice().run(), text);
         }

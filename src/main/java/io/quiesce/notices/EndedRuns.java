@@ -47,7 +47,7 @@ final class EndedRuns extends AbstractProcessEnginePlugin {
             if (event instanceof HistoricProcessInstanceEventEntity instance
                     && HistoryEventTypes.PROCESS_INSTANCE_END.getEventName().equals(event.getEventType())
                     && instance.getProcessInstanceId().equals(instance.getRootProcessInstanceId())) {
-                matters.getObject().ended(instance.getProcessInstanceId(), Instant.now(clock));
+                matters.getObject().recordEnd(instance.getProcessInstanceId(), Instant.now(clock));
             }
         }
 

@@ -81,7 +81,7 @@ final class Mails {
 
     static String text(Notice notice) {
         String link = notice.link().isEmpty() ? "" : "\n\n%s:\n%s".formatted(Wording.invitation(notice), notice.link());
-        return "%s\n\n%s%s\n".formatted(Wording.ended(Wording.sentence(notice)), Wording.lines(notice), link);
+        return "%s\n\n%s%s\n".formatted(Wording.withFullStop(Wording.sentence(notice)), Wording.lines(notice), link);
     }
 
     private static List<String> refusedAddresses(MailSendException problem) throws NotDelivered {

@@ -1,12 +1,7 @@
 package io.quiesce.notices;
 
-import io.quiesce.notices.KnownRuns.KnownQuestion;
-import io.quiesce.notices.KnownRuns.KnownRun;
-import io.quiesce.notices.MatterRows.Matter;
-import io.quiesce.notices.MatterRows.Question;
-import io.quiesce.notices.MatterRows.Trouble;
-import io.quiesce.notices.Notice.Kind;
-import io.quiesce.notices.Notice.Stage;
+import io.quiesce.notices.MatterRows.StuckCause;
+import io.quiesce.notices.MatterRows.UnansweredTask;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,10 +20,10 @@ final class MatterNotices {
     private final MatterRows rows;
     private final NoticeRows notices;
     private final Receivers receivers;
-    private final KnownRuns runs;
+    private final RunWordings runs;
     private final HomeAddress home;
 
-    MatterNotices(MatterRows rows, NoticeRows notices, Receivers receivers, KnownRuns runs, HomeAddress home) {
+    MatterNotices(MatterRows rows, NoticeRows notices, Receivers receivers, RunWordings runs, HomeAddress home) {
         this.rows = rows;
         this.notices = notices;
         this.receivers = receivers;
@@ -41,7 +36,7 @@ final class MatterNotices {
 
     /** Returns empty if the run is no longer stored, or if the question was just answered. */
     Optional<Addressed> about(Matter matter, Instant now) {
-        KnownRun run = runs.of(matter.run()).orElse(null);
+        RunWording run = runs.of(matter.run()).orElse(null);
         if (run == null) {
             return Optional.empty();
         }
@@ -53,17 +48,17 @@ final class MatterNotices {
         };
     }
 
-    private Addressed question(Matter matter, KnownRun run, Question question, Instant now) {
+    private Addressed question(Matter matter, RunWording run, UnansweredTask question, Instant now) {
         List<String> groups = rows.candidateGroups(matter.subject());
         List<String> mayAnswer = new ArrayList<>(groups);
         mayAnswer.addAll(rows.candidatePeople(matter.subject()));
-        KnownQuestion asked = runs.question(matter.subject(), question.name(), run.cluster());
+        NoticeQuestion asked = runs.question(matter.subject(), question.name(), run.cluster());
         Notice notice = notice(
                 matter, run, question.name(), asked.sentence(), asked.detail(), mayAnswer, question.takenBy(), now);
         return new Addressed(notice, withDeputies(matter, groups.isEmpty() ? List.of(OPERATOR) : groups));
     }
 
-    private Addressed stuck(Matter matter, KnownRun run, Trouble trouble, Instant now) {
+    private Addressed stuck(Matter matter, RunWording run, StuckCause trouble, Instant now) {
         String step = trouble.diagram()
                 .map(diagram -> runs.step(diagram, trouble.activity()))
                 .orElse(trouble.activity());
@@ -72,7 +67,7 @@ final class MatterNotices {
     }
 
     /** The end of a run goes to the operators and to every group that was sent a notice about the run. */
-    private Addressed end(Matter matter, KnownRun run, Instant now) {
+    private Addressed end(Matter matter, RunWording run, Instant now) {
         Set<String> groups = notices.toldGroups(matter.run());
         groups.add(OPERATOR);
         return new Addressed(notice(matter, run, run.ending(), "", "", List.of(), "", now), groups);
@@ -88,19 +83,19 @@ final class MatterNotices {
 
     private Notice notice(
             Matter matter,
-            KnownRun run,
+            RunWording run,
             String what,
             String question,
             String detail,
             List<String> mayAnswer,
             String takenBy,
             Instant now) {
-        String link = matter.kind() == Kind.QUESTION
+        String link = matter.kind() == NoticeKind.QUESTION
                 ? home.ofQuestion(matter.run(), matter.subject())
                 : home.ofRun(matter.run());
         return new Notice(
                 matter.kind(),
-                matter.timesTold() == 0 ? Stage.FIRST : Stage.AGAIN,
+                matter.timesTold() == 0 ? NoticeStage.FIRST : NoticeStage.AGAIN,
                 matter.run(),
                 matter.subject(),
                 run.cluster(),

@@ -1,6 +1,5 @@
 package io.quiesce.notices;
 
-import io.quiesce.notices.Notice.Kind;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -60,23 +59,15 @@ final class MatterRows {
         this.jdbc = jdbc;
     }
 
-    /**
-     * One thing that people are told about, such as a question or an incident.
-     *
-     * @param subject the id of the task, the incident, the piece of work or the run, or a key chosen by the caller
-     * @param timesTold how often people were notified
-     */
-    record Matter(long no, String run, Kind kind, String subject, Instant since, int timesTold) {}
-
     /** Records the end of a run in the caller's transaction. A second call changes nothing and does not throw. */
-    void ended(String run, Instant now) {
+    void recordEnd(String run, Instant now) {
         if (of(run).isEmpty()) {
-            insert(Kind.END, run, run, now, now, now);
+            insert(NoticeKind.END, run, run, now, now, now);
         }
     }
 
-    /** Like {@link #ended}, but the caller queues the notices. Returns empty if the subject is already known. */
-    Optional<Matter> once(Kind kind, String subject, String run, Instant now) {
+    /** Like {@link #recordEnd}, but the caller queues the notices. Returns empty if the subject is already known. */
+    Optional<Matter> recordOnce(NoticeKind kind, String subject, String run, Instant now) {
         if (of(subject).isPresent()) {
             return Optional.empty();
         }
@@ -86,7 +77,7 @@ final class MatterRows {
 
     /** Records a question that belongs to no run. The caller queues the notices and later closes the matter. */
     Matter appeal(String subject, Instant now) {
-        insert(Kind.QUESTION, "", subject, now, null, null);
+        insert(NoticeKind.QUESTION, "", subject, now, null, null);
         return of(subject).orElseThrow();
     }
 
@@ -98,13 +89,13 @@ final class MatterRows {
     }
 
     /** Records a matter for each new question, incident and stuck clean-up. */
-    void find(Instant now) {
-        find(Kind.QUESTION, QUESTIONS, now);
-        find(Kind.STUCK, INCIDENTS, now);
-        find(Kind.STUCK, CLEAN_UPS, now);
+    void recordNew(Instant now) {
+        recordNew(NoticeKind.QUESTION, QUESTIONS, now);
+        recordNew(NoticeKind.STUCK, INCIDENTS, now);
+        recordNew(NoticeKind.STUCK, CLEAN_UPS, now);
     }
 
-    private void find(Kind kind, String query, Instant now) {
+    private void recordNew(NoticeKind kind, String query, Instant now) {
         record NewMatter(String run, String subject, Instant since) {}
         for (NewMatter found : jdbc.sql(query)
                 .query((row, index) -> new NewMatter(
@@ -121,7 +112,7 @@ final class MatterRows {
     }
 
     private void insert(
-            Kind kind, String run, String subject, Instant since, @Nullable Instant due, @Nullable Instant over) {
+            NoticeKind kind, String run, String subject, Instant since, @Nullable Instant due, @Nullable Instant over) {
         String sql =
                 """
                 insert into matter (root_id, kind, subject, since, times_told, due_at, over_at)
@@ -145,7 +136,7 @@ final class MatterRows {
     }
 
     /** Counts one notification and sets the time of the next. Returns false if another engine was faster. */
-    boolean tell(Matter matter, @Nullable Instant next) {
+    boolean countNotification(Matter matter, @Nullable Instant next) {
         String sql =
                 """
                 update matter set times_told = times_told + 1, due_at = ?
@@ -169,16 +160,16 @@ final class MatterRows {
      *
      * @param takenBy empty if nobody has claimed it
      */
-    record Question(String name, String takenBy) {}
+    record UnansweredTask(String name, String takenBy) {}
 
-    Optional<Question> question(String task) {
+    Optional<UnansweredTask> question(String task) {
         String sql =
                 """
                 select coalesce(NAME_, TASK_DEF_KEY_, ''), coalesce(ASSIGNEE_, '') from ACT_RU_TASK
                 where ID_ = ?""";
         return jdbc.sql(sql)
                 .param(task)
-                .query((row, index) -> new Question(row.getString(1), row.getString(2)))
+                .query((row, index) -> new UnansweredTask(row.getString(1), row.getString(2)))
                 .optional();
     }
 
@@ -205,9 +196,9 @@ final class MatterRows {
      * @param diagram the id of the process definition; empty for a clean-up, which is not a step of a diagram
      * @param activity the id of the step, or "Cleaning up"
      */
-    record Trouble(Optional<String> diagram, String activity, String problem) {}
+    record StuckCause(Optional<String> diagram, String activity, String problem) {}
 
-    Optional<Trouble> trouble(String subject) {
+    Optional<StuckCause> trouble(String subject) {
         String sql =
                 """
                 select I.PROC_DEF_ID_, coalesce(I.FAILED_ACTIVITY_ID_, I.ACTIVITY_ID_, ''), coalesce(I.INCIDENT_MSG_, '')
@@ -217,7 +208,7 @@ final class MatterRows {
         return jdbc
                 .sql(sql)
                 .param("subject", subject)
-                .query((row, index) -> new Trouble(
+                .query((row, index) -> new StuckCause(
                         Optional.of(row.getString(1)).filter(id -> !id.isEmpty()), row.getString(2), row.getString(3)))
                 .list()
                 .stream()
@@ -239,7 +230,7 @@ final class MatterRows {
         return new Matter(
                 row.getLong("no"),
                 row.getString("root_id"),
-                Kind.valueOf(row.getString("kind")),
+                NoticeKind.valueOf(row.getString("kind")),
                 row.getString("subject"),
                 row.getObject("since", OffsetDateTime.class).toInstant(),
                 row.getInt("times_told"));

@@ -1,8 +1,6 @@
 package io.quiesce.notices;
 
 import io.quiesce.notices.MatterNotices.Addressed;
-import io.quiesce.notices.MatterRows.Matter;
-import io.quiesce.notices.Notice.Kind;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
@@ -42,7 +40,7 @@ final class Matters {
     /** Records new matters, closes those that are over, and queues the notices that are due. */
     void look() {
         Instant now = Instant.now(clock);
-        rows.find(now);
+        rows.recordNew(now);
         rows.gone().forEach(matter -> transaction.executeWithoutResult(status -> close(matter, ending(matter), now)));
         rows.due(now).forEach(matter -> {
             // Build the notice before the transaction, because an unreadable form would cause a rollback.
@@ -52,14 +50,15 @@ final class Matters {
     }
 
     private void tell(Matter matter, Optional<Addressed> news, Instant now) {
-        Instant next = matter.kind() == Kind.END ? null : Reminders.next(matter.since(), now, settings.remindAfter());
-        if (!rows.tell(matter, next)) {
+        Instant next =
+                matter.kind() == NoticeKind.END ? null : Reminders.next(matter.since(), now, settings.remindAfter());
+        if (!rows.countNotification(matter, next)) {
             return;
         }
         notices.dropWaiting(matter);
         news.ifPresent(addressed -> {
             outbox.queue(matter, addressed.groups(), addressed.notice());
-            if (matter.timesTold() == 0 && matter.kind() != Kind.END) {
+            if (matter.timesTold() == 0 && matter.kind() != NoticeKind.END) {
                 outbox.noteUntold(matter, addressed.groups(), addressed.notice());
             }
         });
@@ -73,7 +72,7 @@ final class Matters {
     }
 
     private String ending(Matter matter) {
-        return matter.kind() == Kind.QUESTION
+        return matter.kind() == NoticeKind.QUESTION
                 ? rows.answer(matter.subject()).orElse("The question has closed itself.")
                 : "It goes on, or the run is over.";
     }

@@ -10,7 +10,7 @@ final class NotDelivered extends Exception {
         super(why);
     }
 
-    String why() {
+    String reason() {
         return String.valueOf(getMessage());
     }
 }

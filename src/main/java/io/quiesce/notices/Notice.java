@@ -2,7 +2,6 @@ package io.quiesce.notices;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import io.quiesce.notices.MatterRows.Matter;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -26,8 +25,8 @@ import java.util.UUID;
  * @param reason why the person started the run; empty if the notice leaves that out
  */
 record Notice(
-        Kind kind,
-        Stage stage,
+        NoticeKind kind,
+        NoticeStage stage,
         String run,
         String subject,
         String cluster,
@@ -44,28 +43,6 @@ record Notice(
         @JsonSetter(nulls = Nulls.AS_EMPTY) String startedBy,
         @JsonSetter(nulls = Nulls.AS_EMPTY) String reason) {
 
-    enum Kind {
-        /** A question that waits for a person. */
-        QUESTION,
-        /** A step or a clean-up broke, and continues only with a person's help. */
-        STUCK,
-        /** A run is over. */
-        END,
-        /** Urgent news that goes to every group. */
-        ALARM,
-        /** Information from a runbook that needs no answer. */
-        MESSAGE,
-        /** An administrator wants to know whether notices arrive. */
-        TEST
-    }
-
-    /** Whether this is the first notice about a matter, a reminder, or the all-clear. */
-    enum Stage {
-        FIRST,
-        AGAIN,
-        OVER
-    }
-
     private static final int LONGEST = 1000;
 
     Notice {
@@ -78,8 +55,8 @@ record Notice(
 
     /** Creates a notice that does not say who started the run or why. */
     Notice(
-            Kind kind,
-            Stage stage,
+            NoticeKind kind,
+            NoticeStage stage,
             String run,
             String subject,
             String cluster,
@@ -99,26 +76,33 @@ record Notice(
     }
 
     static Notice alarm(Matter matter, String cluster, String what, String detail, Instant now, String link) {
-        return news(Kind.ALARM, matter.run(), matter.subject(), cluster, what, detail, now, link);
+        return news(NoticeKind.ALARM, matter.run(), matter.subject(), cluster, what, detail, now, link);
     }
 
     static Notice test(String person, Instant now, String link) {
         String what = "This is a test of the notices of Quiesce";
         String detail = "%s asked for it. Nobody has to do anything.".formatted(person);
-        return news(Kind.TEST, "", UUID.randomUUID().toString(), "", what, detail, now, link);
+        return news(NoticeKind.TEST, "", UUID.randomUUID().toString(), "", what, detail, now, link);
     }
 
     private static Notice news(
-            Kind kind, String run, String key, String cluster, String what, String detail, Instant now, String link) {
+            NoticeKind kind,
+            String run,
+            String key,
+            String cluster,
+            String what,
+            String detail,
+            Instant now,
+            String link) {
         return new Notice(
-                kind, Stage.FIRST, run, key, cluster, "", "", what, "", detail, List.of(), "", now, now, link);
+                kind, NoticeStage.FIRST, run, key, cluster, "", "", what, "", detail, List.of(), "", now, now, link);
     }
 
     /** Returns a copy that says that the matter is over. */
-    Notice over(String how, Instant now) {
+    Notice allClear(String how, Instant now) {
         return new Notice(
                 kind,
-                Stage.OVER,
+                NoticeStage.OVER,
                 run,
                 subject,
                 cluster,

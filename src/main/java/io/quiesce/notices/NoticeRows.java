@@ -1,8 +1,6 @@
 package io.quiesce.notices;
 
 import io.quiesce.json.Json;
-import io.quiesce.notices.MatterRows.Matter;
-import io.quiesce.notices.Way.Means;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -33,9 +31,9 @@ final class NoticeRows {
     }
 
     /** A message that waits to be sent. */
-    record Waiting(long no, long matter, Way way, Notice notice, int tries) {}
+    record QueuedNotice(long no, long matter, NoticeRoute way, Notice notice, int tries) {}
 
-    void insert(Matter matter, Way way, Notice notice) {
+    void insert(Matter matter, NoticeRoute way, Notice notice) {
         String sql =
                 """
                 insert into notice (root_id, matter_no, way, to_groups, stage, body, state, tries, due_at)
@@ -48,7 +46,7 @@ final class NoticeRows {
     }
 
     /** Returns the due messages, oldest first. Retries come last, so that they do not delay new messages. */
-    List<Waiting> due(Instant now) {
+    List<QueuedNotice> due(Instant now) {
         String sql =
                 """
                 select * from notice
@@ -63,7 +61,7 @@ final class NoticeRows {
      * Claims a message for this engine. Returns false if another engine was faster, or is still sending these groups an
      * earlier message about the matter. The all-clear must not overtake the first notice.
      */
-    boolean claim(Waiting notice, String engine) {
+    boolean claim(QueuedNotice notice, String engine) {
         String sql =
                 """
                 update notice set state = 'SENDING', engine = ?, claimed_at = current_timestamp, tries = tries + 1
@@ -75,7 +73,7 @@ final class NoticeRows {
     }
 
     /** Marks the message as sent. Returns false if another engine has taken it over. */
-    boolean sent(Waiting notice, String engine) {
+    boolean markSent(QueuedNotice notice, String engine) {
         return jdbc.sql("update notice set state = 'SENT' where no = ? and state = 'SENDING' and engine = ?")
                         .params(notice.no(), engine)
                         .update()
@@ -83,7 +81,7 @@ final class NoticeRows {
     }
 
     /** Schedules a retry of a failed message. Drops the message if its question or incident is already over. */
-    boolean putOff(Waiting notice, String engine, Instant until) {
+    boolean putOff(QueuedNotice notice, String engine, Instant until) {
         String sql =
                 """
                 update notice set due_at = ?, state = %s
@@ -95,7 +93,7 @@ final class NoticeRows {
                 == 1;
     }
 
-    void giveUp(Waiting notice, String engine) {
+    void giveUp(QueuedNotice notice, String engine) {
         jdbc.sql("update notice set state = 'DROPPED' where no = ? and state = 'SENDING' and engine = ?")
                 .params(notice.no(), engine)
                 .update();
@@ -153,12 +151,12 @@ final class NoticeRows {
                 .map(this::read);
     }
 
-    private Waiting waiting(ResultSet row, int index) throws SQLException {
-        return new Waiting(
+    private QueuedNotice waiting(ResultSet row, int index) throws SQLException {
+        return new QueuedNotice(
                 row.getLong("no"),
                 row.getLong("matter_no"),
-                Way.of(
-                        Means.valueOf(row.getString("way")),
+                NoticeRoute.of(
+                        NoticeChannel.valueOf(row.getString("way")),
                         List.of(row.getString("to_groups").split(","))),
                 read(row.getString("body")),
                 row.getInt("tries"));

@@ -23,7 +23,7 @@ record NoticeSettings(
         @DefaultValue("15m") Duration remindAfter,
         @DefaultValue("10s") Duration answerWithin,
         @DefaultValue({"10s", "30s", "1m", "5m", "15m", "1h"}) List<Duration> backOff,
-        @DefaultValue Map<String, Group> groups) {
+        @DefaultValue Map<String, GroupAddresses> groups) {
 
     NoticeSettings {
         backOff = List.copyOf(backOff);
@@ -38,13 +38,13 @@ record NoticeSettings(
      * @param webhookForm the JSON format that the webhook expects
      * @param deputy the group that is also notified when this group does not answer; null if there is none
      */
-    record Group(
+    record GroupAddresses(
             @DefaultValue List<String> mail,
             @Nullable String webhook,
             @DefaultValue("plain") WebhookForm webhookForm,
             @Nullable String deputy) {
 
-        Group {
+        GroupAddresses {
             mail = mail.stream().filter(address -> !address.isBlank()).toList();
         }
 

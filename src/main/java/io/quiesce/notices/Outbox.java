@@ -1,7 +1,5 @@
 package io.quiesce.notices;
 
-import io.quiesce.notices.MatterRows.Matter;
-import io.quiesce.notices.Way.Means;
 import io.quiesce.transcript.Transcript;
 import java.time.Instant;
 import java.util.Collection;
@@ -31,15 +29,16 @@ final class Outbox {
     void queueAllClear(Matter matter, String how, Instant now) {
         Set<String> called = rows.calledGroups(matter);
         Optional<Notice> last = rows.last(matter);
-        for (Way way : receivers.ways(called)) {
-            if (last.isPresent() && way.means() == Means.WEBHOOK) {
-                rows.insert(matter, way, last.get().over(how, now));
+        for (NoticeRoute way : receivers.ways(called)) {
+            if (last.isPresent() && way.means() == NoticeChannel.WEBHOOK) {
+                rows.insert(matter, way, last.get().allClear(how, now));
             }
         }
     }
 
     /** Notes in the run which of these groups have no address. */
     void noteUntold(Matter matter, Collection<String> groups, Notice notice) {
-        Wording.untold(receivers.untold(groups), notice).ifPresent(note -> transcript.note(matter.run(), note));
+        Wording.untoldNote(receivers.groupsWithoutAddress(groups), notice)
+                .ifPresent(note -> transcript.note(matter.run(), note));
     }
 }

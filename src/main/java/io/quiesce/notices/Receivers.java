@@ -1,7 +1,6 @@
 package io.quiesce.notices;
 
-import io.quiesce.notices.NoticeSettings.Group;
-import io.quiesce.notices.Way.Means;
+import io.quiesce.notices.NoticeSettings.GroupAddresses;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import java.net.URI;
@@ -27,7 +26,7 @@ final class Receivers {
 
     private static final String PREFIX = "quiesce.notices.";
 
-    private final Map<String, Group> groups;
+    private final Map<String, GroupAddresses> groups;
 
     /** @throws NoticeFaults if the settings are invalid; the message lists every fault */
     Receivers(NoticeSettings settings, @Value("${spring.mail.host:}") String mailServer) {
@@ -62,8 +61,8 @@ final class Receivers {
         }
     }
 
-    private static void check(List<String> faults, String name, Map<String, Group> groups) {
-        Group group = Objects.requireNonNull(groups.get(name));
+    private static void check(List<String> faults, String name, Map<String, GroupAddresses> groups) {
+        GroupAddresses group = Objects.requireNonNull(groups.get(name));
         String prefix = PREFIX + "groups." + name;
         group.mail().stream()
                 .filter(address -> !isMailAddress(address))
@@ -101,31 +100,31 @@ final class Receivers {
     }
 
     boolean hasWebhook(String group) {
-        return settingsOf(List.of(group)).anyMatch(Group::hasWebhook);
+        return settingsOf(List.of(group)).anyMatch(GroupAddresses::hasWebhook);
     }
 
     /** Returns the ways to reach these groups: one mail to all of them, and one call to each distinct webhook. */
-    List<Way> ways(Collection<String> names) {
-        List<Way> ways = new ArrayList<>();
+    List<NoticeRoute> ways(Collection<String> names) {
+        List<NoticeRoute> ways = new ArrayList<>();
         List<String> byMail = names.stream().filter(this::hasMail).toList();
         if (!byMail.isEmpty()) {
-            ways.add(Way.of(Means.MAIL, byMail));
+            ways.add(NoticeRoute.of(NoticeChannel.MAIL, byMail));
         }
         Map<String, Set<String>> byAddress = new LinkedHashMap<>();
         for (String name : new TreeSet<>(names)) {
-            Group group = groups.get(name);
+            GroupAddresses group = groups.get(name);
             if (group != null && group.hasWebhook()) {
                 byAddress
                         .computeIfAbsent(String.valueOf(group.webhook()), address -> new TreeSet<>())
                         .add(name);
             }
         }
-        byAddress.values().forEach(sharing -> ways.add(Way.of(Means.WEBHOOK, sharing)));
+        byAddress.values().forEach(sharing -> ways.add(NoticeRoute.of(NoticeChannel.WEBHOOK, sharing)));
         return ways;
     }
 
     /** Returns the given groups that have neither a mail address nor a webhook. */
-    List<String> untold(Collection<String> names) {
+    List<String> groupsWithoutAddress(Collection<String> names) {
         return names.stream()
                 .filter(group -> !hasMail(group) && !hasWebhook(group))
                 .toList();
@@ -134,7 +133,7 @@ final class Receivers {
     /** Returns the groups that are also notified when the given groups do not answer. */
     Set<String> deputies(Collection<String> names) {
         Set<String> deputies = new TreeSet<>();
-        settingsOf(names).map(Group::deputy).filter(Objects::nonNull).forEach(deputies::add);
+        settingsOf(names).map(GroupAddresses::deputy).filter(Objects::nonNull).forEach(deputies::add);
         return deputies;
     }
 
@@ -146,18 +145,18 @@ final class Receivers {
     }
 
     /** Returns the groups' shared webhook; empty for a mail, or if the webhook was removed from the settings. */
-    Optional<Webhook> webhook(Way way) {
-        if (way.means() == Means.MAIL) {
+    Optional<Webhook> webhook(NoticeRoute way) {
+        if (way.means() == NoticeChannel.MAIL) {
             return Optional.empty();
         }
         return settingsOf(way.groups())
-                .filter(Group::hasWebhook)
+                .filter(GroupAddresses::hasWebhook)
                 .findFirst()
                 .map(group ->
                         new Webhook(URI.create(String.valueOf(group.webhook()).strip()), group.webhookForm()));
     }
 
-    private Stream<Group> settingsOf(Collection<String> names) {
+    private Stream<GroupAddresses> settingsOf(Collection<String> names) {
         return names.stream().map(groups::get).filter(Objects::nonNull);
     }
 }

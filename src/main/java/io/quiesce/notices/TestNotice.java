@@ -61,12 +61,12 @@ public final class TestNotice {
         return results.stream().map(CompletableFuture::join).toList();
     }
 
-    private Result result(Way way, Notice notice) {
+    private Result result(NoticeRoute way, Notice notice) {
         String problem = "";
         try {
             courier.send(way, notice, "test-" + notice.subject());
         } catch (NotDelivered e) {
-            problem = e.why();
+            problem = e.reason();
         }
         return new Result(way.groups(), way.word(), problem);
     }

@@ -41,7 +41,7 @@ record Webhook(URI address, WebhookForm form) {
      *
      * @throws NotDelivered if the server does not answer with success
      */
-    void take(JsonNode body, Duration answerWithin) throws NotDelivered {
+    void post(JsonNode body, Duration answerWithin) throws NotDelivered {
         HttpRequest request = HttpRequest.newBuilder(address)
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(body.toString()))

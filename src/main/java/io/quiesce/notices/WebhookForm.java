@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.json.Json;
-import io.quiesce.notices.Notice.Kind;
-import io.quiesce.notices.Notice.Stage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -133,7 +131,7 @@ enum WebhookForm {
             return alerts;
         }
 
-        private static String severity(Kind kind) {
+        private static String severity(NoticeKind kind) {
             return switch (kind) {
                 case ALARM -> "critical";
                 case QUESTION, STUCK -> "warning";
@@ -141,7 +139,7 @@ enum WebhookForm {
             };
         }
 
-        private static String name(Kind kind) {
+        private static String name(NoticeKind kind) {
             return switch (kind) {
                 case QUESTION -> "QuiesceQuestion";
                 case STUCK -> "QuiesceStuck";
@@ -153,7 +151,7 @@ enum WebhookForm {
         }
 
         private static Instant end(Notice notice) {
-            if (notice.stage() == Stage.OVER) {
+            if (notice.stage() == NoticeStage.OVER) {
                 return notice.at();
             }
             Duration lifetime =

@@ -1,7 +1,5 @@
 package io.quiesce.notices;
 
-import io.quiesce.notices.Notice.Kind;
-import io.quiesce.notices.Notice.Stage;
 import io.quiesce.plan.Moments;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -33,20 +31,20 @@ final class Wording {
         };
     }
 
-    private static String question(String asked, Stage stage) {
+    private static String question(String asked, NoticeStage stage) {
         return switch (stage) {
             case FIRST -> asked;
-            case AGAIN -> ended(asked) + " Nobody has answered yet";
-            case OVER -> ended(asked) + " This needs no answer any more";
+            case AGAIN -> withFullStop(asked) + " Nobody has answered yet";
+            case OVER -> withFullStop(asked) + " This needs no answer any more";
         };
     }
 
     /** Adds a full stop, unless the sentence already ends with one or with a question or exclamation mark. */
-    static String ended(String sentence) {
+    static String withFullStop(String sentence) {
         return sentence.matches("(?s).*[.!?]") ? sentence : sentence + ".";
     }
 
-    private static String stuck(Stage stage) {
+    private static String stuck(NoticeStage stage) {
         return switch (stage) {
             case FIRST -> "is stuck and needs a person";
             case AGAIN -> "is still stuck and needs a person";
@@ -57,16 +55,17 @@ final class Wording {
     /** Returns the details of the notice by label, without the blank ones. */
     static Map<String, String> facts(Notice notice) {
         Map<String, String> facts = new LinkedHashMap<>();
-        if (notice.kind() != Kind.TEST) {
+        if (notice.kind() != NoticeKind.TEST) {
             facts.put("Cluster", notice.cluster());
             facts.put("Node", notice.node());
             facts.put("Runbook", notice.runbook());
             facts.put("Started by", notice.startedBy());
             facts.put("Reason", notice.reason());
-            facts.put(notice.kind() == Kind.END ? "Ended" : "Since", Moments.text(notice.since()));
+            facts.put(notice.kind() == NoticeKind.END ? "Ended" : "Since", Moments.text(notice.since()));
         }
         facts.put(
-                notice.kind() == Kind.STUCK ? "Who can help" : "Who may answer", String.join(", ", notice.mayAnswer()));
+                notice.kind() == NoticeKind.STUCK ? "Who can help" : "Who may answer",
+                String.join(", ", notice.mayAnswer()));
         facts.put("Taken by", notice.takenBy());
         facts.put("Details", notice.detail());
         facts.values().removeIf(String::isBlank);
@@ -74,11 +73,11 @@ final class Wording {
     }
 
     /** Returns a transcript note saying that these groups have no address; empty if there are no groups. */
-    static Optional<String> untold(Collection<String> groups, Notice notice) {
+    static Optional<String> untoldNote(Collection<String> groups, Notice notice) {
         return groups.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Nobody told %s: %s No mail address and no webhook is set for them."
-                        .formatted(String.join(", ", groups), ended(sentence(notice))));
+                        .formatted(String.join(", ", groups), withFullStop(sentence(notice))));
     }
 
     /** The facts, one a line. */
@@ -90,7 +89,9 @@ final class Wording {
 
     /** Returns the label of the link. */
     static String invitation(Notice notice) {
-        return notice.kind() == Kind.QUESTION && notice.stage() != Stage.OVER ? "Answer here" : "Look at it here";
+        return notice.kind() == NoticeKind.QUESTION && notice.stage() != NoticeStage.OVER
+                ? "Answer here"
+                : "Look at it here";
     }
 
     /** Replaces line breaks and other control characters with spaces. They would end a mail header. */

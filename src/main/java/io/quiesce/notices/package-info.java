@@ -2,7 +2,7 @@
  * Tells people by mail and by webhook that a run needs them, is stuck, or has ended.
  *
  * <p>This package may know the engine, JDBC, {@code work}, {@code transcript}, {@code plan} and {@code runbooks.files}.
- * It gets the names of runs through {@link io.quiesce.notices.KnownRuns}, so that notices and pages use the same words.
+ * It gets the names of runs through {@link io.quiesce.notices.RunWordings}, so that notices and pages use the same words.
  *
  * <ul>
  *   <li>{@link Matters} polls the engine's tables for open questions and incidents. No transaction of the engine

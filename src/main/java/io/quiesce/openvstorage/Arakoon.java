@@ -10,7 +10,6 @@ import io.quiesce.command.Sections.Section;
 import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
-import io.quiesce.openvstorage.NodeFacts.Era;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -94,15 +93,15 @@ public final class Arakoon {
     private static String member(String cluster, NodeFacts node) {
         return node.framework().clusters().getOrDefault(cluster, List.of()).stream()
                 .filter(peer -> peer.is(node))
-                .map(Framework.Peer::id)
+                .map(ArakoonPeer::id)
                 .findFirst()
                 .or(node::machineId)
                 .orElse("");
     }
 
     /** Returns the {@code -config} argument: a file or a store URL. The store's own cluster uses the access file. */
-    private static String config(String cluster, Era era) {
-        if (era == Era.CONFIG_FILES) {
+    private static String config(String cluster, ReleaseEra era) {
+        if (era == ReleaseEra.CONFIG_FILES) {
             return CommandLine.of("/opt/OpenvStorage/config/arakoon/%s/%s.cfg".formatted(cluster, cluster));
         }
         return cluster.equals(STORE)

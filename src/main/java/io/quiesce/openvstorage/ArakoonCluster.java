@@ -12,24 +12,7 @@ import java.util.stream.Stream;
  *     that did not answer is assumed to lead.
  * @param members all members, whether they answer or not, in the order of the inventory
  */
-public record ArakoonCluster(String name, Optional<String> master, List<Member> members) {
-
-    /**
-     * One member.
-     *
-     * @param node the name of its node
-     * @param trouble why it is not healthy, as the end of a sentence; empty when it is healthy
-     * @param state the state that the member reported; empty if it gave no answer
-     */
-    public record Member(String node, Optional<String> trouble, Optional<MemberState> state) {
-        public boolean healthy() {
-            return trouble.isEmpty();
-        }
-
-        String troubleSentence() {
-            return node + " " + trouble.orElseThrow();
-        }
-    }
+public record ArakoonCluster(String name, Optional<String> master, List<ArakoonMember> members) {
 
     public ArakoonCluster {
         members = List.copyOf(members);
@@ -41,25 +24,25 @@ public record ArakoonCluster(String name, Optional<String> master, List<Member> 
     /** Returns the nodes whose members count as healthy only on the answer to {@code --who-master}. */
     List<String> unproved() {
         return members.stream()
-                .filter(Member::healthy)
+                .filter(ArakoonMember::healthy)
                 .filter(member ->
                         member.state().filter(state -> !state.proved()).isPresent())
-                .map(Member::node)
+                .map(ArakoonMember::node)
                 .toList();
     }
 
-    Stream<Member> unhealthyMembers() {
+    Stream<ArakoonMember> unhealthyMembers() {
         return members.stream().filter(member -> !member.healthy());
     }
 
     /** How many of all members are healthy now. */
     public Quorum quorum() {
-        return new Quorum(
-                members.size(), (int) members.stream().filter(Member::healthy).count());
+        return new Quorum(members.size(), (int)
+                members.stream().filter(ArakoonMember::healthy).count());
     }
 
     /** Returns the quorum that remains when this node is gone. The node need not be a member. */
-    public Quorum without(String node) {
+    public Quorum quorumWithout(String node) {
         long left = members.stream()
                 .filter(member -> member.healthy() && !member.node().equals(node))
                 .count();

@@ -51,7 +51,7 @@ public record Broker(Target node, Reading<RabbitState> state, Optional<Duration>
     }
 
     /** Describes the broker's state for the operator. */
-    public String said() {
+    public String description() {
         if (state instanceof NotRead<RabbitState> failed) {
             return "not known: " + failed.why();
         }

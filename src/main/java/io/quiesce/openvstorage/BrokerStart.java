@@ -24,49 +24,30 @@ public final class BrokerStart {
     private final List<Broker> brokers;
     private final List<Repair> tried;
     private final Duration quiet;
-    private final Patience patience;
+    private final BrokerPatience patience;
 
-    private BrokerStart(List<Broker> brokers, List<Repair> tried, Duration quiet, Patience patience) {
+    private BrokerStart(List<Broker> brokers, List<Repair> tried, Duration quiet, BrokerPatience patience) {
         this.brokers = brokers;
         this.tried = tried;
         this.quiet = quiet;
         this.patience = patience;
     }
 
-    /**
-     * How long to wait for a broker to come up without help.
-     *
-     * @param bootsWithin from the boot of a master until its broker must have been started
-     * @param waitsWithin from the start of a broker until it must have found the others, or given up
-     * @param settlesWithin the pause after a failed start, during which systemd retries by itself
-     */
-    public record Patience(Duration bootsWithin, Duration waitsWithin, Duration settlesWithin) {
-        public Patience {
-            for (Duration duration : List.of(bootsWithin, waitsWithin, settlesWithin)) {
-                if (duration.isNegative() || duration.isZero()) {
-                    throw new IllegalArgumentException(
-                            "brokers are waited for %s, %s and %s, expected more than zero each"
-                                    .formatted(bootsWithin, waitsWithin, settlesWithin));
-                }
-            }
-        }
-    }
-
     /** The caller's next action. */
-    public sealed interface Next {
+    public sealed interface BrokerAction {
         /** There is nothing to do. */
-        record AllRun() implements Next {}
+        record AllRun() implements BrokerAction {}
 
         /** Run these repairs, all at the same time. The list is never empty. */
-        record Begin(List<Repair> repairs) implements Next {
+        record Begin(List<Repair> repairs) implements BrokerAction {
             public Begin {
                 repairs = List.copyOf(repairs);
             }
         }
 
         /** Probe again later: the brokers on these masters may come up without help. The list is never empty. */
-        record Wait(List<Target> on) implements Next {
-            public Wait {
+        record AwaitBrokers(List<Target> on) implements BrokerAction {
+            public AwaitBrokers {
                 on = List.copyOf(on);
             }
         }
@@ -76,7 +57,7 @@ public final class BrokerStart {
          *
          * @param why one sentence for each master whose broker is not known to run
          */
-        record Ask(String why) implements Next {}
+        record AskAboutBrokers(String why) implements BrokerAction {}
     }
 
     /**
@@ -87,7 +68,7 @@ public final class BrokerStart {
      * @param quiet the time since the last repair, or since the phase began
      * @throws IllegalArgumentException if {@code brokers} is empty, which must not count as "all brokers run"
      */
-    public static Next next(List<Broker> brokers, List<Repair> tried, Duration quiet, Patience patience) {
+    public static BrokerAction next(List<Broker> brokers, List<Repair> tried, Duration quiet, BrokerPatience patience) {
         if (brokers.isEmpty()) {
             throw new IllegalArgumentException("RabbitMQ is to run on no master at all, expected at least one");
         }
@@ -98,7 +79,7 @@ public final class BrokerStart {
      * Returns the candidate for a forced boot: the first master whose broker is known not to run, if there is one.
      * Returns empty while any broker runs, because the others can get their data from that broker.
      */
-    public static Optional<Target> forced(List<Broker> brokers) {
+    public static Optional<Target> forcedBootCandidate(List<Broker> brokers) {
         if (brokers.stream().anyMatch(Broker::runs)) {
             return Optional.empty();
         }
@@ -108,19 +89,19 @@ public final class BrokerStart {
                 .findFirst();
     }
 
-    private Next next() {
+    private BrokerAction next() {
         if (brokers.stream().allMatch(Broker::runs)) {
-            return new Next.AllRun();
+            return new BrokerAction.AllRun();
         }
         List<Repair> due = mustWaitForAll()
                 ? List.of()
                 : brokers.stream().flatMap(broker -> dueRepair(broker).stream()).toList();
         if (!due.isEmpty()) {
-            return new Next.Begin(due);
+            return new BrokerAction.Begin(due);
         }
         List<Target> coming =
                 brokers.stream().filter(this::mayComeUp).map(Broker::node).toList();
-        return coming.isEmpty() ? new Next.Ask(obstacles()) : new Next.Wait(coming);
+        return coming.isEmpty() ? new BrokerAction.AskAboutBrokers(obstacles()) : new BrokerAction.AwaitBrokers(coming);
     }
 
     /** Whether the start must wait: no broker runs, so all must start together, and one is not ready yet. */
@@ -134,10 +115,10 @@ public final class BrokerStart {
             return Optional.empty();
         }
         if (broker.isDown()) {
-            return Optional.of(Repair.start(broker.node(), RabbitHealth.SERVICE));
+            return Optional.of(Repair.start(broker.node(), RabbitProblems.SERVICE));
         }
         return broker.isWithoutBroker()
-                ? Optional.of(Repair.restart(broker.node(), RabbitHealth.SERVICE))
+                ? Optional.of(Repair.restart(broker.node(), RabbitProblems.SERVICE))
                 : Optional.empty();
     }
 
@@ -153,8 +134,8 @@ public final class BrokerStart {
 
     private Duration waitsWithin() {
         boolean anotherRuns = brokers.stream().anyMatch(Broker::runs);
-        return anotherRuns && patience.waitsWithin().compareTo(RabbitHealth.BROKER_BOOT) > 0
-                ? RabbitHealth.BROKER_BOOT
+        return anotherRuns && patience.waitsWithin().compareTo(RabbitProblems.BROKER_BOOT) > 0
+                ? RabbitProblems.BROKER_BOOT
                 : patience.waitsWithin();
     }
 

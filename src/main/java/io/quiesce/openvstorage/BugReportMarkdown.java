@@ -3,7 +3,6 @@ package io.quiesce.openvstorage;
 import static io.quiesce.openvstorage.Markdown.code;
 import static io.quiesce.openvstorage.Markdown.plain;
 
-import io.quiesce.openvstorage.BugReport.Host;
 import io.quiesce.plan.Moments;
 import io.quiesce.plan.Naming;
 import java.time.format.DateTimeFormatter;
@@ -44,9 +43,9 @@ final class BugReportMarkdown {
         return text.toString();
     }
 
-    private void addEnvironment(List<Host> nodes) {
+    private void addEnvironment(List<BugReportHost> nodes) {
         List<List<String>> rows = new ArrayList<>();
-        for (Host host : nodes) {
+        for (BugReportHost host : nodes) {
             String system = host.installed().system().orElse("not known");
             String kernel = host.installed().kernel().orElse("not known");
             rows.add(List.of(host.name(), host.role(), host.release(), host.init(), system, kernel));
@@ -65,18 +64,18 @@ final class BugReportMarkdown {
         text.heading(2, "Findings").table(List.of("severity", "where", "what", "is", "expected"), rows);
     }
 
-    private void addDecisions(List<BugReport.Decided> decisions) {
+    private void addDecisions(List<BugReportDecision> decisions) {
         List<List<String>> rows = new ArrayList<>();
-        for (BugReport.Decided decision : decisions) {
+        for (BugReportDecision decision : decisions) {
             rows.add(List.of(Moments.text(decision.at()), decision.person(), decision.choice(), decision.why()));
         }
         text.heading(2, "Decisions").table(List.of("when", "who", "decision", "why"), rows);
     }
 
     /** Packages by version, so that a node that differs stands out. */
-    private void addVersions(List<Host> nodes) {
+    private void addVersions(List<BugReportHost> nodes) {
         Map<String, Map<String, List<String>>> versions = new TreeMap<>();
-        for (Host host : nodes) {
+        for (BugReportHost host : nodes) {
             host.installed().packages().forEach((name, version) -> versions.computeIfAbsent(
                             name, any -> new TreeMap<>())
                     .computeIfAbsent(version, any -> new ArrayList<>())
@@ -84,35 +83,35 @@ final class BugReportMarkdown {
         }
         List<List<String>> rows = new ArrayList<>();
         versions.forEach((name, byVersion) -> byVersion.forEach(
-                (version, hosts) -> rows.add(List.of(name, version, Naming.some(hosts, NAMED_NODES)))));
+                (version, hosts) -> rows.add(List.of(name, version, Naming.firstFew(hosts, NAMED_NODES)))));
         text.heading(2, "Versions").table(List.of("package", "version", "nodes"), rows);
         List<String> unknown = nodes.stream()
                 .filter(host -> host.installed().fault().isPresent())
                 .map(host -> code(host.name()) + ": "
-                        + code(Markdown.ends(host.installed().fault().orElse(""), LINE_CHARACTERS / 2)))
+                        + code(Markdown.abridge(host.installed().fault().orElse(""), LINE_CHARACTERS / 2)))
                 .toList();
         if (!unknown.isEmpty()) {
             text.paragraph("The packages of these nodes are not known:").list(unknown);
         }
     }
 
-    private void addCommands(List<BugReport.Ran> commands) {
+    private void addCommands(List<BugReportCommand> commands) {
         text.heading(2, "Commands and outputs");
         if (commands.isEmpty()) {
             text.sayNone();
         }
         int longest = text.length() + COMMANDS_CHARACTERS;
         int written = 0;
-        for (BugReport.Ran command : commands) {
+        for (BugReportCommand command : commands) {
             if (text.length() > longest) {
                 text.paragraph("… and " + (commands.size() - written) + " more.");
                 return;
             }
             String time = TIME.format(command.at().atZone(Moments.zone()));
             text.heading(3, code(command.node()) + " at " + time + ": " + plain(command.ended()));
-            text.verbatim(Markdown.ends(command.line(), LINE_CHARACTERS));
+            text.verbatim(Markdown.abridge(command.line(), LINE_CHARACTERS));
             if (!command.output().isBlank()) {
-                text.verbatim(Markdown.ends(command.output(), OUTPUT_CHARACTERS));
+                text.verbatim(Markdown.abridge(command.output(), OUTPUT_CHARACTERS));
             }
             written++;
         }
@@ -126,8 +125,8 @@ final class BugReportMarkdown {
             new TreeMap<>(missing).forEach((path, why) -> byReason.computeIfAbsent(why, any -> new ArrayList<>())
                     .add(path));
             List<String> lines = new ArrayList<>();
-            byReason.forEach((why, paths) -> lines.add(
-                    code(Markdown.ends(why, LINE_CHARACTERS / 2)) + ": " + code(Naming.some(paths, NAMED_NODES))));
+            byReason.forEach((why, paths) -> lines.add(code(Markdown.abridge(why, LINE_CHARACTERS / 2)) + ": "
+                    + code(Naming.firstFew(paths, NAMED_NODES))));
             text.paragraph("Not attached:").list(lines);
         }
     }

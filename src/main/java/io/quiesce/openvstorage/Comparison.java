@@ -5,8 +5,6 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Role;
-import io.quiesce.openvstorage.NodeFacts.Service;
-import io.quiesce.openvstorage.VirtualMachines.Listed;
 import io.quiesce.plan.Naming;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,41 +28,18 @@ public final class Comparison {
     private static final String RUNNING = "running";
     private static final String NOT_RUNNING = "not running";
 
-    private final Before before;
+    private final StateBeforeShutdown before;
     private final Map<Target, Reading<NodeFacts>> nodes;
-    private final Map<Target, Reading<Listed>> machines;
+    private final Map<Target, Reading<MachineListing>> machines;
     private final List<Difference> differences = new ArrayList<>();
 
-    private Comparison(Before before, Map<Target, Reading<NodeFacts>> nodes, Map<Target, Reading<Listed>> machines) {
+    private Comparison(
+            StateBeforeShutdown before,
+            Map<Target, Reading<NodeFacts>> nodes,
+            Map<Target, Reading<MachineListing>> machines) {
         this.before = before;
         this.nodes = nodes;
         this.machines = machines;
-    }
-
-    /**
-     * The state of the cluster before the shutdown.
-     *
-     * @param cluster the cluster's name
-     * @param roles the role of each node whose role is known
-     * @param services the units that ran, for each node that was up
-     * @param machines the virtual machines that ran
-     * @param leftAlone the nodes that were not up; they are only checked for being up now
-     * @param known the {@link Problem#key} of each earlier problem; a problem that persists is not a difference
-     */
-    public record Before(
-            String cluster,
-            Map<String, String> roles,
-            Map<String, List<String>> services,
-            List<RestartPlan.Machine> machines,
-            Set<String> leftAlone,
-            Set<String> known) {
-        public Before {
-            roles = Map.copyOf(roles);
-            services = Map.copyOf(services);
-            machines = List.copyOf(machines);
-            leftAlone = Set.copyOf(leftAlone);
-            known = Set.copyOf(known);
-        }
     }
 
     /**
@@ -104,7 +79,9 @@ public final class Comparison {
      * @param machines the current virtual machines of each node that can run any
      */
     public static List<Difference> of(
-            Before before, Map<Target, Reading<NodeFacts>> nodes, Map<Target, Reading<Listed>> machines) {
+            StateBeforeShutdown before,
+            Map<Target, Reading<NodeFacts>> nodes,
+            Map<Target, Reading<MachineListing>> machines) {
         Comparison comparison = new Comparison(before, nodes, machines);
         Set<Target> all = new TreeSet<>(nodes.keySet());
         before.services().keySet().forEach(node -> all.add(new Target(before.cluster(), node)));
@@ -157,11 +134,11 @@ public final class Comparison {
         Set<String> ran = new TreeSet<>(before.services().getOrDefault(node, List.of()));
         for (String name : ran) {
             if (!facts.runs(name)) {
-                String state = facts.service(name).map(Service::state).orElse("not installed");
+                String state = facts.service(name).map(ServiceUnit::state).orElse("not installed");
                 addUnlessKnown(node, name, RUNNING, state);
             }
         }
-        for (Service service : facts.services()) {
+        for (ServiceUnit service : facts.services()) {
             if (service.running() && !ran.contains(service.name())) {
                 addHarmless(node, service.name(), NOT_RUNNING, RUNNING);
             }
@@ -172,14 +149,14 @@ public final class Comparison {
         String node = target.node();
         List<String> ran = before.machines().stream()
                 .filter(machine -> machine.node().equals(node))
-                .map(RestartPlan.Machine::name)
+                .map(MachineToStart::name)
                 .distinct()
                 .toList();
         boolean mayRunSome = !facts.hasRole(OpenVStorage.BACKEND);
-        Reading<Listed> reading = machines.get(target);
+        Reading<MachineListing> reading = machines.get(target);
         if (reading == null && (mayRunSome || !ran.isEmpty())) {
             add(node, "virtual machines", runningText(ran), "not known: they were not looked for");
-        } else if (reading instanceof NotRead<Listed> silent) {
+        } else if (reading instanceof NotRead<MachineListing> silent) {
             add(node, "virtual machines", runningText(ran), "not known: " + silent.why());
         } else if (reading != null) {
             compareMachines(node, ran, reading.asOptional().orElseThrow());
@@ -187,10 +164,10 @@ public final class Comparison {
     }
 
     private static String runningText(List<String> ran) {
-        return ran.isEmpty() ? "none running" : Naming.some(ran, NAMED) + " running";
+        return ran.isEmpty() ? "none running" : Naming.firstFew(ran, NAMED) + " running";
     }
 
-    private void compareMachines(String node, List<String> ran, Listed listed) {
+    private void compareMachines(String node, List<String> ran, MachineListing listed) {
         Map<String, VirtualMachine> now = new TreeMap<>();
         listed.machines().forEach(machine -> now.put(machine.name(), machine));
         for (String name : ran) {
@@ -223,7 +200,7 @@ public final class Comparison {
                         .anyMatch(machine ->
                                 machine.name().equals(name) && machine.state().runs()))
                 .map(node -> node.getKey().node())
-                .filter(node -> !before.machines().contains(new RestartPlan.Machine(node, name)))
+                .filter(node -> !before.machines().contains(new MachineToStart(node, name)))
                 .min(Comparator.naturalOrder());
     }
 

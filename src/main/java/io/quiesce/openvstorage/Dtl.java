@@ -32,7 +32,7 @@ public record Dtl(List<Volume> behind, List<Volume> silent, List<String> notList
      * @param listing the merged results of {@link Volumes#list}; a vPool or node that could not be asked is not safe
      * @param leaving the node to be taken down; its own volumes go down with it and are ignored
      */
-    public static Dtl of(Flush.Sample listing, Target leaving) {
+    public static Dtl of(VolumeSample listing, Target leaving) {
         List<Volume> behind = new ArrayList<>();
         List<Volume> silent = new ArrayList<>();
         for (Volume volume : listing.volumes()) {

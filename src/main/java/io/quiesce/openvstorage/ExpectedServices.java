@@ -1,9 +1,6 @@
 package io.quiesce.openvstorage;
 
 import io.quiesce.inventory.Role;
-import io.quiesce.openvstorage.NodeFacts.Era;
-import io.quiesce.openvstorage.NodeFacts.Mount;
-import io.quiesce.openvstorage.NodeFacts.Service;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -55,9 +52,9 @@ public final class ExpectedServices {
     static List<String> of(NodeFacts facts, Collection<String> vpools, Set<String> backends, Framework framework) {
         Set<String> expected = new TreeSet<>();
         facts.role().ifPresent(role -> expected.addAll(ofRole(facts, role, backends, framework)));
-        served(facts, vpools).forEach(vpool -> expected.addAll(ofVPool(facts, vpool, vpools)));
+        servedVPools(facts, vpools).forEach(vpool -> expected.addAll(ofVPool(facts, vpool, vpools)));
         facts.services().stream()
-                .map(Service::name)
+                .map(ServiceUnit::name)
                 .filter(ExpectedServices::mustRunIfInstalled)
                 .forEach(expected::add);
         expected.removeAll(OPTIONAL);
@@ -76,7 +73,7 @@ public final class ExpectedServices {
             return ofBackendNode(facts);
         }
         Set<String> expected = new TreeSet<>(ON_EVERY_FRAMEWORK_NODE);
-        boolean hasStore = facts.era() == Era.CONFIG_STORE && !facts.hasEtcd();
+        boolean hasStore = facts.era() == ReleaseEra.CONFIG_STORE && !facts.hasEtcd();
         if (hasStore) {
             expected.add("ovs-watcher-config");
         }
@@ -84,7 +81,7 @@ public final class ExpectedServices {
             expected.addAll(Daemons.NAMES);
             expected.addAll(ON_MASTERS);
             expected.addAll(framework.isKnown() ? members(facts, framework) : usualMembers(hasStore, backends));
-            if (facts.era() == Era.CONFIG_FILES) {
+            if (facts.era() == ReleaseEra.CONFIG_FILES) {
                 expected.add("ovs-snmp");
                 // later releases may run these on storage nodes, so they are expected only where installed
                 backends.forEach(backend ->
@@ -125,21 +122,21 @@ public final class ExpectedServices {
                 new ArrayList<>(List.of("ovs-watcher-volumedriver", "ovs-volumedriver_" + vpool, "ovs-dtl_" + vpool));
         boolean hasProxy = facts.services().stream().anyMatch(unit -> isProxyOf(unit.name(), vpool, vpools));
         if (!hasProxy) {
-            expected.add("ovs-albaproxy_" + vpool + (facts.era() == Era.CONFIG_STORE ? "_0" : ""));
+            expected.add("ovs-albaproxy_" + vpool + (facts.era() == ReleaseEra.CONFIG_STORE ? "_0" : ""));
         }
         return expected;
     }
 
     /** Returns the vPools with any unit or a mount on the node. One missing unit therefore cannot hide a vPool. */
-    public static Set<String> served(NodeFacts facts, Collection<String> vpools) {
+    public static Set<String> servedVPools(NodeFacts facts, Collection<String> vpools) {
         Set<String> served = new TreeSet<>();
         for (String vpool : vpools) {
             boolean hasUnit = facts.services().stream()
                     .anyMatch(unit -> unit.name().equals("ovs-volumedriver_" + vpool)
                             || unit.name().equals("ovs-dtl_" + vpool)
                             || isProxyOf(unit.name(), vpool, vpools));
-            Mount mount = facts.vpools().getOrDefault(vpool, Mount.NOT_MOUNTED);
-            if (hasUnit || mount != Mount.NOT_MOUNTED) {
+            MountStatus mount = facts.vpools().getOrDefault(vpool, MountStatus.NOT_MOUNTED);
+            if (hasUnit || mount != MountStatus.NOT_MOUNTED) {
                 served.add(vpool);
             }
         }
@@ -150,7 +147,7 @@ public final class ExpectedServices {
     public static Set<String> backends(Collection<NodeFacts> nodes) {
         Set<String> backends = new TreeSet<>();
         for (NodeFacts facts : nodes) {
-            for (Service service : facts.services()) {
+            for (ServiceUnit service : facts.services()) {
                 Matcher matcher = OF_BACKEND.matcher(service.name());
                 if (matcher.matches()) {
                     backends.add(matcher.group(1) == null ? matcher.group(2) : matcher.group(1));

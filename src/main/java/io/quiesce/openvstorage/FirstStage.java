@@ -1,8 +1,5 @@
 package io.quiesce.openvstorage;
 
-import io.quiesce.openvstorage.HealthLook.Quick;
-import io.quiesce.openvstorage.NodeFacts.Mount;
-import io.quiesce.openvstorage.NodeFacts.Service;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,21 +21,21 @@ public final class FirstStage {
      *
      * @param known the keys of the problems that existed before the shutdown, such as a dead disk
      */
-    public static Optional<String> backend(String node, Quick quick, Set<String> known) {
+    public static Optional<String> obstacleOfBackend(String node, NodeBasics quick, Set<String> known) {
         String missing = quick.disks().keySet().stream()
                 .sorted()
-                .filter(disk -> quick.disks().get(disk) != Mount.MOUNTED)
-                .filter(disk -> !known.contains(node + "/" + new Subject(Subject.Kind.DISK, disk)))
+                .filter(disk -> quick.disks().get(disk) != MountStatus.MOUNTED)
+                .filter(disk -> !known.contains(node + "/" + new Subject(SubjectKind.DISK, disk)))
                 .collect(Collectors.joining(", "));
         return missing.isEmpty() ? Optional.empty() : Optional.of("not mounted under /mnt/alba-asd: " + missing);
     }
 
     /** Returns why a master is not ready, or empty. One running Arakoon process is enough, even without a leader. */
-    public static Optional<String> master(Quick quick) {
-        List<Service> arakoon = quick.facts().services().stream()
+    public static Optional<String> obstacleOfMaster(NodeBasics quick) {
+        List<ServiceUnit> arakoon = quick.facts().services().stream()
                 .filter(service -> service.name().startsWith(ARAKOON))
                 .toList();
-        if (arakoon.isEmpty() || arakoon.stream().anyMatch(Service::running)) {
+        if (arakoon.isEmpty() || arakoon.stream().anyMatch(ServiceUnit::running)) {
             return Optional.empty();
         }
         return Optional.of(arakoon.stream()
@@ -47,10 +44,10 @@ public final class FirstStage {
     }
 
     /** Returns the ALBA services that do not run on a backend node yet. Meaningful once the masters are up. */
-    public static List<String> notYet(NodeFacts facts) {
+    public static List<String> stoppedAlbaServices(NodeFacts facts) {
         return facts.services().stream()
                 .filter(service -> Layer.of(service.name()) == Layer.BACKEND && !service.running())
-                .map(Service::name)
+                .map(ServiceUnit::name)
                 .sorted()
                 .toList();
     }

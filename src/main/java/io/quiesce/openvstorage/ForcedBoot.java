@@ -34,59 +34,59 @@ public final class ForcedBoot {
         this.runner = runner;
     }
 
-    public sealed interface Outcome {
+    public sealed interface BootOutcome {
         /** The broker was already running, so nothing was forced. */
-        record RanAlready() implements Outcome {}
+        record BrokerRanAlready() implements BootOutcome {}
 
         /**
          * The broker was marked for a forced boot and then started.
          *
          * @param start the outcome of the start; its effect may be delayed or unknown
          */
-        record Forced(Reading<Repairing.Outcome> start) implements Outcome {}
+        record BootForced(Reading<RepairOutcome> start) implements BootOutcome {}
 
         /** RabbitMQ refused, and the broker was not started. */
-        record Refused(String why) implements Outcome {}
+        record BootRefused(String why) implements BootOutcome {}
     }
 
     /** Forces the next boot and starts the broker. A repeated act with the same id is not executed again. */
-    public Reading<Outcome> force(Target node) {
+    public Reading<BootOutcome> force(Target node) {
         Reading<RabbitState> before = Reading.readable(() -> new RabbitMq(runner).status(node));
         if (before instanceof NotRead<RabbitState> failed) {
             return new NotRead<>("nothing was forced: " + failed.why(), failed.result());
         }
         RabbitState state = before.asOptional().orElseThrow();
         if (state instanceof Answering) {
-            return new Read<>(new Outcome.RanAlready());
+            return new Read<>(new BootOutcome.BrokerRanAlready());
         }
         if (state instanceof NotAllowed notAllowed) {
-            return new Read<>(new Outcome.Refused(notAllowed.why()));
+            return new Read<>(new BootOutcome.BootRefused(notAllowed.why()));
         }
         CommandResult result =
                 runner.run(node, Command.act("force-boot-rabbitmq", script(state instanceof BrokerStopped), DEADLINE));
         if (!(result instanceof Exited exited)) {
-            return new NotRead<>("whether the boot is forced is not known: " + Reading.why(result), result);
+            return new NotRead<>("whether the boot is forced is not known: " + Reading.endingText(result), result);
         }
-        return exited.ok() ? new Read<>(new Outcome.Forced(start(node))) : new Read<>(refused(exited));
+        return exited.ok() ? new Read<>(new BootOutcome.BootForced(start(node))) : new Read<>(refused(exited));
     }
 
     static String script(boolean stopFirst) {
-        String stop = CommandLine.of("timeout", "-s", "KILL", "90", "service", RabbitHealth.SERVICE, "stop") + "\n";
+        String stop = CommandLine.of("timeout", "-s", "KILL", "90", "service", RabbitProblems.SERVICE, "stop") + "\n";
         return (stopFirst ? stop : "") + CommandLine.of("timeout", "-s", "KILL", "60", "rabbitmqctl", "force_boot")
                 + "\n";
     }
 
-    private Reading<Repairing.Outcome> start(Target node) {
-        return Reading.readable(() -> new Repairing(runner).repair(Repair.start(node, RabbitHealth.SERVICE)));
+    private Reading<RepairOutcome> start(Target node) {
+        return Reading.readable(() -> new ServiceStarter(runner).repair(Repair.start(node, RabbitProblems.SERVICE)));
     }
 
-    private static Outcome refused(Exited exited) {
+    private static BootOutcome refused(Exited exited) {
         String error = Stream.of(exited.err(), exited.out())
                 .flatMap(output -> RabbitMq.plain(output).lines())
                 .filter(line -> !line.isBlank())
                 .findFirst()
                 .orElse("exit code " + exited.code());
-        return new Outcome.Refused(
+        return new BootOutcome.BootRefused(
                 error.contains("could not recognise command")
                         ? "this RabbitMQ does not know force_boot, which came with 3.4"
                         : "rabbitmqctl force_boot: " + error);

@@ -14,40 +14,26 @@ import java.util.TreeSet;
  * @param clusters the Arakoon clusters by name, each with its members
  * @param outside programs that each master needs, and that run on other machines
  */
-public record Framework(Map<String, List<Peer>> clusters, Set<String> outside) {
+public record Framework(Map<String, List<ArakoonPeer>> clusters, Set<String> outside) {
 
     /** Stands for a configuration that could not be read. */
     static final Framework UNKNOWN = new Framework(Map.of(), Set.of());
 
     public Framework {
-        Map<String, List<Peer>> copy = new TreeMap<>();
+        Map<String, List<ArakoonPeer>> copy = new TreeMap<>();
         clusters.forEach((name, peers) -> copy.put(name, List.copyOf(peers)));
         clusters = Map.copyOf(copy);
         outside = Set.copyOf(outside);
     }
 
-    /**
-     * A member of an Arakoon cluster.
-     *
-     * @param id its name; the framework gives it the id of its machine
-     * @param address where the others reach it
-     */
-    public record Peer(String id, String address) {
-
-        /** Whether this member's name is the node's machine id or host name. */
-        boolean is(NodeFacts node) {
-            return node.machineId().filter(id::equals).isPresent() || id.equals(node.hostname());
-        }
-    }
-
     /** Merges the configurations that several nodes read. Each node may know only some of the clusters. */
-    static Framework together(Collection<NodeFacts> nodes) {
-        Map<String, List<Peer>> clusters = new TreeMap<>();
+    static Framework merge(Collection<NodeFacts> nodes) {
+        Map<String, List<ArakoonPeer>> clusters = new TreeMap<>();
         Set<String> outside = new TreeSet<>();
         for (NodeFacts node : nodes) {
             outside.addAll(node.framework().outside());
             node.framework().clusters().forEach((name, peers) -> {
-                List<Peer> merged = clusters.computeIfAbsent(name, any -> new ArrayList<>());
+                List<ArakoonPeer> merged = clusters.computeIfAbsent(name, any -> new ArrayList<>());
                 peers.stream().filter(peer -> !merged.contains(peer)).forEach(merged::add);
             });
         }

@@ -8,8 +8,6 @@ import io.quiesce.command.Sections;
 import io.quiesce.command.Sections.Section;
 import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.Framework.Peer;
-import io.quiesce.openvstorage.NodeFacts.Era;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,17 +81,17 @@ final class FrameworkLook {
 
     /** Adds the configuration to a master's facts, or {@link Framework#UNKNOWN} if it cannot be read. */
     NodeFacts look(Target target, NodeFacts node) {
-        if (node.era() == Era.UNKNOWN || !node.isMaster()) {
+        if (node.era() == ReleaseEra.UNKNOWN || !node.isMaster()) {
             return node;
         }
         Command command = Command.read("framework-look", script(node), DEADLINE);
         Reading<Framework> reading = Reading.readable(() -> Reading.of(
                 runner.run(target, command), exited -> new Reading.Read<>(read(Sections.read(WHAT, exited)))));
-        return node.configured(reading.asOptional().orElse(Framework.UNKNOWN));
+        return node.withConfiguration(reading.asOptional().orElse(Framework.UNKNOWN));
     }
 
     static String script(NodeFacts node) {
-        boolean store = node.era() == Era.CONFIG_STORE;
+        boolean store = node.era() == ReleaseEra.CONFIG_STORE;
         List<String> names = new ArrayList<>(node.arakoonClusters());
         if (store && !names.contains(Arakoon.STORE)) {
             names.add(Arakoon.STORE);
@@ -106,9 +104,9 @@ final class FrameworkLook {
     }
 
     static Framework read(Sections sections) {
-        Map<String, List<Peer>> clusters = new TreeMap<>();
+        Map<String, List<ArakoonPeer>> clusters = new TreeMap<>();
         for (Section cluster : sections.every("cluster")) {
-            List<Peer> peers = cluster.ok() ? peers(cluster.lines()) : List.of();
+            List<ArakoonPeer> peers = cluster.ok() ? peers(cluster.lines()) : List.of();
             if (!peers.isEmpty()) {
                 clusters.put(cluster.lines().get(0), peers);
             }
@@ -123,7 +121,7 @@ final class FrameworkLook {
     }
 
     /** Parses an ini file. The section {@code global} names the members, and each member has a section of its own. */
-    private static List<Peer> peers(List<String> lines) {
+    private static List<ArakoonPeer> peers(List<String> lines) {
         Map<String, String> settings = new TreeMap<>();
         String part = "";
         for (String line : lines) {
@@ -134,10 +132,10 @@ final class FrameworkLook {
                 settings.put(part + "/" + setting.group(1), setting.group(2));
             }
         }
-        List<Peer> peers = new ArrayList<>();
+        List<ArakoonPeer> peers = new ArrayList<>();
         for (String id : settings.getOrDefault("global/cluster", "").split("\\s*,\\s*", -1)) {
             if (!id.isBlank()) {
-                peers.add(new Peer(id.strip(), settings.getOrDefault(id.strip() + "/ip", "")));
+                peers.add(new ArakoonPeer(id.strip(), settings.getOrDefault(id.strip() + "/ip", "")));
             }
         }
         return peers;

@@ -6,11 +6,7 @@ import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
-import io.quiesce.openvstorage.BugReport.Host;
 import io.quiesce.openvstorage.Logs.Collected;
-import io.quiesce.openvstorage.NodeFacts.Era;
-import io.quiesce.openvstorage.Problem.Severity;
-import io.quiesce.openvstorage.Versions.Installed;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.Collection;
@@ -50,27 +46,27 @@ public final class Inquiry {
      * @param logs the end of each log, by the path of its file in the archive
      * @param missing for each log that could not be collected, the reason, by path
      */
-    public record Answers(
+    public record NodeDossier(
             Reading<NodeFacts> facts,
-            Reading<Installed> installed,
+            Reading<InstalledSoftware> installed,
             Map<String, String> logs,
             Map<String, String> missing) {
 
-        public Answers {
+        public NodeDossier {
             logs = Map.copyOf(logs);
             missing = Map.copyOf(missing);
         }
 
         /** Returns the node's entry in the report. Takes the role from the inventory if the node reported none. */
-        public Host host(Node node) {
+        public BugReportHost host(Node node) {
             Optional<NodeFacts> answer = facts.asOptional();
             String role = answer.flatMap(NodeFacts::role).map(Role::word).orElseGet(() -> inventoryRoles(node));
-            String release = configurationPlace(answer.map(NodeFacts::era).orElse(Era.UNKNOWN));
+            String release = configurationPlace(answer.map(NodeFacts::era).orElse(ReleaseEra.UNKNOWN));
             String init = answer.isPresent() ? answer.get().init().name().toLowerCase(Locale.ROOT) : "not known";
-            Installed software = installed instanceof NotRead<Installed> failed
-                    ? new Installed(Optional.empty(), Optional.empty(), Map.of(), Optional.of(failed.why()))
+            InstalledSoftware software = installed instanceof NotRead<InstalledSoftware> failed
+                    ? new InstalledSoftware(Optional.empty(), Optional.empty(), Map.of(), Optional.of(failed.why()))
                     : installed.asOptional().orElseThrow();
-            return new Host(node.name(), role, release, init, software);
+            return new BugReportHost(node.name(), role, release, init, software);
         }
 
         private static String inventoryRoles(Node node) {
@@ -80,7 +76,7 @@ public final class Inquiry {
                     .collect(Collectors.joining(", "));
         }
 
-        private static String configurationPlace(Era era) {
+        private static String configurationPlace(ReleaseEra era) {
             return switch (era) {
                 case CONFIG_FILES -> "files";
                 case CONFIG_STORE -> "store";
@@ -96,11 +92,11 @@ public final class Inquiry {
      * @param services the services that have a problem on this node
      * @param anywhere the services of cluster-wide problems; their logs are collected wherever they are installed
      */
-    public record Wanted(boolean concerned, Set<String> services, Set<String> anywhere) {
+    public record WantedLogs(boolean concerned, Set<String> services, Set<String> anywhere) {
 
-        public static final Wanted NOTHING = new Wanted(false, Set.of(), Set.of());
+        public static final WantedLogs NOTHING = new WantedLogs(false, Set.of(), Set.of());
 
-        public Wanted {
+        public WantedLogs {
             services = Set.copyOf(services);
             anywhere = Set.copyOf(anywhere);
         }
@@ -110,14 +106,14 @@ public final class Inquiry {
          *
          * @param nodes the names of all nodes; a problem on none of them concerns the whole cluster
          */
-        public static Wanted of(String node, Collection<Problem> problems, Set<String> nodes) {
+        public static WantedLogs of(String node, Collection<Problem> problems, Set<String> nodes) {
             List<Problem> serious = problems.stream()
-                    .filter(problem -> problem.severity() != Severity.NOTICE)
+                    .filter(problem -> problem.severity() != ProblemSeverity.NOTICE)
                     .toList();
             List<Problem> here = serious.stream()
                     .filter(problem -> problem.where().equals(node))
                     .toList();
-            return new Wanted(
+            return new WantedLogs(
                     !here.isEmpty(),
                     services(here.stream()),
                     services(serious.stream().filter(problem -> !nodes.contains(problem.where()))));
@@ -145,27 +141,27 @@ public final class Inquiry {
      * @param vpools the names of the cluster's vPools
      * @param kibPerLog how much of the end of each log is wanted, in KiB; see {@link #kibPerLog}
      */
-    public Answers ask(Target target, Collection<String> vpools, Wanted wanted, int kibPerLog) {
+    public NodeDossier ask(Target target, Collection<String> vpools, WantedLogs wanted, int kibPerLog) {
         Reading<NodeFacts> facts = Reading.readable(() -> new NodeLook(runner, clock).look(target));
         if (facts instanceof NotRead<NodeFacts> failed) {
             Map<String, String> missing = wanted.concerned() ? Map.of(folder(target.node()), failed.why()) : Map.of();
-            return new Answers(facts, new NotRead<>(failed.why(), failed.result()), Map.of(), missing);
+            return new NodeDossier(facts, new NotRead<>(failed.why(), failed.result()), Map.of(), missing);
         }
         NodeFacts answer = facts.asOptional().orElseThrow();
-        Reading<Installed> installed = new Versions(runner).look(target);
+        Reading<InstalledSoftware> installed = new Versions(runner).look(target);
         Set<String> services = wanted.servicesOn(answer);
         if (!wanted.concerned() && services.isEmpty()) {
-            return new Answers(facts, installed, Map.of(), Map.of());
+            return new NodeDossier(facts, installed, Map.of(), Map.of());
         }
         Reading<Collected> logs = new Logs(runner).collect(target, answer, vpools, services, kibPerLog);
         if (logs instanceof NotRead<Collected> failed) {
-            return new Answers(facts, installed, Map.of(), Map.of(folder(target.node()), failed.why()));
+            return new NodeDossier(facts, installed, Map.of(), Map.of(folder(target.node()), failed.why()));
         }
         return withLogs(target.node(), facts, installed, logs.asOptional().orElseThrow());
     }
 
-    private static Answers withLogs(
-            String node, Reading<NodeFacts> facts, Reading<Installed> installed, Collected all) {
+    private static NodeDossier withLogs(
+            String node, Reading<NodeFacts> facts, Reading<InstalledSoftware> installed, Collected all) {
         Map<String, String> logs = new TreeMap<>();
         Map<String, String> missing = new TreeMap<>();
         all.texts().forEach((name, text) -> {
@@ -177,7 +173,7 @@ public final class Inquiry {
         });
         all.missing()
                 .forEach((name, why) -> missing.put(path(node, name), why.contains(NO_FILE) ? "no such file" : why));
-        return new Answers(facts, installed, logs, missing);
+        return new NodeDossier(facts, installed, logs, missing);
     }
 
     /** Returns the KiB to collect per log for this many nodes. An issue tracker accepts only a few MiB at once. */

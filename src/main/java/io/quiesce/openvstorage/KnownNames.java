@@ -11,19 +11,11 @@ import java.util.Set;
  * @param machines the names of virtual machines
  * @param people everybody who has a login, or has had one
  */
-public record KnownNames(Map<String, String> hosts, Set<String> machines, List<Person> people) {
+public record KnownNames(Map<String, String> hosts, Set<String> machines, List<PersonToMask> people) {
 
     public KnownNames {
         hosts = Map.copyOf(hosts);
         machines = Set.copyOf(machines);
         people = List.copyOf(people);
-    }
-
-    /** A person with a login. Unknown fields are empty strings. */
-    public record Person(String login, String firstName, String lastName, String email) {
-
-        public static Person of(String login) {
-            return new Person(login, "", "", "");
-        }
     }
 }

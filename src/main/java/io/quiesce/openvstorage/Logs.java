@@ -11,7 +11,6 @@ import io.quiesce.command.Sections.Section;
 import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
-import io.quiesce.openvstorage.NodeFacts.Era;
 import io.quiesce.openvstorage.NodeFacts.Init;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -93,7 +92,7 @@ public final class Logs {
     public Reading<Collected> collect(
             Target target, NodeFacts facts, Collection<String> vpools, Collection<String> services, int kibPerLog) {
         Set<Source> sources = new LinkedHashSet<>();
-        for (String vpool : ExpectedServices.served(facts, vpools)) {
+        for (String vpool : ExpectedServices.servedVPools(facts, vpools)) {
             sources.addAll(of(facts, "ovs-volumedriver_" + vpool));
             sources.addAll(of(facts, "ovs-dtl_" + vpool));
         }
@@ -141,7 +140,7 @@ public final class Logs {
      */
     static List<Source> of(NodeFacts facts, String service) {
         List<Source> sources = new ArrayList<>();
-        boolean isEarlyRelease = facts.era() == Era.CONFIG_FILES;
+        boolean isEarlyRelease = facts.era() == ReleaseEra.CONFIG_FILES;
         if (isEarlyRelease && service.startsWith("ovs-volumedriver_")) {
             sources.add(Source.file("/var/log/ovs/volumedriver/" + vpoolOf(service) + ".log"));
         }

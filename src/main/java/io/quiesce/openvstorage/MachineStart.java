@@ -1,13 +1,12 @@
 package io.quiesce.openvstorage;
 
-import io.quiesce.openvstorage.VirtualMachine.State;
 import java.util.Optional;
 
 /** The outcome of a request to start one virtual machine. */
 public sealed interface MachineStart {
 
     /** It was started, or restored from its saved memory, and ran a moment later. */
-    record Started() implements MachineStart {}
+    record MachineStarted() implements MachineStart {}
 
     /** It ran already; nothing was done. */
     record AlreadyRunning() implements MachineStart {}
@@ -17,30 +16,30 @@ public sealed interface MachineStart {
      *
      * @param state paused, suspended, shutting down, crashed or libvirt's "no state"
      */
-    record NotOff(State state) implements MachineStart {}
+    record NotOff(DomainState state) implements MachineStart {}
 
     /** There is no machine of that name; nothing was done. */
-    record Gone() implements MachineStart {}
+    record MachineGone() implements MachineStart {}
 
     /**
      * libvirt refused to start the machine.
      *
      * @param said libvirt's error message, on one line
      */
-    record Refused(String said) implements MachineStart {}
+    record LibvirtRefused(String said) implements MachineStart {}
 
     /** libvirt said that it was started, and a moment later it did not run. */
-    record Fell(State state) implements MachineStart {}
+    record Fell(DomainState state) implements MachineStart {}
 
     /** Tells the operator why the machine does not run; empty if it runs. */
-    default Optional<String> whyNot() {
+    default Optional<String> obstacle() {
         if (this instanceof NotOff notOff) {
             return Optional.of("is %s, so it cannot be started".formatted(notOff.state.word()));
         }
-        if (this instanceof Gone) {
+        if (this instanceof MachineGone) {
             return Optional.of("is not there any more");
         }
-        if (this instanceof Refused refused) {
+        if (this instanceof LibvirtRefused refused) {
             return Optional.of("was not started: " + refused.said);
         }
         if (this instanceof Fell fell) {

@@ -79,7 +79,7 @@ final class Markdown {
     }
 
     /** Keeps the beginning and the end of a long text, and says how many characters were left out. */
-    static String ends(String content, int mostCharacters) {
+    static String abridge(String content, int mostCharacters) {
         if (content.length() <= mostCharacters) {
             return content;
         }

@@ -4,7 +4,6 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.VPool;
-import io.quiesce.openvstorage.KnownNames.Person;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -105,7 +104,7 @@ final class MaskedNames {
 
     private void addIfDistinctive(String name, String mask) {
         placeholders.putIfAbsent(lower(name), mask);
-        if (OrdinaryWords.tells(name)) {
+        if (OrdinaryWords.isDistinctive(name)) {
             distinctive.add(lower(name));
         }
     }
@@ -153,9 +152,9 @@ final class MaskedNames {
         });
     }
 
-    private void addPerson(Person person) {
+    private void addPerson(PersonToMask person) {
         String fullName = (person.firstName() + " " + person.lastName()).strip();
-        addAlias(person.login(), person, OrdinaryWords.tells(person.login()));
+        addAlias(person.login(), person, OrdinaryWords.isDistinctive(person.login()));
         addAlias(person.email(), person, true);
         addAlias(fullName, person, fullName.contains(" "));
         for (String part : fullName.split("\\s+")) {
@@ -168,7 +167,7 @@ final class MaskedNames {
         }
     }
 
-    private void addAlias(String name, Person person, boolean isDistinctive) {
+    private void addAlias(String name, PersonToMask person, boolean isDistinctive) {
         if (name.isBlank()) {
             return;
         }

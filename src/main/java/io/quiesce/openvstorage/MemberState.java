@@ -9,10 +9,10 @@ import java.util.Set;
  * @param proved false if the state was inferred from {@code --who-master}, as it is for an older Arakoon
  * @param said Arakoon's name for the state, or why there is none; the leader's name if {@code proved} is false
  */
-public record MemberState(Standing standing, boolean proved, String said) {
+public record MemberState(PaxosStanding standing, boolean proved, String said) {
 
     /** The meaning of a reported state. Source: {@code src/paxos/multi_paxos_type.ml} of Arakoon. */
-    public enum Standing {
+    public enum PaxosStanding {
         /** The member is the master. */
         LEADS,
         /** The member has all of the master's data. */
@@ -43,15 +43,15 @@ public record MemberState(Standing standing, boolean proved, String said) {
     static MemberState of(Section answer) {
         String text = answer.text().strip();
         if (!answer.ok()) {
-            return new MemberState(Standing.UNKNOWN, true, failure(answer, text));
+            return new MemberState(PaxosStanding.UNKNOWN, true, failure(answer, text));
         }
         // use the last line, because a library may have printed warnings first
         String word = text.substring(text.lastIndexOf('\n') + 1);
         if (word.startsWith(LEADS)) {
-            return new MemberState(Standing.LEADS, false, word.substring(LEADS.length()));
+            return new MemberState(PaxosStanding.LEADS, false, word.substring(LEADS.length()));
         }
         if (word.startsWith(FOLLOWS)) {
-            return new MemberState(Standing.FOLLOWS, false, word.substring(FOLLOWS.length()));
+            return new MemberState(PaxosStanding.FOLLOWS, false, word.substring(FOLLOWS.length()));
         }
         return new MemberState(standing(word), true, word.isEmpty() ? "no word" : word);
     }
@@ -66,27 +66,27 @@ public record MemberState(Standing standing, boolean proved, String said) {
                 : "exit code " + answer.code() + ": " + text;
     }
 
-    private static Standing standing(String word) {
+    private static PaxosStanding standing(String word) {
         return switch (word) {
-            case "Stable_master" -> Standing.LEADS;
-            case "Slave_steady_state" -> Standing.FOLLOWS;
-            case "Slave_discovered_other_master" -> Standing.CATCHES_UP;
-            default -> SEEKING.contains(word) ? Standing.SEEKS_A_MASTER : Standing.UNKNOWN;
+            case "Stable_master" -> PaxosStanding.LEADS;
+            case "Slave_steady_state" -> PaxosStanding.FOLLOWS;
+            case "Slave_discovered_other_master" -> PaxosStanding.CATCHES_UP;
+            default -> SEEKING.contains(word) ? PaxosStanding.SEEKS_A_MASTER : PaxosStanding.UNKNOWN;
         };
     }
 
     boolean leads() {
-        return standing == Standing.LEADS;
+        return standing == PaxosStanding.LEADS;
     }
 
     /** Whether the member counts towards the quorum. */
     boolean inStep() {
-        return standing == Standing.LEADS || standing == Standing.FOLLOWS;
+        return standing == PaxosStanding.LEADS || standing == PaxosStanding.FOLLOWS;
     }
 
     /** Whether the member may get in step without a repair. */
     boolean mayPass() {
-        return standing == Standing.CATCHES_UP || standing == Standing.SEEKS_A_MASTER;
+        return standing == PaxosStanding.CATCHES_UP || standing == PaxosStanding.SEEKS_A_MASTER;
     }
 
     /** Describes the standing, as the end of a sentence about the member. */

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The identity and state of one node, as the node itself just reported them.
@@ -29,13 +28,13 @@ public record NodeFacts(
         Optional<String> osId,
         String hostname,
         Init init,
-        Era era,
+        ReleaseEra era,
         Optional<Role> role,
         String roleSource,
-        List<Service> services,
+        List<ServiceUnit> services,
         Duration skew,
         int rootFreePercent,
-        Map<String, Mount> vpools,
+        Map<String, MountStatus> vpools,
         Optional<Duration> up,
         Framework framework) {
 
@@ -54,63 +53,17 @@ public record NodeFacts(
         SYSTEMD
     }
 
-    /** Where a release keeps its configuration; it decides the commands. */
-    public enum Era {
-        /** 2.6: JSON and ini files under {@code /opt/OpenvStorage/config}. */
-        CONFIG_FILES,
-        /** 2.7 and later: a configuration store in Arakoon. */
-        CONFIG_STORE,
-        /** Neither was found: no command can be chosen. */
-        UNKNOWN
-    }
-
-    /** Whether a vPool's directory is a mount. */
-    public enum Mount {
-        MOUNTED,
-        NOT_MOUNTED,
-        /** The FUSE process behind the mount is dead: the probe hung, or the transport endpoint is not connected. */
-        STALE
-    }
-
-    /**
-     * One unit.
-     *
-     * @param state the init system's own word, such as {@code active} or {@code start/running}; {@code auto-restart} if
-     *     the unit failed and systemd is going to restart it
-     * @param pid 0 when there is no process
-     */
-    public record Service(String name, String state, long pid) {
-
-        /** The states in which a unit's process exists. In the last two, upstart has not finished the start yet. */
-        private static final Set<String> RUNNING =
-                Set.of("active", "reloading", "start/running", "start/post-start", "start/spawned");
-
-        public boolean running() {
-            return RUNNING.contains(state);
-        }
-
-        /**
-         * Whether the unit waits for a precondition, as a watcher waits for the masters, or for a restart within
-         * seconds. A volumedriver's restart does not count, because it takes six minutes (RestartSec=360 in its unit).
-         */
-        public boolean waiting() {
-            return state.equals("activating")
-                    || state.equals("auto-restart") && !name.startsWith(NodeFacts.VOLUMEDRIVER)
-                    || state.startsWith("start/") && !running();
-        }
-    }
-
     /** Returns a copy with these vPool mounts. */
-    NodeFacts mounting(Map<String, Mount> mounts) {
+    NodeFacts withMounts(Map<String, MountStatus> mounts) {
         return with(mounts, framework);
     }
 
     /** Returns a copy with this configuration. */
-    NodeFacts configured(Framework configuration) {
+    NodeFacts withConfiguration(Framework configuration) {
         return with(vpools, configuration);
     }
 
-    private NodeFacts with(Map<String, Mount> mounts, Framework configuration) {
+    private NodeFacts with(Map<String, MountStatus> mounts, Framework configuration) {
         return new NodeFacts(
                 machineId,
                 osId,
@@ -136,7 +89,7 @@ public record NodeFacts(
     }
 
     boolean runs(String unit) {
-        return service(unit).filter(Service::running).isPresent();
+        return service(unit).filter(ServiceUnit::running).isPresent();
     }
 
     /** Releases 2.7.0 to 2.7.2 keep their configuration in etcd. */
@@ -146,7 +99,7 @@ public record NodeFacts(
 
     /** Whether the node should run a RabbitMQ broker. Each master does, unless the cluster uses an external one. */
     public boolean hasBroker() {
-        return isMaster() && !framework.outside().contains(RabbitHealth.SERVICE);
+        return isMaster() && !framework.outside().contains(RabbitProblems.SERVICE);
     }
 
     /** Whether the node is meant to run this vPool's volumedriver. */
@@ -155,11 +108,11 @@ public record NodeFacts(
     }
 
     /** The vPools whose volumedriver the node is meant to run, by name. */
-    public List<String> served() {
+    public List<String> servedVPools() {
         return withPrefix(VOLUMEDRIVER);
     }
 
-    public Optional<Service> service(String name) {
+    public Optional<ServiceUnit> service(String name) {
         return services.stream().filter(unit -> unit.name().equals(name)).findFirst();
     }
 
@@ -170,7 +123,7 @@ public record NodeFacts(
 
     private List<String> withPrefix(String prefix) {
         return services.stream()
-                .map(Service::name)
+                .map(ServiceUnit::name)
                 .filter(name -> name.startsWith(prefix))
                 .map(name -> name.substring(prefix.length()))
                 .sorted()

@@ -13,10 +13,7 @@ import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
 import io.quiesce.inventory.Role;
 import io.quiesce.json.Json;
-import io.quiesce.openvstorage.NodeFacts.Era;
 import io.quiesce.openvstorage.NodeFacts.Init;
-import io.quiesce.openvstorage.NodeFacts.Mount;
-import io.quiesce.openvstorage.NodeFacts.Service;
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.Duration;
@@ -126,8 +123,8 @@ public final class NodeLook {
         Optional<String> osId = firstLine(sections.get(WHAT, "os-id"));
         Optional<String> ovsId = firstLine(sections.get(WHAT, "id"));
         Init init = init(sections.get(WHAT, "init"));
-        List<Service> services = services(sections.get(WHAT, "services"));
-        Era era = era(sections, services);
+        List<ServiceUnit> services = services(sections.get(WHAT, "services"));
+        ReleaseEra era = era(sections, services);
         RoleRead role = role(sections, services);
         return new NodeFacts(
                 ovsId.or(() -> osId),
@@ -157,11 +154,11 @@ public final class NodeLook {
         };
     }
 
-    private static List<Service> services(Section section) {
+    private static List<ServiceUnit> services(Section section) {
         if (!section.ok()) {
             throw new Unreadable("the list of units", section.text(), "a list, but it ended with " + section.code());
         }
-        List<Service> services = new ArrayList<>();
+        List<ServiceUnit> services = new ArrayList<>();
         for (String line : section.lines()) {
             Matcher matcher = SERVICE.matcher(line.strip());
             if (!matcher.matches()) {
@@ -169,7 +166,8 @@ public final class NodeLook {
             }
             if (!OPEN_VSWITCH.contains(matcher.group(1))) {
                 String pid = matcher.group(3);
-                services.add(new Service(matcher.group(1), matcher.group(2), pid.isEmpty() ? 0 : Long.parseLong(pid)));
+                services.add(
+                        new ServiceUnit(matcher.group(1), matcher.group(2), pid.isEmpty() ? 0 : Long.parseLong(pid)));
             }
         }
         return services;
@@ -178,23 +176,23 @@ public final class NodeLook {
     /**
      * Releases 2.7.0 to 2.7.2 keep the configuration in etcd. Quiesce has no commands for etcd, so they are unknown.
      */
-    private static Era era(Sections sections, List<Service> services) {
+    private static ReleaseEra era(Sections sections, List<ServiceUnit> services) {
         if (hasAny(services, "ovs-etcd-config") && !sections.get(WHAT, "store").ok()) {
-            return Era.UNKNOWN;
+            return ReleaseEra.UNKNOWN;
         }
         if (sections.get(WHAT, "store").ok() || hasAny(services, "asd-manager", "asd-watcher")) {
-            return Era.CONFIG_STORE;
+            return ReleaseEra.CONFIG_STORE;
         }
         if (sections.get(WHAT, "files").ok() || hasAny(services, "alba-asdmanager")) {
-            return Era.CONFIG_FILES;
+            return ReleaseEra.CONFIG_FILES;
         }
-        return Era.UNKNOWN;
+        return ReleaseEra.UNKNOWN;
     }
 
     /** The role and where it was read. */
     private record RoleRead(Optional<Role> role, String source) {}
 
-    private static RoleRead role(Sections sections, List<Service> services) {
+    private static RoleRead role(Sections sections, List<ServiceUnit> services) {
         Optional<Section> type = sections.find("type").filter(Section::ok);
         if (type.isPresent() && !type.get().lines().isEmpty()) {
             List<String> lines = type.get().lines();
@@ -232,7 +230,7 @@ public final class NodeLook {
         return settings.path("core").path("nodetype").asText();
     }
 
-    private static boolean hasAny(List<Service> services, String... names) {
+    private static boolean hasAny(List<ServiceUnit> services, String... names) {
         Set<String> wanted = Set.of(names);
         return services.stream().anyMatch(unit -> wanted.contains(unit.name()));
     }
@@ -264,15 +262,15 @@ public final class NodeLook {
     }
 
     /** For a directory that is not a mount, mountpoint exits with 1 or 32, depending on the util-linux version. */
-    static Mount mount(Section section) {
+    static MountStatus mount(Section section) {
         if (section.ok()) {
-            return Mount.MOUNTED;
+            return MountStatus.MOUNTED;
         }
         if (section.killed() || section.text().contains("Transport endpoint")) {
-            return Mount.STALE;
+            return MountStatus.STALE;
         }
         if (section.code() == 1 || section.code() == 32) {
-            return Mount.NOT_MOUNTED;
+            return MountStatus.NOT_MOUNTED;
         }
         throw new Unreadable("mountpoint", section.text(), "an exit code of 0, 1 or 32, not " + section.code());
     }

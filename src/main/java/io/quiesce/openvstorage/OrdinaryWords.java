@@ -48,7 +48,7 @@ final class OrdinaryWords {
     }
 
     /** Whether the name is distinctive enough to identify the cluster's owner. */
-    static boolean tells(String name) {
+    static boolean isDistinctive(String name) {
         boolean numbered = name.chars().anyMatch(Character::isDigit);
         return name.length() >= (numbered ? SHORTEST_NAME - 1 : SHORTEST_NAME) && !has(name);
     }

@@ -14,7 +14,7 @@ import java.util.Map;
  * @param roles the role of each node that was up; empty if the environment stayed on
  * @param stopped the nodes that went down, in that order
  * @param machines the virtual machines that ran
- * @param known the keys of the problems that already existed, see {@link Survey#known}
+ * @param known the keys of the problems that already existed, see {@link Survey#problemKeys}
  * @param unflushed the display names of the volumes that were not flushed
  */
 public record PastShutdown(
@@ -23,7 +23,7 @@ public record PastShutdown(
         String person,
         Map<String, String> roles,
         List<String> stopped,
-        List<RestartPlan.Machine> machines,
+        List<MachineToStart> machines,
         List<String> known,
         List<String> unflushed) {
 

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * @param repairs the automatic repairs; empty if there are none
  */
 public record Problem(
-        Severity severity,
+        ProblemSeverity severity,
         String where,
         Subject subject,
         String state,
@@ -31,16 +31,6 @@ public record Problem(
             .thenComparing(problem -> problem.subject().toString())
             .thenComparing(Problem::state);
 
-    /** Declared from most to least severe. */
-    public enum Severity {
-        /** The subject does not work. */
-        FAULT,
-        /** The check could not tell whether the subject works. This never counts as healthy. */
-        UNKNOWN,
-        /** Good to know; the environment is healthy all the same. */
-        NOTICE
-    }
-
     public Problem {
         if (where.isBlank() || state.isBlank() || expected.isBlank()) {
             throw new IllegalArgumentException(
@@ -51,24 +41,24 @@ public record Problem(
     }
 
     static Problem fault(String where, Subject subject, String state, String expected, Repair... repairs) {
-        return new Problem(Severity.FAULT, where, subject, state, expected, false, List.of(repairs));
+        return new Problem(ProblemSeverity.FAULT, where, subject, state, expected, false, List.of(repairs));
     }
 
     static Problem unknown(String where, Subject subject, String state, String expected) {
-        return new Problem(Severity.UNKNOWN, where, subject, state, expected, false, List.of());
+        return new Problem(ProblemSeverity.UNKNOWN, where, subject, state, expected, false, List.of());
     }
 
     static Problem notice(String where, Subject subject, String state, String expected) {
-        return new Problem(Severity.NOTICE, where, subject, state, expected, false, List.of());
+        return new Problem(ProblemSeverity.NOTICE, where, subject, state, expected, false, List.of());
     }
 
     /** Returns a copy with {@code mayPass} set to this value. */
-    Problem passing(boolean mayPass) {
+    Problem withMayPass(boolean mayPass) {
         return new Problem(severity, where, subject, state, expected, mayPass, repairs);
     }
 
     /** Returns a copy with these repairs. */
-    Problem with(List<Repair> others) {
+    Problem withRepairs(List<Repair> others) {
         return new Problem(severity, where, subject, state, expected, mayPass, others);
     }
 
@@ -78,8 +68,7 @@ public record Problem(
     }
 
     Problem withoutSecrets() {
-        return new Problem(
-                severity, where, subject, Secrets.without(state), Secrets.without(expected), mayPass, repairs);
+        return new Problem(severity, where, subject, Secrets.redact(state), Secrets.redact(expected), mayPass, repairs);
     }
 
     /** Drops the repairs, because they name the nodes. */
@@ -103,7 +92,7 @@ public record Problem(
 
     /** Returns the keys of the problems that a check reports for a node that is down. */
     static Set<String> keysOfMissing(String node) {
-        return Set.of(node + "/" + Subject.NODE, node + "/" + Subject.service(RabbitHealth.SERVICE));
+        return Set.of(node + "/" + Subject.NODE, node + "/" + Subject.service(RabbitProblems.SERVICE));
     }
 
     /** Returns the services whose logs may explain the problem; empty if no service is affected. */
@@ -115,7 +104,7 @@ public record Problem(
     }
 
     /** Returns search terms, any of which marks a text as relevant. If empty, every text from the node is relevant. */
-    Set<String> words() {
+    Set<String> searchTerms() {
         if (subject.equals(Subject.RABBITMQ)) {
             return Set.of("rabbitmq");
         }

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -36,7 +35,6 @@ public final class Queues {
 
     private static final Pattern FRAME =
             Pattern.compile("Timeout: [0-9.]+ seconds \\.\\.\\.|Listing queues .*\\.\\.\\.|\\.\\.\\.done\\.");
-    private static final Pattern CELERY = Pattern.compile("celery@(.+)\\.celery\\.pidbox");
 
     /** {@code -q} precedes the subcommand, because RabbitMQ 3.2 does not accept it afterwards. */
     private static final String SCRIPT = "timeout -s KILL 75 rabbitmqctl -q list_queues name messages\n";
@@ -47,59 +45,28 @@ public final class Queues {
         this.runner = runner;
     }
 
-    /**
-     * The queues at one moment.
-     *
-     * @param messages how many messages each queue holds
-     * @param uncounted queues that were listed without a length
-     */
-    public record Sample(Map<String, Long> messages, Set<String> uncounted) {
-
-        public Sample {
-            messages = Map.copyOf(messages);
-            uncounted = Set.copyOf(uncounted);
-        }
-
-        /** Whether there is such a queue, counted or not. */
-        boolean has(String queue) {
-            return messages.containsKey(queue) || uncounted.contains(queue);
-        }
-
-        /** Returns the hosts whose Celery worker is connected. A worker has its own queue while it is connected. */
-        public Set<String> workers() {
-            Set<String> hosts = new TreeSet<>();
-            for (Set<String> names : List.of(messages.keySet(), uncounted)) {
-                names.stream()
-                        .map(CELERY::matcher)
-                        .filter(Matcher::matches)
-                        .forEach(queue -> hosts.add(queue.group(1)));
-            }
-            return hosts;
-        }
-    }
-
     /** Takes a sample; of interest on masters only. */
-    public Reading<Sample> sample(Target target) {
+    public Reading<QueueSample> sample(Target target) {
         return Reading.of(runner.run(target, Command.read("rabbitmq-queues", SCRIPT, DEADLINE)), Queues::read);
     }
 
     /** Merges the simultaneous samples of several masters, keeping the greatest length of each queue. */
-    public static Sample together(Collection<Sample> samples) {
+    public static QueueSample merge(Collection<QueueSample> samples) {
         Map<String, Long> messages = new TreeMap<>();
         Set<String> uncounted = new TreeSet<>();
-        for (Sample sample : samples) {
+        for (QueueSample sample : samples) {
             sample.messages().forEach((name, count) -> messages.merge(name, count, Math::max));
             uncounted.addAll(sample.uncounted());
         }
         uncounted.removeAll(messages.keySet());
-        return new Sample(messages, uncounted);
+        return new QueueSample(messages, uncounted);
     }
 
     /**
      * Returns the framework's queues that were not empty and have grown, which suggests that no worker consumes them. A
      * queue that only begins to fill is normal, for example right after a start.
      */
-    public static Set<String> growing(Sample before, Sample after) {
+    public static Set<String> growing(QueueSample before, QueueSample after) {
         Set<String> growing = new TreeSet<>();
         after.messages().forEach((name, count) -> {
             long earlier = before.messages().getOrDefault(name, 0L);
@@ -114,7 +81,7 @@ public final class Queues {
         return name.startsWith("ovs_") || name.equals("volumerouter");
     }
 
-    static Reading<Sample> read(Exited exited) {
+    static Reading<QueueSample> read(Exited exited) {
         if (exited.code() == 137) {
             return new NotRead<>("rabbitmqctl did not list the queues within 75 s", exited);
         }
@@ -139,7 +106,7 @@ public final class Queues {
     }
 
     /** Names may hold blanks; the columns are separated by tabs, with a header of their names in some versions. */
-    private static Sample ofLines(String out) {
+    private static QueueSample ofLines(String out) {
         Map<String, Long> messages = new TreeMap<>();
         Set<String> uncounted = new TreeSet<>();
         List<String> columns = List.of("name", "messages");
@@ -157,7 +124,7 @@ public final class Queues {
                 throw new Unreadable(WHAT, line, "the columns " + columns + ", separated by tabs");
             }
         }
-        return new Sample(messages, uncounted);
+        return new QueueSample(messages, uncounted);
     }
 
     /** Splits at tabs. Listings copied from documents have spaces instead; the last word is then the count. */
@@ -167,7 +134,7 @@ public final class Queues {
                 : List.of(line.strip().split("\\s+(?=\\d+$)", 2));
     }
 
-    private static Sample ofJson(String out) {
+    private static QueueSample ofJson(String out) {
         Map<String, Long> messages = new TreeMap<>();
         Set<String> uncounted = new TreeSet<>();
         for (JsonNode queue : Json.parse(out).orElseThrow(() -> new Unreadable(WHAT, out, "a list of queues"))) {
@@ -176,7 +143,7 @@ public final class Queues {
             }
             add(queue.get("name").asText(), queue.path("messages").asText(), queue.toString(), messages, uncounted);
         }
-        return new Sample(messages, uncounted);
+        return new QueueSample(messages, uncounted);
     }
 
     private static void add(String name, String count, String line, Map<String, Long> messages, Set<String> uncounted) {

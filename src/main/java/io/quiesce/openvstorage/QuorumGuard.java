@@ -1,6 +1,5 @@
 package io.quiesce.openvstorage;
 
-import io.quiesce.openvstorage.ArakoonCluster.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,34 +23,9 @@ public final class QuorumGuard {
      * @param left how many are healthy without the server
      * @param needed the least that must be left
      */
-    public record Count(String arakoon, int members, int healthy, int left, int needed) {
+    public record MemberCount(String arakoon, int members, int healthy, int left, int needed) {
         boolean enough() {
             return new Quorum(members, left).holds();
-        }
-    }
-
-    /** The decision and the numbers behind it. */
-    public sealed interface Verdict {
-        /** Returns one count for each Arakoon cluster, sorted by name. */
-        List<Count> numbers();
-
-        /**
-         * The server may be stopped.
-         *
-         * @param unproved nodes whose members count as healthy, though their Arakoon is too old to say so
-         */
-        record Allowed(List<Count> numbers, Set<String> unproved) implements Verdict {
-            public Allowed {
-                numbers = List.copyOf(numbers);
-                unproved = Set.copyOf(unproved);
-            }
-        }
-
-        /** The server must stay on; {@code why} tells the operator the reason in full sentences. */
-        record Refused(List<Count> numbers, String why) implements Verdict {
-            public Refused {
-                numbers = List.copyOf(numbers);
-            }
         }
     }
 
@@ -59,14 +33,14 @@ public final class QuorumGuard {
      * Decides about one server, whatever its role. If an Arakoon cluster has already lost its majority, even an extra
      * node must stay on.
      *
-     * @param clusters a fresh result of {@link ArakoonHealth#count}
+     * @param clusters a fresh result of {@link ArakoonCensus#count}
      * @param node the name of the server
      */
-    public static Verdict decide(List<ArakoonCluster> clusters, String node) {
-        List<Count> numbers =
+    public static QuorumVerdict decide(List<ArakoonCluster> clusters, String node) {
+        List<MemberCount> numbers =
                 clusters.stream().map(cluster -> count(cluster, node)).toList();
         if (clusters.isEmpty()) {
-            return new Verdict.Refused(
+            return new QuorumVerdict.MustStayOn(
                     numbers, "No Arakoon cluster was found, so whether one keeps its majority is not known.");
         }
         List<String> reasons = new ArrayList<>();
@@ -76,17 +50,17 @@ public final class QuorumGuard {
             }
         }
         if (!reasons.isEmpty()) {
-            return new Verdict.Refused(numbers, String.join(" ", reasons));
+            return new QuorumVerdict.MustStayOn(numbers, String.join(" ", reasons));
         }
         Set<String> unproved = new TreeSet<>();
         clusters.forEach(cluster -> unproved.addAll(cluster.unproved()));
         unproved.remove(node);
-        return new Verdict.Allowed(numbers, unproved);
+        return new QuorumVerdict.Allowed(numbers, unproved);
     }
 
     /** Returns the counts as a sentence, or the reason for the refusal. */
-    public static String sentence(Verdict verdict, String node) {
-        if (verdict instanceof Verdict.Refused refused) {
+    public static String sentence(QuorumVerdict verdict, String node) {
+        if (verdict instanceof QuorumVerdict.MustStayOn refused) {
             return refused.why();
         }
         String counts = verdict.numbers().stream()
@@ -95,16 +69,16 @@ public final class QuorumGuard {
         return "Without %s, more than half stay healthy in every Arakoon cluster: %s.".formatted(node, counts);
     }
 
-    private static Count count(ArakoonCluster cluster, String node) {
+    private static MemberCount count(ArakoonCluster cluster, String node) {
         Quorum now = cluster.quorum();
-        int left = cluster.without(node).healthy();
-        return new Count(cluster.name(), now.members(), now.healthy(), left, now.members() / 2 + 1);
+        int left = cluster.quorumWithout(node).healthy();
+        return new MemberCount(cluster.name(), now.members(), now.healthy(), left, now.members() / 2 + 1);
     }
 
-    private static String reason(ArakoonCluster cluster, Count count, String node) {
+    private static String reason(ArakoonCluster cluster, MemberCount count, String node) {
         String troubles = cluster.unhealthyMembers()
                 .filter(member -> !member.node().equals(node))
-                .map(Member::troubleSentence)
+                .map(ArakoonMember::troubleSentence)
                 .collect(Collectors.joining("; "));
         String details = troubles.isEmpty() ? "" : " (" + troubles + ")";
         return "Without %s, %d of %d members of the Arakoon cluster %s would be healthy, and at least %d must be%s."

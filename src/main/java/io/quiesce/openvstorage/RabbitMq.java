@@ -95,7 +95,7 @@ public final class RabbitMq {
                 || exited.code() == 127) {
             return new Down(error);
         }
-        throw new Unreadable(what, Reading.why(exited), "an answer or a known error");
+        throw new Unreadable(what, Reading.endingText(exited), "an answer or a known error");
     }
 
     private static Optional<String> errorLine(String text) {

@@ -16,13 +16,6 @@ import java.util.Optional;
 /** Decides what a person should know before a restart. Pure. */
 public final class RestartFindings {
 
-    /**
-     * The state of a node before the restart begins.
-     *
-     * @param words the state as the end of a sentence: "ovs-m1 is …"
-     */
-    public record State(NodePresence presence, String words) {}
-
     private final Cluster cluster;
     private final RestartPlan plan;
     private final List<Finding> findings = new ArrayList<>();
@@ -44,7 +37,7 @@ public final class RestartFindings {
             RestartPlan plan,
             Optional<PastShutdown> before,
             Optional<String> usedBy,
-            Map<String, State> states) {
+            Map<String, PresenceBeforeRestart> states) {
         RestartFindings rules = new RestartFindings(cluster, plan);
         rules.checkThatAMasterExists();
         before.ifPresentOrElse(shutdown -> rules.checkRecord(shutdown, usedBy, states), rules::reportNoRecord);
@@ -62,7 +55,8 @@ public final class RestartFindings {
         findings.add(needsConsent(cluster.name(), RestartPlanSentences.NO_RECORD));
     }
 
-    private void checkRecord(PastShutdown shutdown, Optional<String> usedBy, Map<String, State> states) {
+    private void checkRecord(
+            PastShutdown shutdown, Optional<String> usedBy, Map<String, PresenceBeforeRestart> states) {
         if (shutdown.isBrokenOffEarly()) {
             findings.add(needsConsent(cluster.name(), RestartPlanSentences.brokenOff(shutdown.at())));
             states.forEach(this::checkStillUp);
@@ -78,7 +72,7 @@ public final class RestartFindings {
     }
 
     /** No run stopped the node. If it is down, a person may be working on it. */
-    private void checkStillUp(String node, State state) {
+    private void checkStillUp(String node, PresenceBeforeRestart state) {
         if (state.presence() == NodePresence.DOWN) {
             findings.add(needsConsent(node, RestartPlanSentences.DOWN_WITHOUT_A_RUN));
         }
@@ -94,7 +88,7 @@ public final class RestartFindings {
     }
 
     private void checkNodesAreInInventory(PastShutdown shutdown) {
-        for (RestartPlan.Machine machine : shutdown.machines()) {
+        for (MachineToStart machine : shutdown.machines()) {
             if (cluster.node(machine.node()).isEmpty()) {
                 findings.add(needsConsent(machine.node(), RestartPlanSentences.machineLostItsNode(machine.name())));
             }
@@ -106,7 +100,7 @@ public final class RestartFindings {
         }
     }
 
-    private void checkPresence(String node, State state) {
+    private void checkPresence(String node, PresenceBeforeRestart state) {
         if (plan.leftAlone().contains(node)) {
             return;
         }

@@ -6,7 +6,7 @@ import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.PlannedAct;
-import io.quiesce.plan.PlannedAct.Power;
+import io.quiesce.plan.PlannedPower;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +34,7 @@ public record RestartPlan(
         List<String> masters,
         List<String> extras,
         List<String> leftAlone,
-        List<Machine> machines,
+        List<MachineToStart> machines,
         List<String> known) {
 
     public RestartPlan {
@@ -45,9 +45,6 @@ public record RestartPlan(
         machines = List.copyOf(machines);
         known = List.copyOf(known);
     }
-
-    /** A virtual machine, and the node that it ran on. */
-    public record Machine(String node, String name) {}
 
     /**
      * Makes the plan. Deterministic: the same record and inventory give the same plan.
@@ -114,11 +111,11 @@ public record RestartPlan(
     /** Returns the plan as rows, one for each node and each virtual machine. */
     public List<PlannedAct> acts() {
         List<PlannedAct> acts = new ArrayList<>();
-        backends.forEach(node -> acts.add(new PlannedAct(node, "switch on, or wait until it is on", Power.ON)));
+        backends.forEach(node -> acts.add(new PlannedAct(node, "switch on, or wait until it is on", PlannedPower.ON)));
         for (int number = 1; number <= masters.size(); number++) {
-            acts.add(new PlannedAct(masters.get(number - 1), "switch on as master no. " + number, Power.ON));
+            acts.add(new PlannedAct(masters.get(number - 1), "switch on as master no. " + number, PlannedPower.ON));
         }
-        extras.forEach(node -> acts.add(new PlannedAct(node, "switch on after the masters", Power.ON)));
+        extras.forEach(node -> acts.add(new PlannedAct(node, "switch on after the masters", PlannedPower.ON)));
         leftAlone.forEach(node -> acts.add(new PlannedAct(node, "leave as it is")));
         machines.forEach(
                 machine -> acts.add(new PlannedAct(machine.node(), "start the virtual machine " + machine.name())));

@@ -48,7 +48,7 @@ final class Secrets {
         return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE);
     }
 
-    static String without(String text) {
+    static String redact(String text) {
         String safe = text;
         for (Pattern kind : KINDS) {
             safe = kind.matcher(safe).replaceAll("$1****");

@@ -35,7 +35,7 @@ public final class ServerFindings {
      * @param engineHostIds the ids of the machine this engine runs on; see {@link SurveyFindings#of}
      */
     public static List<Finding> of(
-            Survey survey, Target server, boolean stopMachines, QuorumGuard.Verdict quorum, Set<String> engineHostIds) {
+            Survey survey, Target server, boolean stopMachines, QuorumVerdict quorum, Set<String> engineHostIds) {
         ServerFindings rules = new ServerFindings(survey, server);
         rules.findings.addAll(SurveyFindings.about(survey, server, engineHostIds));
         rules.checkRole();
@@ -50,7 +50,7 @@ public final class ServerFindings {
     }
 
     private void checkRole() {
-        if (survey.fact(server)
+        if (survey.factsOf(server)
                 .filter(facts -> facts.hasRole(OpenVStorage.BACKEND))
                 .isPresent()) {
             findings.add(blocks(server.node(), ServerSentences.BACKEND_NODE));
@@ -92,7 +92,8 @@ public final class ServerFindings {
         return survey.cluster().nodes().stream()
                 .filter(node -> !node.roles().equals(Set.of(OpenVStorage.BACKEND)))
                 .map(node -> new Target(survey.cluster().name(), node.name()))
-                .filter(target -> !target.equals(server) && survey.fact(target).isEmpty())
+                .filter(target ->
+                        !target.equals(server) && survey.factsOf(target).isEmpty())
                 .map(Target::node)
                 .toList();
     }
@@ -108,9 +109,9 @@ public final class ServerFindings {
         }
     }
 
-    private void checkQuorum(QuorumGuard.Verdict quorum) {
+    private void checkQuorum(QuorumVerdict quorum) {
         String text = QuorumGuard.sentence(quorum, server.node());
-        if (!(quorum instanceof QuorumGuard.Verdict.Allowed allowed)) {
+        if (!(quorum instanceof QuorumVerdict.Allowed allowed)) {
             findings.add(blocks(server.node(), text));
             return;
         }

@@ -16,11 +16,11 @@ import java.util.regex.Pattern;
  *
  * @param service the service's name
  * @param state the parsed state
- * @param said the line of the host's output that shows the state
+ * @param statusLine the line of the host's output that shows the state
  */
-public record ServiceStatus(String service, State state, String said) {
+public record ServiceStatus(String service, ServiceState state, String statusLine) {
 
-    public enum State {
+    public enum ServiceState {
         RUNNING,
         /** Started but not running yet, such as a watcher that waits for the masters. */
         STARTING,
@@ -53,7 +53,7 @@ public record ServiceStatus(String service, State state, String said) {
             "not running or has not fully booted");
 
     public boolean running() {
-        return state == State.RUNNING;
+        return state == ServiceState.RUNNING;
     }
 
     /**
@@ -82,7 +82,7 @@ public record ServiceStatus(String service, State state, String said) {
 
     private static Optional<ServiceStatus> notInstalled(String service, List<String> lines) {
         return firstLine(lines, line -> NO_SUCH_SERVICE.matcher(line).matches())
-                .map(line -> new ServiceStatus(service, State.NOT_INSTALLED, line));
+                .map(line -> new ServiceStatus(service, ServiceState.NOT_INSTALLED, line));
     }
 
     private static Optional<ServiceStatus> ofSystemd(String service, List<String> lines) {
@@ -90,7 +90,7 @@ public record ServiceStatus(String service, State state, String said) {
             Matcher active = ACTIVE.matcher(line);
             Matcher property = PROPERTY.matcher(line);
             if (active.matches() && "auto-restart".equals(active.group(2))) {
-                return Optional.of(new ServiceStatus(service, State.RESTARTS_LATER, line));
+                return Optional.of(new ServiceStatus(service, ServiceState.RESTARTS_LATER, line));
             }
             if (active.matches()) {
                 return systemdState(active.group(1))
@@ -113,13 +113,13 @@ public record ServiceStatus(String service, State state, String said) {
     }
 
     /** Maps a state of {@code is-active}. Old systemd releases print {@code unknown} for a missing unit. */
-    private static Optional<State> systemdState(String word) {
+    private static Optional<ServiceState> systemdState(String word) {
         return switch (word) {
-            case "active", "reloading" -> Optional.of(State.RUNNING);
-            case "activating" -> Optional.of(State.STARTING);
-            case "inactive", "deactivating" -> Optional.of(State.STOPPED);
-            case "failed" -> Optional.of(State.FAILED);
-            case "unknown" -> Optional.of(State.NOT_INSTALLED);
+            case "active", "reloading" -> Optional.of(ServiceState.RUNNING);
+            case "activating" -> Optional.of(ServiceState.STARTING);
+            case "inactive", "deactivating" -> Optional.of(ServiceState.STOPPED);
+            case "failed" -> Optional.of(ServiceState.FAILED);
+            case "unknown" -> Optional.of(ServiceState.NOT_INSTALLED);
             default -> Optional.empty();
         };
     }
@@ -129,8 +129,9 @@ public record ServiceStatus(String service, State state, String said) {
         for (String line : lines) {
             Matcher job = JOB.matcher(line);
             if (job.matches()) {
-                State up = UP.contains(job.group(2)) ? State.RUNNING : State.STARTING;
-                return Optional.of(new ServiceStatus(service, job.group(1).equals("start") ? up : State.STOPPED, line));
+                ServiceState up = UP.contains(job.group(2)) ? ServiceState.RUNNING : ServiceState.STARTING;
+                return Optional.of(
+                        new ServiceStatus(service, job.group(1).equals("start") ? up : ServiceState.STOPPED, line));
             }
         }
         return Optional.empty();
@@ -141,19 +142,19 @@ public record ServiceStatus(String service, State state, String said) {
         String term = String.join("", lines).replaceAll("\\s", "");
         Optional<String> down = firstLine(lines, line -> BROKER_DOWN.stream().anyMatch(line::contains));
         if (down.isPresent()) {
-            return Optional.of(new ServiceStatus(service, State.STOPPED, down.get()));
+            return Optional.of(new ServiceStatus(service, ServiceState.STOPPED, down.get()));
         }
         if (PROCESS.matcher(term).find()) {
             boolean broker = term.contains("{rabbit,");
             return Optional.of(new ServiceStatus(
                     service,
-                    broker ? State.RUNNING : State.STOPPED,
+                    broker ? ServiceState.RUNNING : ServiceState.STOPPED,
                     broker ? "the broker runs" : "the Erlang node runs without the broker"));
         }
         return firstLine(
                         lines,
                         line -> line.startsWith("RabbitMQ version:") || line.endsWith(" is fully booted and running"))
-                .map(line -> new ServiceStatus(service, State.RUNNING, line));
+                .map(line -> new ServiceStatus(service, ServiceState.RUNNING, line));
     }
 
     /** Scripts of System V and their {@code status_of_proc}. */
@@ -161,10 +162,11 @@ public record ServiceStatus(String service, State state, String said) {
         Optional<String> notRunning = firstLine(lines, line -> line.contains(" is not running"));
         if (notRunning.isPresent()) {
             boolean dead = code == 1 || code == 2 || notRunning.get().contains("pid file exists");
-            return Optional.of(new ServiceStatus(service, dead ? State.FAILED : State.STOPPED, notRunning.get()));
+            return Optional.of(
+                    new ServiceStatus(service, dead ? ServiceState.FAILED : ServiceState.STOPPED, notRunning.get()));
         }
         return firstLine(lines, line -> line.endsWith(" is running") || line.endsWith(" is running."))
-                .map(line -> new ServiceStatus(service, State.RUNNING, line));
+                .map(line -> new ServiceStatus(service, ServiceState.RUNNING, line));
     }
 
     private static Optional<String> firstLine(List<String> lines, Predicate<String> which) {

@@ -2,10 +2,9 @@ package io.quiesce.openvstorage;
 
 import io.quiesce.basics.Sha256;
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.Volumes.Access;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.PlannedAct;
-import io.quiesce.plan.PlannedAct.Power;
+import io.quiesce.plan.PlannedPower;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,12 +33,12 @@ import java.util.function.Predicate;
 public record ShutdownPlan(
         String cluster,
         String server,
-        List<Machine> machines,
-        List<Pool> pools,
+        List<MachineToStop> machines,
+        List<PoolToFlush> pools,
         List<Unflushed> notFlushed,
-        List<NodeEntry> extras,
-        List<NodeEntry> masters,
-        List<NodeEntry> backends,
+        List<NodeToPowerOff> extras,
+        List<NodeToPowerOff> masters,
+        List<NodeToPowerOff> backends,
         List<String> unknown,
         Map<String, String> disks,
         List<String> leftOut) {
@@ -61,32 +60,15 @@ public record ShutdownPlan(
     public ShutdownPlan(
             String cluster,
             String server,
-            List<Machine> machines,
-            List<Pool> pools,
+            List<MachineToStop> machines,
+            List<PoolToFlush> pools,
             List<Unflushed> notFlushed,
-            List<NodeEntry> extras,
-            List<NodeEntry> masters,
-            List<NodeEntry> backends,
+            List<NodeToPowerOff> extras,
+            List<NodeToPowerOff> masters,
+            List<NodeToPowerOff> backends,
             List<String> unknown,
             Map<String, String> disks) {
         this(cluster, server, machines, pools, notFlushed, extras, masters, backends, unknown, disks, List.of());
-    }
-
-    /** A node, and the machine id that it must report just before it is switched off. */
-    public record NodeEntry(String node, String machineId) {}
-
-    /** A virtual machine to be stopped. */
-    public record Machine(String node, String name, String state, boolean autostart) {}
-
-    /** One vPool on one node: how its client reaches it, and the ids of the volumes owned there. */
-    public record Pool(String node, String vpool, String config, String storagedriver, List<String> volumes) {
-        public Pool {
-            volumes = List.copyOf(volumes);
-        }
-
-        public Access access() {
-            return new Access(vpool, config, storagedriver);
-        }
     }
 
     /** A volume, as {@code vpool/id}, and its state. */
@@ -104,7 +86,7 @@ public record ShutdownPlan(
      * keep the inventory's order.
      */
     public static ShutdownPlan of(Survey survey, boolean powerOffBackend) {
-        Flush.Sample sample = survey.volumeSample();
+        VolumeSample sample = survey.volumeSample();
         return new ShutdownPlan(
                 survey.cluster().name(),
                 "",
@@ -125,7 +107,7 @@ public record ShutdownPlan(
     public static ShutdownPlan ofServer(Survey survey, Target server) {
         ShutdownPlan whole = of(survey, false);
         String node = server.node();
-        Flush.Sample own = survey.ownVolumes(server);
+        VolumeSample own = survey.ownVolumes(server);
         return new ShutdownPlan(
                 whole.cluster(),
                 node,
@@ -149,9 +131,9 @@ public record ShutdownPlan(
         if (names.isEmpty()) {
             return this;
         }
-        Predicate<Pool> isExcluded = pool -> names.contains(pool.node()) || names.contains(pool.vpool());
+        Predicate<PoolToFlush> isExcluded = pool -> names.contains(pool.node()) || names.contains(pool.vpool());
         Set<String> excluded = new TreeSet<>(names);
-        for (Pool pool : pools.stream().filter(isExcluded).toList()) {
+        for (PoolToFlush pool : pools.stream().filter(isExcluded).toList()) {
             pool.volumes().forEach(volume -> excluded.add(pool.vpool() + "/" + volume));
         }
         return new ShutdownPlan(
@@ -170,7 +152,7 @@ public record ShutdownPlan(
                 List.copyOf(excluded));
     }
 
-    private static List<NodeEntry> except(List<NodeEntry> entries, Set<String> names) {
+    private static List<NodeToPowerOff> except(List<NodeToPowerOff> entries, Set<String> names) {
         return entries.stream().filter(entry -> !names.contains(entry.node())).toList();
     }
 
@@ -187,40 +169,41 @@ public record ShutdownPlan(
         return !server.isEmpty();
     }
 
-    private static List<NodeEntry> only(List<NodeEntry> entries, String node) {
+    private static List<NodeToPowerOff> only(List<NodeToPowerOff> entries, String node) {
         return entries.stream().filter(entry -> entry.node().equals(node)).toList();
     }
 
-    private static List<Unflushed> unflushed(Flush.Sample sample) {
+    private static List<Unflushed> unflushed(VolumeSample sample) {
         return sample.stuck(Set.of()).stream()
                 .map(volume -> new Unflushed(volume.key(), volume.state().word()))
                 .toList();
     }
 
-    private static List<Machine> machines(Survey survey) {
-        List<Machine> machines = new ArrayList<>();
+    private static List<MachineToStop> machines(Survey survey) {
+        List<MachineToStop> machines = new ArrayList<>();
         for (Target target : survey.targets()) {
             survey.machinesToStop(target).stream()
                     .sorted(Comparator.comparing(VirtualMachine::name))
-                    .map(vm -> new Machine(target.node(), vm.name(), vm.state().word(), vm.autostart()))
+                    .map(vm -> new MachineToStop(
+                            target.node(), vm.name(), vm.state().word(), vm.autostart()))
                     .forEach(machines::add);
         }
         return machines;
     }
 
-    private static List<Pool> pools(Survey survey, Flush.Sample sample) {
+    private static List<PoolToFlush> pools(Survey survey, VolumeSample sample) {
         Map<Target, List<Volume>> owned = Flush.flushableByOwner(sample);
-        List<Pool> pools = new ArrayList<>();
-        Map<Target, List<Access>> accesses =
-                Flush.asks(survey.facts(), survey.cluster().vpools());
+        List<PoolToFlush> pools = new ArrayList<>();
+        Map<Target, List<VPoolAccess>> accesses =
+                Flush.accessesByNode(survey.facts(), survey.cluster().vpools());
         for (Target target : survey.targets()) {
-            for (Access access : accesses.getOrDefault(target, List.of())) {
+            for (VPoolAccess access : accesses.getOrDefault(target, List.of())) {
                 List<String> ids = owned.getOrDefault(target, List.of()).stream()
                         .filter(volume -> volume.vpool().equals(access.vpool()))
                         .map(Volume::id)
                         .sorted()
                         .toList();
-                pools.add(new Pool(target.node(), access.vpool(), access.config(), access.storagedriver(), ids));
+                pools.add(new PoolToFlush(target.node(), access.vpool(), access.config(), access.storagedriver(), ids));
             }
         }
         return pools;
@@ -232,10 +215,10 @@ public record ShutdownPlan(
                 .toList();
     }
 
-    private static List<NodeEntry> entries(Survey survey, List<Target> targets) {
-        List<NodeEntry> entries = new ArrayList<>();
+    private static List<NodeToPowerOff> entries(Survey survey, List<Target> targets) {
+        List<NodeToPowerOff> entries = new ArrayList<>();
         for (Target target : targets) {
-            survey.machineId(target).ifPresent(id -> entries.add(new NodeEntry(target.node(), id)));
+            survey.machineId(target).ifPresent(id -> entries.add(new NodeToPowerOff(target.node(), id)));
         }
         return entries;
     }
@@ -243,8 +226,9 @@ public record ShutdownPlan(
     private static List<String> unidentifiedNodes(Survey survey) {
         return survey.targets().stream()
                 .filter(target -> !survey.off().contains(target))
-                .filter(target -> survey.fact(target).flatMap(NodeFacts::role).isEmpty()
-                        || survey.machineId(target).isEmpty())
+                .filter(target ->
+                        survey.factsOf(target).flatMap(NodeFacts::role).isEmpty()
+                                || survey.machineId(target).isEmpty())
                 .map(Target::node)
                 .toList();
     }
@@ -259,11 +243,12 @@ public record ShutdownPlan(
                         new PlannedAct(pool.node(), "flush the volume %s/%s".formatted(pool.vpool(), volume)))));
         notFlushed.forEach(
                 volume -> acts.add(new PlannedAct(volume.volume(), "leave the volume unflushed: " + volume.state())));
-        extras.forEach(node -> acts.add(new PlannedAct(node.node(), "power off", Power.OFF)));
+        extras.forEach(node -> acts.add(new PlannedAct(node.node(), "power off", PlannedPower.OFF)));
         for (int number = 1; number <= masters.size(); number++) {
-            acts.add(new PlannedAct(masters.get(number - 1).node(), "power off as master no. " + number, Power.OFF));
+            acts.add(new PlannedAct(
+                    masters.get(number - 1).node(), "power off as master no. " + number, PlannedPower.OFF));
         }
-        backends.forEach(node -> acts.add(new PlannedAct(node.node(), "power off", Power.OFF)));
+        backends.forEach(node -> acts.add(new PlannedAct(node.node(), "power off", PlannedPower.OFF)));
         return acts;
     }
 
@@ -293,7 +278,7 @@ public record ShutdownPlan(
         return (leftOut.isEmpty() ? text : text.list("left out", leftOut)).toString();
     }
 
-    private static void addNodes(Canonical text, String kind, List<NodeEntry> nodes) {
+    private static void addNodes(Canonical text, String kind, List<NodeToPowerOff> nodes) {
         text.add(kind).add(String.valueOf(nodes.size()));
         nodes.forEach(entry -> text.add(entry.node()).add(entry.machineId()));
     }

@@ -10,49 +10,15 @@ import java.util.Optional;
  *
  * @param name tells subjects of the same kind apart; empty if the kind has only one subject
  */
-public record Subject(Kind kind, String name) {
+public record Subject(SubjectKind kind, String name) {
 
-    static final Subject NODE = unnamed(Kind.NODE);
-    static final Subject CLOCK = unnamed(Kind.CLOCK);
-    static final Subject ROOT_DISK = unnamed(Kind.ROOT_DISK);
-    static final Subject RABBITMQ = unnamed(Kind.RABBITMQ);
-    static final Subject QUEUES = unnamed(Kind.QUEUES);
-    static final Subject WORKER = unnamed(Kind.WORKER);
-    static final Subject VOLUMES = unnamed(Kind.VOLUMES);
-
-    /** A subject's text is its kind's text, followed by its name if it has one. */
-    public enum Kind {
-        NODE("node"),
-        CLOCK("clock"),
-        ROOT_DISK("root disk"),
-        DISK("disk "),
-        RABBITMQ("RabbitMQ"),
-        QUEUES("queues"),
-        QUEUE("queue "),
-        WORKER("Celery worker"),
-        ARAKOON("Arakoon "),
-        VPOOL("vPool "),
-        PROBE_FILES("files of the probe on "),
-        VOLUMES("volumes"),
-        VOLUMES_OF("volumes of "),
-        /** The services that start after the named service. Occurs only in the records of earlier releases. */
-        BEHIND("services behind "),
-        SERVICE("");
-
-        final String text;
-
-        Kind(String text) {
-            this.text = text;
-        }
-
-        boolean needsName() {
-            return text.isEmpty() || text.endsWith(" ");
-        }
-
-        boolean isOf(String subject) {
-            return needsName() ? subject.startsWith(text) && subject.length() > text.length() : subject.equals(text);
-        }
-    }
+    static final Subject NODE = unnamed(SubjectKind.NODE);
+    static final Subject CLOCK = unnamed(SubjectKind.CLOCK);
+    static final Subject ROOT_DISK = unnamed(SubjectKind.ROOT_DISK);
+    static final Subject RABBITMQ = unnamed(SubjectKind.RABBITMQ);
+    static final Subject QUEUES = unnamed(SubjectKind.QUEUES);
+    static final Subject WORKER = unnamed(SubjectKind.WORKER);
+    static final Subject VOLUMES = unnamed(SubjectKind.VOLUMES);
 
     public Subject {
         if (name.isBlank() == kind.needsName()) {
@@ -61,18 +27,18 @@ public record Subject(Kind kind, String name) {
         }
     }
 
-    private static Subject unnamed(Kind kind) {
+    private static Subject unnamed(SubjectKind kind) {
         return new Subject(kind, "");
     }
 
     static Subject service(String name) {
-        return new Subject(Kind.SERVICE, name);
+        return new Subject(SubjectKind.SERVICE, name);
     }
 
     /** Reads what {@link #toString} has written. */
     @JsonCreator
     public static Subject of(String text) {
-        Kind kind = Arrays.stream(Kind.values())
+        SubjectKind kind = Arrays.stream(SubjectKind.values())
                 .filter(each -> each.isOf(text))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("a subject is empty, expected a text"));
@@ -85,7 +51,7 @@ public record Subject(Kind kind, String name) {
             case SERVICE -> Optional.of(name);
             case ARAKOON -> Optional.of("ovs-arakoon-" + name);
             case VPOOL, VOLUMES_OF -> Optional.of("ovs-volumedriver_" + name);
-            case RABBITMQ -> Optional.of(RabbitHealth.SERVICE);
+            case RABBITMQ -> Optional.of(RabbitProblems.SERVICE);
             default -> Optional.empty();
         };
     }

@@ -5,11 +5,7 @@ import io.quiesce.command.Reading.Read;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Role;
-import io.quiesce.openvstorage.HealthLook.Quick;
-import io.quiesce.openvstorage.NodeFacts.Mount;
-import io.quiesce.openvstorage.VirtualMachines.Listed;
 import io.quiesce.openvstorage.Volumes.Client;
-import io.quiesce.openvstorage.Volumes.Seen;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +30,12 @@ import java.util.stream.Stream;
 public record Survey(
         Cluster cluster,
         Map<Target, Reading<NodeFacts>> nodes,
-        Map<Target, Reading<Seen>> volumes,
-        Map<Target, Reading<Listed>> machines,
+        Map<Target, Reading<VolumeReport>> volumes,
+        Map<Target, Reading<MachineListing>> machines,
         Map<Target, Reading<Map<String, MemberState>>> arakoon,
         Map<Target, Reading<RabbitState>> rabbit,
         Map<Target, Map<String, Reading<ServiceStatus>>> daemons,
-        Map<Target, Map<String, Mount>> disks,
+        Map<Target, Map<String, MountStatus>> disks,
         Set<Target> off) {
 
     public Survey {
@@ -64,19 +60,19 @@ public record Survey(
     public Map<Target, NodeFacts> facts() {
         Map<Target, NodeFacts> facts = new LinkedHashMap<>();
         for (Target target : targets()) {
-            fact(target).ifPresent(answer -> facts.put(target, answer));
+            factsOf(target).ifPresent(answer -> facts.put(target, answer));
         }
         return facts;
     }
 
     /** Returns the node's facts; empty if the node did not answer. */
-    public Optional<NodeFacts> fact(Target target) {
+    public Optional<NodeFacts> factsOf(Target target) {
         return NodeReadings.answerOf(target, nodes);
     }
 
     /** Returns the node's machine id; empty if the node reported none. */
     public Optional<String> machineId(Target target) {
-        return fact(target).flatMap(NodeFacts::machineId);
+        return factsOf(target).flatMap(NodeFacts::machineId);
     }
 
     /** How many Arakoon clusters are led from this node. */
@@ -86,21 +82,21 @@ public record Survey(
         return members.values().stream().filter(MemberState::leads).count();
     }
 
-    Optional<Listed> machinesOn(Target target) {
+    Optional<MachineListing> machinesOn(Target target) {
         return NodeReadings.answerOf(target, machines);
     }
 
     List<VirtualMachine> machinesToStop(Target target) {
         return VirtualMachines.notStopped(
-                machinesOn(target).map(Listed::machines).orElse(List.of()));
+                machinesOn(target).map(MachineListing::machines).orElse(List.of()));
     }
 
-    Optional<Seen> volumesOn(Target target) {
+    Optional<VolumeReport> volumesOn(Target target) {
         return NodeReadings.answerOf(target, volumes);
     }
 
     List<Client> edgeClients(Target target) {
-        return volumesOn(target).map(Seen::clients).orElse(List.of());
+        return volumesOn(target).map(VolumeReport::clients).orElse(List.of());
     }
 
     /** Returns the nodes that report this role themselves, in the order of the inventory. */
@@ -112,8 +108,8 @@ public record Survey(
     }
 
     /** Returns only the volumes that this node reports as its own. */
-    public Flush.Sample ownVolumes(Target target) {
-        Reading<Seen> reading = volumes.get(target);
+    public VolumeSample ownVolumes(Target target) {
+        Reading<VolumeReport> reading = volumes.get(target);
         return Flush.ownOnly(reading == null ? Map.of() : Map.of(target, reading));
     }
 
@@ -125,7 +121,7 @@ public record Survey(
     }
 
     /** Merges the volume listings of all nodes. */
-    public Flush.Sample volumeSample() {
+    public VolumeSample volumeSample() {
         return Flush.sample(volumes);
     }
 
@@ -133,24 +129,25 @@ public record Survey(
      * Returns the keys of the existing problems: stopped services that should run, unmounted disks, nodes that are off,
      * and stuck volumes. A restart does not repair these.
      */
-    public Set<String> known() {
-        Map<Target, NodeCheck> checks = new LinkedHashMap<>();
+    public Set<String> problemKeys() {
+        Map<Target, NodeAnswers> checks = new LinkedHashMap<>();
         facts().forEach((target, facts) -> checks.put(target, asHealthAnswers(target, facts)));
         Set<String> keys = new TreeSet<>();
-        Checkup checkup = new Checkup(cluster, checks);
-        Stream<Problem> ofDisks = NodeHealth.of(checkup).stream()
-                .filter(problem -> problem.subject().kind() == Subject.Kind.DISK);
-        Stream.concat(ServiceHealth.of(checkup).stream(), ofDisks)
-                .filter(problem -> problem.severity() == Problem.Severity.FAULT)
+        ClusterAnswers checkup = new ClusterAnswers(cluster, checks);
+        Stream<Problem> ofDisks = NodeProblems.of(checkup).stream()
+                .filter(problem -> problem.subject().kind() == SubjectKind.DISK);
+        Stream.concat(ServiceProblems.of(checkup).stream(), ofDisks)
+                .filter(problem -> problem.severity() == ProblemSeverity.FAULT)
                 .forEach(problem -> keys.addAll(problem.keys()));
         volumeSample().stuck(Set.of()).forEach(volume -> keys.add(volume.key()));
         off.forEach(target -> keys.addAll(Problem.keysOfMissing(target.node())));
         return keys;
     }
 
-    private NodeCheck asHealthAnswers(Target target, NodeFacts facts) {
-        Quick quick = new Quick(facts, daemons.getOrDefault(target, Map.of()), disks.getOrDefault(target, Map.of()));
+    private NodeAnswers asHealthAnswers(Target target, NodeFacts facts) {
+        NodeBasics quick =
+                new NodeBasics(facts, daemons.getOrDefault(target, Map.of()), disks.getOrDefault(target, Map.of()));
         Optional<Reading<RabbitState>> broker = Optional.ofNullable(rabbit.get(target));
-        return new NodeCheck(new Read<>(quick), Optional.empty(), broker, Optional.empty(), Optional.empty());
+        return new NodeAnswers(new Read<>(quick), Optional.empty(), broker, Optional.empty(), Optional.empty());
     }
 }

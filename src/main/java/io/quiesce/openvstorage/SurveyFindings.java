@@ -11,11 +11,6 @@ import io.quiesce.command.Target;
 import io.quiesce.hosts.Identity;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.VPool;
-import io.quiesce.openvstorage.ArakoonCluster.Member;
-import io.quiesce.openvstorage.NodeFacts.Era;
-import io.quiesce.openvstorage.NodeFacts.Mount;
-import io.quiesce.openvstorage.NodeFacts.Service;
-import io.quiesce.openvstorage.VirtualMachines.Listed;
 import io.quiesce.plan.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,10 +59,10 @@ public final class SurveyFindings {
         return rules.findings;
     }
 
-    private void checkNodes(List<Target> leaving, Flush.Sample volumes, Set<String> engineHostIds) {
+    private void checkNodes(List<Target> leaving, VolumeSample volumes, Set<String> engineHostIds) {
         for (Target target : leaving) {
             checkAnswer(target);
-            survey.fact(target).ifPresent(facts -> checkFacts(target.node(), facts));
+            survey.factsOf(target).ifPresent(facts -> checkFacts(target.node(), facts));
             checkMachines(target);
         }
         checkIdentities(leaving, engineHostIds);
@@ -97,7 +92,7 @@ public final class SurveyFindings {
     }
 
     private void checkRelease(String node, NodeFacts facts) {
-        if (facts.era() == Era.UNKNOWN) {
+        if (facts.era() == ReleaseEra.UNKNOWN) {
             findings.add(
                     blocks(node, facts.hasEtcd() ? SurveySentences.ETCD_RELEASE : SurveySentences.UNKNOWN_RELEASE));
         }
@@ -115,15 +110,15 @@ public final class SurveyFindings {
         }
     }
 
-    private void checkServices(String node, List<Service> units) {
-        List<Service> down = units.stream().filter(unit -> !unit.running()).toList();
+    private void checkServices(String node, List<ServiceUnit> units) {
+        List<ServiceUnit> down = units.stream().filter(unit -> !unit.running()).toList();
         if (!down.isEmpty()) {
             findings.add(informs(node, SurveySentences.notRunning(down)));
         }
     }
 
     private void checkVPoolsAreInInventory(String node, NodeFacts facts) {
-        for (String vpool : facts.served()) {
+        for (String vpool : facts.servedVPools()) {
             if (survey.cluster().vpools().stream().map(VPool::name).noneMatch(vpool::equals)) {
                 findings.add(needsConsent(node, SurveySentences.vpoolNotInInventory(vpool)));
             }
@@ -132,7 +127,7 @@ public final class SurveyFindings {
 
     private void checkMounts(String node, NodeFacts facts) {
         facts.vpools().forEach((vpool, mount) -> {
-            if (mount != Mount.MOUNTED && facts.serves(vpool)) {
+            if (mount != MountStatus.MOUNTED && facts.serves(vpool)) {
                 findings.add(informs(node, SurveySentences.badMount(vpool, mount)));
             }
         });
@@ -163,10 +158,10 @@ public final class SurveyFindings {
     }
 
     private void checkMachines(Target target) {
-        Reading<Listed> reading = survey.machines().get(target);
-        if (reading instanceof NotRead<Listed> failed) {
+        Reading<MachineListing> reading = survey.machines().get(target);
+        if (reading instanceof NotRead<MachineListing> failed) {
             findings.add(blocks(target.node(), SurveySentences.machinesUnread(failed.why())));
-        } else if (reading instanceof Read<Listed> listed) {
+        } else if (reading instanceof Read<MachineListing> listed) {
             if (!listed.value().libvirt()) {
                 findings.add(informs(target.node(), SurveySentences.NO_VIRSH));
             }
@@ -200,7 +195,7 @@ public final class SurveyFindings {
         NodeReadings.failures(survey.arakoon())
                 .forEach((target, why) -> findings.add(needsConsent(target.node(), SurveySentences.arakoonUnread(why))
                         .ofKind("arakoon")));
-        ArakoonHealth.count(survey.cluster(), survey.nodes(), survey.arakoon()).forEach(this::checkMembers);
+        ArakoonCensus.count(survey.cluster(), survey.nodes(), survey.arakoon()).forEach(this::checkMembers);
     }
 
     /** Skips members that did not answer: another finding reports their nodes. */
@@ -208,7 +203,7 @@ public final class SurveyFindings {
         String subject = "arakoon " + arakoon.name();
         Set<String> troubles = arakoon.unhealthyMembers()
                 .filter(member -> member.state().isPresent())
-                .map(Member::troubleSentence)
+                .map(ArakoonMember::troubleSentence)
                 .collect(Collectors.toCollection(TreeSet::new));
         if (arakoon.master().isEmpty()) {
             findings.add(

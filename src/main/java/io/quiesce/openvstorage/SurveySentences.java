@@ -3,8 +3,6 @@ package io.quiesce.openvstorage;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.inventory.Role;
-import io.quiesce.openvstorage.NodeFacts.Mount;
-import io.quiesce.openvstorage.NodeFacts.Service;
 import io.quiesce.openvstorage.RabbitState.Answering;
 import io.quiesce.openvstorage.RabbitState.BrokerStopped;
 import io.quiesce.openvstorage.RabbitState.Down;
@@ -48,7 +46,7 @@ final class SurveySentences {
         return "Only %d%% of the root file system are free.".formatted(freePercent);
     }
 
-    static String notRunning(List<Service> units) {
+    static String notRunning(List<ServiceUnit> units) {
         return "Not running: " + firstFew(units, unit -> unit.name() + " (" + unit.state() + ")") + ".";
     }
 
@@ -56,8 +54,9 @@ final class SurveySentences {
         return "The node serves the vPool " + vpool + ", which the inventory does not have: nothing of it is flushed.";
     }
 
-    static String badMount(String vpool, Mount mount) {
-        return "The vPool %s %s here.".formatted(vpool, mount == Mount.STALE ? "does not answer" : "is not mounted");
+    static String badMount(String vpool, MountStatus mount) {
+        return "The vPool %s %s here."
+                .formatted(vpool, mount == MountStatus.STALE ? "does not answer" : "is not mounted");
     }
 
     static String unknownRole(NodeFacts facts) {
@@ -137,7 +136,7 @@ final class SurveySentences {
     }
 
     static String firstFew(Collection<String> names) {
-        return Naming.some(names, MOST_NAMED);
+        return Naming.firstFew(names, MOST_NAMED);
     }
 
     static <T> String firstFew(Collection<T> things, Function<T, String> name) {

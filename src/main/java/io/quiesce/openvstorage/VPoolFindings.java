@@ -8,10 +8,8 @@ import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Reading.Read;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Address;
-import io.quiesce.openvstorage.VirtualMachines.Listed;
 import io.quiesce.openvstorage.Volumes.Client;
 import io.quiesce.openvstorage.Volumes.PoolFault;
-import io.quiesce.openvstorage.Volumes.Seen;
 import io.quiesce.plan.Finding;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +29,7 @@ final class VPoolFindings {
         this.survey = survey;
     }
 
-    static List<Finding> of(Survey survey, List<Target> leaving, Flush.Sample sample) {
+    static List<Finding> of(Survey survey, List<Target> leaving, VolumeSample sample) {
         VPoolFindings rules = new VPoolFindings(survey);
         sample.notRead().forEach(rules::reportUnlistedNode);
         sample.faults().forEach(rules::reportPoolFaults);
@@ -92,7 +90,7 @@ final class VPoolFindings {
     }
 
     private void checkClientsAreKnown(Target target) {
-        for (String vpool : survey.volumesOn(target).map(Seen::tooOld).orElse(Set.of())) {
+        for (String vpool : survey.volumesOn(target).map(VolumeReport::tooOld).orElse(Set.of())) {
             findings.add(informs(vpool, VPoolSentences.TOO_OLD_TO_LIST_CLIENTS));
         }
         if (nfsClients(target) instanceof NotRead<Set<String>> failed) {
@@ -121,7 +119,7 @@ final class VPoolFindings {
     }
 
     private Reading<Set<String>> nfsClients(Target target) {
-        return survey.machinesOn(target).map(Listed::nfsClients).orElse(new Read<>(Set.of()));
+        return survey.machinesOn(target).map(MachineListing::nfsClients).orElse(new Read<>(Set.of()));
     }
 
     private boolean isOfCluster(String address) {

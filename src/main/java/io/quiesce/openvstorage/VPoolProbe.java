@@ -15,7 +15,6 @@ import io.quiesce.command.Sections.Section;
 import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.VPool;
-import io.quiesce.openvstorage.NodeFacts.Mount;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -67,56 +66,18 @@ public final class VPoolProbe {
         this.patience = patience;
     }
 
-    public sealed interface Outcome {
-
-        /** Returns the probe files that may still exist. They must be removed later. */
-        default List<String> left() {
-            return List.of();
-        }
-
-        /** A volume could be made, written and removed. */
-        record Works() implements Outcome {}
-
-        /** The vPool is not mounted on this node; nothing was written. */
-        record NotMounted() implements Outcome {}
-
-        /** The vPool's FUSE process is gone or does not answer; nothing was written. */
-        record Stale(String text) implements Outcome {}
-
-        /** A step did not end in time; whether it will take effect later is not known. */
-        record Hung(String during, List<String> left) implements Outcome {
-            public Hung {
-                left = List.copyOf(left);
-            }
-        }
-
-        /** The step {@code what} failed; {@code text} is its error message. */
-        record Failed(String what, String text, List<String> left) implements Outcome {
-            public Failed {
-                left = List.copyOf(left);
-            }
-        }
-
-        /** The vPool works, but the probe files could not be removed. */
-        record LeftBehind(List<String> left, String text) implements Outcome {
-            public LeftBehind {
-                left = List.copyOf(left);
-            }
-        }
-    }
-
     /**
      * Tests a vPool on a node. A repeated act with the same id is not executed again.
      *
      * @param run makes the file names unique; may contain letters, digits, {@code .}, {@code _} and {@code -}
      */
-    public Reading<Outcome> probe(Target target, VPool vpool, String run) {
+    public Reading<VPoolProbeOutcome> probe(Target target, VPool vpool, String run) {
         Files files = files(target, vpool, run);
         Duration deadline = patience.multipliedBy(5).plus(MOUNT.multipliedBy(2)).plus(MARGIN);
         Command command = Command.act(Label.of("vpool-probe", vpool.name()), script(vpool, files), deadline);
         CommandResult result = runner.run(target, command);
         if (result instanceof TimedOut timedOut) {
-            return new Read<>(new Outcome.Hung(
+            return new Read<>(new VPoolProbeOutcome.Hung(
                     "no step ended for " + timedOut.after().toSeconds() + " s, and none could be killed",
                     files.both()));
         }
@@ -187,12 +148,14 @@ public final class VPoolProbe {
                 + "\n";
     }
 
-    private static Outcome outcome(Exited exited, Files files) {
+    private static VPoolProbeOutcome outcome(Exited exited, Files files) {
         Sections sections = Sections.read(WHAT, exited);
         Section mount = sections.get(WHAT, "mount");
-        Mount state = NodeLook.mount(mount);
-        if (state != Mount.MOUNTED) {
-            return state == Mount.NOT_MOUNTED ? new Outcome.NotMounted() : new Outcome.Stale(message(mount));
+        MountStatus state = NodeLook.mount(mount);
+        if (state != MountStatus.MOUNTED) {
+            return state == MountStatus.NOT_MOUNTED
+                    ? new VPoolProbeOutcome.NotMounted()
+                    : new VPoolProbeOutcome.Stale(message(mount));
         }
         Optional<Section> failed = STEPS.stream()
                 .flatMap(name -> sections.find(name).stream())
@@ -202,15 +165,15 @@ public final class VPoolProbe {
         if (failed.isPresent()) {
             Section step = failed.get();
             return step.killed()
-                    ? new Outcome.Hung(step.name(), left)
-                    : new Outcome.Failed(step.name(), message(step), left);
+                    ? new VPoolProbeOutcome.Hung(step.name(), left)
+                    : new VPoolProbeOutcome.ProbeStepFailed(step.name(), message(step), left);
         }
-        if (NodeLook.mount(sections.get(WHAT, "still")) != Mount.MOUNTED) {
-            return new Outcome.Failed("mountpoint", "it was unmounted during the probe", left);
+        if (NodeLook.mount(sections.get(WHAT, "still")) != MountStatus.MOUNTED) {
+            return new VPoolProbeOutcome.ProbeStepFailed("mountpoint", "it was unmounted during the probe", left);
         }
         return left.isEmpty()
-                ? new Outcome.Works()
-                : new Outcome.LeftBehind(left, message(sections.get(WHAT, "remove")));
+                ? new VPoolProbeOutcome.Works()
+                : new VPoolProbeOutcome.LeftBehind(left, message(sections.get(WHAT, "remove")));
     }
 
     /** Returns the files found after the removal. If {@code find} failed, both may still exist. */
@@ -225,7 +188,7 @@ public final class VPoolProbe {
         Sections sections = Sections.read(WHAT, exited);
         Section mount = sections.get(WHAT, "mount");
         Section listing = sections.get(WHAT, "left");
-        if (NodeLook.mount(mount) != Mount.MOUNTED) {
+        if (NodeLook.mount(mount) != MountStatus.MOUNTED) {
             return new NotRead<>(
                     "the vPool is not mounted, so what lies on it cannot be seen: " + message(mount), exited);
         }

@@ -56,27 +56,8 @@ public final class Versions {
         this.runner = runner;
     }
 
-    /**
-     * The software on one node.
-     *
-     * @param system the name and version of the operating system; empty if they could not be read
-     * @param kernel the running kernel; empty if it could not be read
-     * @param packages versions by package
-     * @param fault why no packages were found; empty if some were
-     */
-    public record Installed(
-            Optional<String> system, Optional<String> kernel, Map<String, String> packages, Optional<String> fault) {
-        public Installed {
-            packages = Map.copyOf(packages);
-        }
-
-        Installed masked(Mask mask) {
-            return new Installed(system, kernel, packages, fault.map(mask::apply));
-        }
-    }
-
     /** Reads the versions. A value that the node cannot provide stays empty. */
-    public Reading<Installed> look(Target target) {
+    public Reading<InstalledSoftware> look(Target target) {
         String script = Sections.PRELUDE + PACKAGES
                 + "section kernel uname -r\n"
                 + "section system cat /etc/os-release\n"
@@ -87,14 +68,14 @@ public final class Versions {
                 exited -> new Read<>(installed(exited))));
     }
 
-    private static Installed installed(Exited exited) {
+    private static InstalledSoftware installed(Exited exited) {
         Sections sections = Sections.read(WHAT, exited);
         Section kernel = sections.get(WHAT, "kernel");
         Section packages = sections.get(WHAT, "packages");
         Map<String, String> versions = pairs(packages, PACKAGE);
         String ending = "exit code %d: %s".formatted(packages.code(), packages.text());
         Optional<String> fault = versions.isEmpty() ? Optional.of(ending.strip()) : Optional.empty();
-        return new Installed(system(sections.get(WHAT, "system")), NodeLook.firstLine(kernel), versions, fault);
+        return new InstalledSoftware(system(sections.get(WHAT, "system")), NodeLook.firstLine(kernel), versions, fault);
     }
 
     /** Falls back to NAME and VERSION, because older releases have no PRETTY_NAME. */

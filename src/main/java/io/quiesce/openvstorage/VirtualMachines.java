@@ -14,7 +14,6 @@ import io.quiesce.command.Sections.Section;
 import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
-import io.quiesce.openvstorage.VirtualMachine.State;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -102,24 +101,8 @@ public final class VirtualMachines {
         this.runner = runner;
     }
 
-    /**
-     * The virtual machines and NFS clients of one node.
-     *
-     * @param libvirt false if the node has no {@code virsh}, which is possible on a pure storage node
-     * @param nfsClients the addresses of the hosts that use the node's storage over NFS, as ESXi does with release 2.6
-     */
-    public record Listed(boolean libvirt, List<VirtualMachine> machines, Reading<Set<String>> nfsClients) {
-        public Listed {
-            machines = List.copyOf(machines);
-        }
-
-        public Listed(boolean libvirt, List<VirtualMachine> machines) {
-            this(libvirt, machines, new Read<>(Set.of()));
-        }
-    }
-
     /** The outcome of a request to shut down or destroy one machine. */
-    public enum Outcome {
+    public enum MachineStopOutcome {
         /** The guest was asked to shut down. Only a later probe shows whether it does. */
         ASKED,
         /** It was off already; nothing was done. */
@@ -128,28 +111,29 @@ public final class VirtualMachines {
         GONE,
         /** The machine is paused or suspended and cannot react to the request, so a person decides. */
         ASLEEP,
-        /** libvirt said no; the answer is in {@link Answer#said()}. */
+        /** libvirt said no; the answer is in {@link MachineStopReply#said()}. */
         REFUSED,
         /** Its power was cut. */
         DESTROYED
     }
 
     /** The outcome of a request, with libvirt's message. */
-    public record Answer(Outcome outcome, String said) {}
+    public record MachineStopReply(MachineStopOutcome outcome, String said) {}
 
     /** Lists all machines of a node, on or off. If libvirt does not answer, the result is not read, never empty. */
-    public Reading<Listed> list(Target target) {
+    public Reading<MachineListing> list(Target target) {
         String script = Sections.PRELUDE + VIRSH + LIST + Sections.END;
-        return Reading.of(runner.run(target, Command.read("vm-list", script, LIST_DEADLINE)), VirtualMachines::listed);
+        return Reading.of(
+                runner.run(target, Command.read("vm-list", script, LIST_DEADLINE)), VirtualMachines::parseListing);
     }
 
     /** Asks a machine to shut down, unless it is off; an act. */
-    public Reading<Answer> askToStop(Target target, String name) {
+    public Reading<MachineStopReply> askToStop(Target target, String name) {
         return stop(target, Label.of("vm-shutdown", name), name, ASK);
     }
 
     /** Cuts a machine's power, unless it is off; an act, and a person's decision. */
-    public Reading<Answer> destroy(Target target, String name) {
+    public Reading<MachineStopReply> destroy(Target target, String name) {
         return stop(target, Label.of("vm-destroy", name), name, DESTROY);
     }
 
@@ -159,19 +143,20 @@ public final class VirtualMachines {
      */
     public Reading<MachineStart> start(Target target, String name) {
         String id = Label.of("vm-start", name);
-        CommandResult result = runner.run(target, Command.act(id, script(name, Starting.SCRIPT), Starting.DEADLINE));
-        Reading<MachineStart> reading = Reading.of(result, Starting::read);
+        CommandResult result = runner.run(
+                target, Command.act(id, script(name, MachineStartScript.SCRIPT), MachineStartScript.DEADLINE));
+        Reading<MachineStart> reading = Reading.of(result, MachineStartScript::read);
         boolean runs =
-                reading.asOptional().filter(start -> start.whyNot().isEmpty()).isPresent();
+                reading.asOptional().filter(start -> start.obstacle().isEmpty()).isPresent();
         if (result instanceof Exited && !runs) {
             runner.forget(target, id);
         }
         return reading;
     }
 
-    private Reading<Answer> stop(Target target, String id, String name, String verb) {
+    private Reading<MachineStopReply> stop(Target target, String id, String name, String verb) {
         CommandResult result = runner.run(target, Command.act(id, script(name, UNLESS_OFF + verb), ACT_DEADLINE));
-        Reading<Answer> reading = Reading.of(result, VirtualMachines::answer);
+        Reading<MachineStopReply> reading = Reading.of(result, VirtualMachines::answer);
         if (result instanceof Exited && reading instanceof NotRead) {
             // libvirt did not answer: the next attempt shall ask it again
             runner.forget(target, id);
@@ -186,21 +171,22 @@ public final class VirtualMachines {
         return VIRSH + "domain=" + CommandLine.quote(name) + "\n" + LOOK_FIRST + verb;
     }
 
-    static Reading<Answer> answer(Exited exited) {
+    static Reading<MachineStopReply> answer(Exited exited) {
         KeywordReply reply = KeywordReply.of(exited);
         String rest = reply.details();
         return switch (reply.keyword()) {
-            case "asked" -> new Read<>(new Answer(Outcome.ASKED, rest));
-            case "off" -> new Read<>(new Answer(Outcome.ALREADY_OFF, rest));
-            case "asleep" -> new Read<>(new Answer(Outcome.ASLEEP, rest));
-            case "destroyed" -> new Read<>(new Answer(Outcome.DESTROYED, rest));
-            case "refused" -> new Read<>(new Answer(Outcome.REFUSED, rest));
-            case "other" -> new Read<>(new Answer(Outcome.REFUSED, nameClash(rest)));
+            case "asked" -> new Read<>(new MachineStopReply(MachineStopOutcome.ASKED, rest));
+            case "off" -> new Read<>(new MachineStopReply(MachineStopOutcome.ALREADY_OFF, rest));
+            case "asleep" -> new Read<>(new MachineStopReply(MachineStopOutcome.ASLEEP, rest));
+            case "destroyed" -> new Read<>(new MachineStopReply(MachineStopOutcome.DESTROYED, rest));
+            case "refused" -> new Read<>(new MachineStopReply(MachineStopOutcome.REFUSED, rest));
+            case "other" -> new Read<>(new MachineStopReply(MachineStopOutcome.REFUSED, nameClash(rest)));
             case "unknown" ->
                 isGone(rest)
-                        ? new Read<>(new Answer(Outcome.GONE, rest))
+                        ? new Read<>(new MachineStopReply(MachineStopOutcome.GONE, rest))
                         : new NotRead<>("libvirt did not answer: " + rest, exited);
-            default -> throw new Unreadable("a request to a virtual machine", Reading.why(exited), "one known word");
+            default ->
+                throw new Unreadable("a request to a virtual machine", Reading.endingText(exited), "one known word");
         };
     }
 
@@ -212,12 +198,12 @@ public final class VirtualMachines {
         return "libvirt takes this name for the domain '" + other + "'";
     }
 
-    static Reading<Listed> listed(Exited exited) {
+    static Reading<MachineListing> parseListing(Exited exited) {
         Sections sections = Sections.read(WHAT, exited);
         Section list = sections.get(WHAT, "list");
         Reading<Set<String>> nfs = nfsClients(sections.get(WHAT, "nfs"), exited);
         if (list.notInstalled()) {
-            return new Read<>(new Listed(false, List.of(), nfs));
+            return new Read<>(new MachineListing(false, List.of(), nfs));
         }
         if (!list.ok()) {
             String said = list.killed() ? "no answer in 30 s" : list.text();
@@ -231,7 +217,7 @@ public final class VirtualMachines {
                 throw new Unreadable("virsh dominfo", domain.text(), "the facts of a domain");
             }
         }
-        return new Read<>(new Listed(true, machines, nfs));
+        return new Read<>(new MachineListing(true, machines, nfs));
     }
 
     private static Reading<Set<String>> nfsClients(Section nfs, Exited exited) {
@@ -256,7 +242,7 @@ public final class VirtualMachines {
         return new VirtualMachine(
                 name,
                 facts.getOrDefault("UUID", ""),
-                State.of(facts.getOrDefault("State", "")),
+                DomainState.of(facts.getOrDefault("State", "")),
                 autostart(facts.getOrDefault("Autostart", "")),
                 facts.getOrDefault("Managed save", "no").equals("yes"));
     }

@@ -5,7 +5,6 @@ import io.quiesce.command.Unreadable;
 import io.quiesce.json.Json;
 import io.quiesce.openvstorage.Volumes.Client;
 import io.quiesce.openvstorage.Volumes.PoolFault;
-import io.quiesce.openvstorage.Volumes.Seen;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,11 +28,11 @@ final class VolumeReportParser {
 
     private VolumeReportParser() {}
 
-    static Seen parse(List<String> lines) {
+    static VolumeReport parse(List<String> lines) {
         return new VolumeReportParser().read(lines);
     }
 
-    private Seen read(List<String> lines) {
+    private VolumeReport read(List<String> lines) {
         boolean ended = false;
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
@@ -49,7 +48,7 @@ final class VolumeReportParser {
         if (!ended) {
             throw new Unreadable(WHAT, lines.isEmpty() ? "" : lines.get(lines.size() - 1), "'end' with the line count");
         }
-        return new Seen(listed, volumes, faults, clients, tooOld, disks);
+        return new VolumeReport(listed, volumes, faults, clients, tooOld, disks);
     }
 
     private void add(JsonNode json, String line) {

@@ -10,7 +10,6 @@ import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Reading.Read;
 import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
-import io.quiesce.inventory.VPool;
 import io.quiesce.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -74,61 +73,8 @@ public final class Volumes {
         this.domains = domains;
     }
 
-    /**
-     * How one node's client reaches one vPool.
-     *
-     * @param config a file's path or a configuration URL
-     * @param storagedriver the node's storagedriver id in this vPool
-     * @param mount the vPool's mount point on the node; empty if the caller needs no disk names
-     */
-    public record Access(String vpool, String config, String storagedriver, String mount) {
-
-        public Access(String vpool, String config, String storagedriver) {
-            this(vpool, config, storagedriver, "");
-        }
-
-        /**
-         * Returns the access for the node with this machine id. If each node has its own configuration URL, the
-         * inventory has the placeholder {@code {storagedriver}} in it, which this method fills in.
-         */
-        public static Access of(VPool vpool, String machineId) {
-            String storagedriver = vpool.name() + machineId;
-            String config = vpool.config().replace("{storagedriver}", storagedriver);
-            return new Access(vpool.name(), config, storagedriver, vpool.mount());
-        }
-    }
-
     /** A vPool whose volumes this node could not even list. */
     public record PoolFault(String vpool, VolumeState state, String why) {}
-
-    /**
-     * One node's report on its vPools.
-     *
-     * @param listed the vPools that the node could list; {@code volumes} includes the volumes that other nodes own
-     * @param clients the network clients of this node's volumes
-     * @param tooOld the vPools whose volumedriver is too old to list its clients
-     * @param disks the display name of each volume by {@link Volume#key()}, such as {@code db01-root.raw of db01}
-     */
-    public record Seen(
-            Set<String> listed,
-            List<Volume> volumes,
-            List<PoolFault> faults,
-            List<Client> clients,
-            Set<String> tooOld,
-            Map<String, String> disks) {
-        public Seen {
-            listed = Set.copyOf(listed);
-            volumes = List.copyOf(volumes);
-            faults = List.copyOf(faults);
-            clients = List.copyOf(clients);
-            tooOld = Set.copyOf(tooOld);
-            disks = Map.copyOf(disks);
-        }
-
-        public Seen(Set<String> listed, List<Volume> volumes, List<PoolFault> faults) {
-            this(listed, volumes, faults, List.of(), Set.of(), Map.of());
-        }
-    }
 
     /**
      * A network client of the volumedriver, such as a guest on a machine without Open vStorage.
@@ -138,7 +84,7 @@ public final class Volumes {
     public record Client(String vpool, String address, String volume) {}
 
     /** Lists all volumes that the node sees. Its own volumes come with their details and Quiesce's snapshots. */
-    public Reading<Seen> list(Target target, List<Access> pools) {
+    public Reading<VolumeReport> list(Target target, List<VPoolAccess> pools) {
         return look(target, "list", pools, Map.of("prefix", PREFIX));
     }
 
@@ -147,28 +93,28 @@ public final class Volumes {
      *
      * @param except ids of volumes to skip because their owner is off; an old client would wait for each of them
      */
-    public Reading<Seen> leftovers(Target target, List<Access> pools, String prefix, Set<String> except) {
+    public Reading<VolumeReport> leftovers(Target target, List<VPoolAccess> pools, String prefix, Set<String> except) {
         String ours = checked(prefix, BEGINNING_OF_NAME);
         return look(target, "leftovers", pools, Map.of("prefix", ours, "except", new TreeSet<>(except)));
     }
 
     /** Makes the snapshot on each volume that the node owns, unless it is there; an act that may be repeated. */
-    public Reading<Seen> begin(Target target, List<Access> pools, String snapshot) {
+    public Reading<VolumeReport> begin(Target target, List<VPoolAccess> pools, String snapshot) {
         return act(target, "begin", pools, Map.of("snapshot", checked(snapshot, NAME)));
     }
 
     /** Checks whether the snapshots have reached the backend. */
-    public Reading<Seen> poll(Target target, List<Access> pools, String snapshot) {
+    public Reading<VolumeReport> poll(Target target, List<VPoolAccess> pools, String snapshot) {
         return look(target, "poll", pools, Map.of("snapshot", checked(snapshot, NAME)));
     }
 
     /** As {@link #poll}, and makes those snapshots that could not be made before; an act that may be repeated. */
-    public Reading<Seen> pollAndBegin(Target target, List<Access> pools, String snapshot) {
+    public Reading<VolumeReport> pollAndBegin(Target target, List<VPoolAccess> pools, String snapshot) {
         return act(target, "poll", pools, Map.of("snapshot", checked(snapshot, NAME), "begin", true));
     }
 
     /** Removes the snapshot from each volume that the node owns and looks whether it is gone; may be repeated. */
-    public Reading<Seen> end(Target target, List<Access> pools, String snapshot) {
+    public Reading<VolumeReport> end(Target target, List<VPoolAccess> pools, String snapshot) {
         return act(target, "end", pools, Map.of("snapshot", checked(snapshot, NAME)));
     }
 
@@ -178,7 +124,7 @@ public final class Volumes {
      *
      * @param except volume ids that stay as they are
      */
-    public Reading<Seen> restart(Target target, List<Access> pools, Set<String> except) {
+    public Reading<VolumeReport> restart(Target target, List<VPoolAccess> pools, Set<String> except) {
         return act(target, "restart", pools, Map.of("except", new TreeSet<>(except)));
     }
 
@@ -189,24 +135,26 @@ public final class Volumes {
         return value;
     }
 
-    private Reading<Seen> look(Target target, String phase, List<Access> pools, Map<String, Object> request) {
+    private Reading<VolumeReport> look(
+            Target target, String phase, List<VPoolAccess> pools, Map<String, Object> request) {
         return run(target, Command.read("volumes-" + phase, line(phase, pools, request), LONGEST.plus(MARGIN)));
     }
 
-    private Reading<Seen> act(Target target, String phase, List<Access> pools, Map<String, Object> request) {
+    private Reading<VolumeReport> act(
+            Target target, String phase, List<VPoolAccess> pools, Map<String, Object> request) {
         return run(target, Command.act("volumes-" + phase, line(phase, pools, request), LONGEST.plus(MARGIN)));
     }
 
-    private Reading<Seen> run(Target target, Command command) {
+    private Reading<VolumeReport> run(Target target, Command command) {
         CommandResult result = runner.run(target, command.withInput(SCRIPT));
         if (command.kind().isAct() && result instanceof Exited) {
             // the script is safe to repeat, and the next call must do the remaining work, not replay this result
             runner.forget(target, command.id());
         }
-        return Reading.of(result, Volumes::seen);
+        return Reading.of(result, Volumes::parse);
     }
 
-    private String line(String phase, List<Access> pools, Map<String, Object> request) {
+    private String line(String phase, List<VPoolAccess> pools, Map<String, Object> request) {
         if (pools.isEmpty()) {
             throw new IllegalArgumentException("no vPool was selected; an empty selection is never 'all'");
         }
@@ -221,7 +169,7 @@ public final class Volumes {
         return CommandLine.of("timeout", "-s", "KILL", seconds, "python2.7", "-", phase, Json.write(arguments));
     }
 
-    static Reading<Seen> seen(Exited exited) {
+    static Reading<VolumeReport> parse(Exited exited) {
         if (exited.code() == 127) {
             return new NotRead<>("python2.7 is not on the node, and the volumedriver's client needs it", exited);
         }
@@ -229,7 +177,7 @@ public final class Volumes {
             return new NotRead<>("the volumedriver did not answer within " + LONGEST.toSeconds() + " s", exited);
         }
         if (!exited.ok()) {
-            return new NotRead<>("the volumedriver's client failed: " + Reading.why(exited), exited);
+            return new NotRead<>("the volumedriver's client failed: " + Reading.endingText(exited), exited);
         }
         return new Read<>(VolumeReportParser.parse(exited.out().lines()));
     }

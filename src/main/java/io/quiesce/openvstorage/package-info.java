@@ -26,8 +26,8 @@
  * <tr><td>{@code hostname}</td><td>{@link NodeLook}</td><td>none: a script that {@code seed.py} writes</td></tr>
  * <tr><td>{@code initctl}</td><td>{@link NodeLook}</td><td>{@code upstart.py}</td></tr>
  * <tr><td>{@code journalctl}</td><td>{@link Logs}</td><td>{@code journalctl.py}</td></tr>
- * <tr><td>{@code ls}</td><td>{@link HealthLook}</td><td>{@code files.py}</td></tr>
- * <tr><td>{@code mountpoint}</td><td>{@link NodeLook}, {@link HealthLook}, {@link VPoolProbe}</td>
+ * <tr><td>{@code ls}</td><td>{@link NodeExaminer}</td><td>{@code files.py}</td></tr>
+ * <tr><td>{@code mountpoint}</td><td>{@link NodeLook}, {@link NodeExaminer}, {@link VPoolProbe}</td>
  *     <td>{@code df.py}</td></tr>
  * <tr><td>{@code ovs}</td><td>{@link NodeLook}</td><td>{@code ovs.py}</td></tr>
  * <tr><td>{@code ps}</td><td>{@code ssh.Scripts}</td><td>{@code processes.py}</td></tr>
@@ -35,14 +35,14 @@
  * <tr><td>{@code rabbitmqctl}</td><td>{@link RabbitMq}, {@link Queues}, {@link ForcedBoot}</td>
  *     <td>{@code rabbitmqctl.py}</td></tr>
  * <tr><td>{@code rpm}</td><td>{@link Versions}, on a node without {@code dpkg-query}</td><td>none</td></tr>
- * <tr><td>{@code service}</td><td>{@link ServiceStatus}, {@link Repairing}, {@link ForcedBoot}</td>
+ * <tr><td>{@code service}</td><td>{@link ServiceStatus}, {@link ServiceStarter}, {@link ForcedBoot}</td>
  *     <td>{@code service.py}</td></tr>
  * <tr><td>{@code shutdown}</td><td>{@link io.quiesce.hosts.PowerOff}</td><td>{@code shutdown.py}</td></tr>
  * <tr><td>{@code sudo}</td><td>{@code ssh.Scripts}, if the inventory says so</td><td>{@code sudo.py}</td></tr>
- * <tr><td>{@code systemctl}</td><td>{@link NodeLook}, {@link Repairing}</td><td>{@code systemctl.py}</td></tr>
+ * <tr><td>{@code systemctl}</td><td>{@link NodeLook}, {@link ServiceStarter}</td><td>{@code systemctl.py}</td></tr>
  * <tr><td>{@code tail}</td><td>{@link Logs}</td><td>{@code files.py}</td></tr>
  * <tr><td>{@code uname}</td><td>{@link Versions}</td><td>none: a script that {@code seed.py} writes</td></tr>
- * <tr><td>{@code virsh}</td><td>{@link VirtualMachines}, {@link Starting}</td><td>{@code virsh.py}</td></tr>
+ * <tr><td>{@code virsh}</td><td>{@link VirtualMachines}, {@link MachineStartScript}</td><td>{@code virsh.py}</td></tr>
  * <tr><td>{@code env}, {@code setsid}, {@code sh}, {@code sleep}, {@code timeout}</td>
  *     <td>none: they print nothing of their own</td><td>none: the lab runs the real ones</td></tr>
  * </table>

@@ -11,18 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param text one sentence or two for an operator
  * @param kind a stable key for a finding whose text varies, for example with an amount; null if the text is the key
  */
-public record Finding(Severity severity, String subject, String text, @Nullable String kind)
+public record Finding(FindingSeverity severity, String subject, String text, @Nullable String kind)
         implements Comparable<Finding> {
-
-    /** The effect of a finding on the run, the most severe first. */
-    public enum Severity {
-        /** The run does not start. */
-        BLOCKS,
-        /** The run starts only if a person accepts it. */
-        NEEDS_CONSENT,
-        /** Good to know. */
-        INFORMS
-    }
 
     public Finding {
         if (subject.isBlank() || text.isBlank()) {
@@ -30,7 +20,7 @@ public record Finding(Severity severity, String subject, String text, @Nullable 
         }
     }
 
-    public Finding(Severity severity, String subject, String text) {
+    public Finding(FindingSeverity severity, String subject, String text) {
         this(severity, subject, text, null);
     }
 
@@ -47,15 +37,15 @@ public record Finding(Severity severity, String subject, String text, @Nullable 
     }
 
     public static Finding blocks(String subject, String text) {
-        return new Finding(Severity.BLOCKS, subject, text);
+        return new Finding(FindingSeverity.BLOCKS, subject, text);
     }
 
     public static Finding needsConsent(String subject, String text) {
-        return new Finding(Severity.NEEDS_CONSENT, subject, text);
+        return new Finding(FindingSeverity.NEEDS_CONSENT, subject, text);
     }
 
     public static Finding informs(String subject, String text) {
-        return new Finding(Severity.INFORMS, subject, text);
+        return new Finding(FindingSeverity.INFORMS, subject, text);
     }
 
     /** Joins the first {@code most} findings, each with its subject. */

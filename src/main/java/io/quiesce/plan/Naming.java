@@ -59,7 +59,7 @@ public final class Naming {
     }
 
     /** Lists the first {@code named} items and counts the rest, such as {@code a, b and 3 more}. */
-    public static String some(Collection<String> all, int named) {
+    public static String firstFew(Collection<String> all, int named) {
         String few = all.stream().limit(named).collect(Collectors.joining(", "));
         return all.size() <= named ? few : few + " and " + (all.size() - named) + " more";
     }

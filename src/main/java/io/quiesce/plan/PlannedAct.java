@@ -9,13 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param what a description that begins with a verb
  * @param power the node's power state afterwards; null if the action does not change it
  */
-public record PlannedAct(String where, String what, @Nullable Power power) {
-
-    /** Whether a node is on or off. */
-    public enum Power {
-        ON,
-        OFF
-    }
+public record PlannedAct(String where, String what, @Nullable PlannedPower power) {
 
     public PlannedAct(String where, String what) {
         this(where, what, null);

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The progress of a drain: how many items are left, which ones, and when the last one finished. Pure.
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param looks all known samples, oldest first; at least one
  * @param things the items that the last sample found; only some if there are many
  */
-public record Remainder(String unit, long total, List<Look> looks, List<Thing> things) {
+public record Remainder(String unit, long total, List<RemainingCount> looks, List<RemainingItem> things) {
 
     private static final int NAMED = 3;
 
@@ -32,24 +31,6 @@ public record Remainder(String unit, long total, List<Look> looks, List<Thing> t
         things = List.copyOf(things);
         if (looks.isEmpty()) {
             throw new IllegalArgumentException("nothing is known of %s without a look".formatted(unit));
-        }
-    }
-
-    /** How many were left at one moment. */
-    public record Look(Instant at, long left) {}
-
-    /**
-     * One item that is left.
-     *
-     * @param what the item's identifier
-     * @param disk the item's display name, or the disk that it uses; empty if unknown, null to show {@code what}
-     * @param usedBy the type of the disk's user, such as {@code program}; null if the run waits for the disk itself
-     * @param bytes an upper bound of the item's size; null if the storage does not report one
-     */
-    public record Thing(String what, @Nullable String disk, @Nullable String usedBy, @Nullable Long bytes) {
-
-        String name() {
-            return disk == null ? what : disk;
         }
     }
 
@@ -76,7 +57,7 @@ public record Remainder(String unit, long total, List<Look> looks, List<Thing> t
 
     private String names() {
         List<String> names = things.stream()
-                .map(Thing::name)
+                .map(RemainingItem::name)
                 .filter(name -> !name.isEmpty())
                 .distinct()
                 .limit(NAMED)
@@ -89,8 +70,10 @@ public record Remainder(String unit, long total, List<Look> looks, List<Thing> t
     }
 
     private String size() {
-        List<Long> sizes =
-                things.stream().map(Thing::bytes).filter(Objects::nonNull).toList();
+        List<Long> sizes = things.stream()
+                .map(RemainingItem::bytes)
+                .filter(Objects::nonNull)
+                .toList();
         if (sizes.isEmpty()) {
             return "";
         }
@@ -102,19 +85,24 @@ public record Remainder(String unit, long total, List<Look> looks, List<Thing> t
     /** Returns a text like {@code 1 program still uses oradg/oravol}. A user of two disks counts once. */
     private String users() {
         Map<String, Set<String>> usersByType = new TreeMap<>();
-        for (Thing thing : things) {
+        for (RemainingItem thing : things) {
             usersByType
                     .computeIfAbsent(String.valueOf(thing.usedBy()), type -> new HashSet<>())
                     .add(thing.what());
         }
         List<String> users = new ArrayList<>();
         usersByType.forEach((type, ids) -> users.add(Naming.counted(ids.size(), type)));
-        long all = things.stream().map(Thing::what).distinct().count();
+        long all = things.stream().map(RemainingItem::what).distinct().count();
         return "%s still %s %s"
                 .formatted(
                         Naming.all(users),
                         Naming.verb(all, "uses", "use"),
-                        Naming.some(things.stream().map(Thing::name).distinct().toList(), NAMED));
+                        Naming.firstFew(
+                                things.stream()
+                                        .map(RemainingItem::name)
+                                        .distinct()
+                                        .toList(),
+                                NAMED));
     }
 
     private String lastProgress(Instant now, String done) {

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
         value = "ipmitool -I lanplus power status, on, soft, off; mc guid",
         source = "ipmitool 1.8.19, ipmitool(1)",
         seen = "1.8.19")
-final class IpmiController implements Control {
+final class IpmiController implements PowerDriver {
 
     private static final String NO_SESSION = "Unable to establish";
 
@@ -109,16 +109,16 @@ final class IpmiController implements Control {
     }
 
     /** Ignores stderr, which on success holds only noise such as "Get HPM.x Capabilities request failed". */
-    private Word word(PowerRequest request, Exited exited, Secret password) throws NotDone {
-        Map<String, Word> wordsByOutput =
+    private PowerWord word(PowerRequest request, Exited exited, Secret password) throws NotDone {
+        Map<String, PowerWord> wordsByOutput =
                 switch (request) {
                     case UUID -> Map.of();
-                    case STATE -> Map.of("Chassis Power is on", Word.ON, "Chassis Power is off", Word.OFF);
-                    case ON -> Map.of("Chassis Power Control: Up/On", Word.ACCEPTED);
-                    case SOFT_OFF -> Map.of("Chassis Power Control: Soft", Word.ACCEPTED);
-                    case FORCE_OFF -> Map.of("Chassis Power Control: Down/Off", Word.ACCEPTED);
+                    case STATE -> Map.of("Chassis Power is on", PowerWord.ON, "Chassis Power is off", PowerWord.OFF);
+                    case ON -> Map.of("Chassis Power Control: Up/On", PowerWord.ACCEPTED);
+                    case SOFT_OFF -> Map.of("Chassis Power Control: Soft", PowerWord.ACCEPTED);
+                    case FORCE_OFF -> Map.of("Chassis Power Control: Down/Off", PowerWord.ACCEPTED);
                 };
-        Word word = wordsByOutput.get(exited.out().text().strip());
+        PowerWord word = wordsByOutput.get(exited.out().text().strip());
         if (word == null) {
             String printed = excerpt(exited.out(), password);
             String expected = String.join(" or ", new TreeSet<>(wordsByOutput.keySet()));
@@ -166,7 +166,7 @@ final class IpmiController implements Control {
     }
 
     private static String excerpt(Output output, Secret password) {
-        return Shown.of(password.hiddenIn(output.text()));
+        return ControllerExcerpt.of(password.hiddenIn(output.text()));
     }
 
     /** Names the controller in messages for the operator. */

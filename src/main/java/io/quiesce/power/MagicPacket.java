@@ -15,7 +15,7 @@ import java.util.HexFormat;
  * Wakes a node with a wake-on-LAN packet: six 0xFF bytes, then its MAC address sixteen times (AMD's white paper 20213
  * on the magic packet). The packet is never acknowledged.
  */
-final class MagicPacket implements Control {
+final class MagicPacket implements PowerDriver {
 
     private static final int TIMES = 16;
 
@@ -41,7 +41,7 @@ final class MagicPacket implements Control {
             byte[] packet = packet(control.mac());
             InetAddress everybody = InetAddress.getByName(control.broadcast());
             socket.send(new DatagramPacket(packet, packet.length, everybody, control.port()));
-            return Word.SENT.answer();
+            return PowerWord.SENT.answer();
         } catch (IOException e) {
             String why = "no magic packet could be sent to %s: %s"
                     .formatted(

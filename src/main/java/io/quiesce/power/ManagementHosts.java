@@ -2,6 +2,7 @@ package io.quiesce.power;
 
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
+import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.SshAccess;
 
 /** Runs {@code ipmitool} commands on management hosts, which are not nodes of a cluster. Thread-safe. */
@@ -14,5 +15,5 @@ public interface ManagementHosts {
      * @param host the management host and the login user
      * @param like the SSH access of the controlled node, whose identity and known hosts are used
      */
-    CommandResult run(SshAccess.Jump host, SshAccess like, Command command);
+    CommandResult run(JumpHost host, SshAccess like, Command command);
 }

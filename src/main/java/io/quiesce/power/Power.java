@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * <p>Every request is a command with a line in the transcript. Read the state before switching: a request for the
  * current state changes nothing, and some controllers refuse it. Read the state afterwards too, because
- * {@link Switched.Accepted} does not prove that the node was switched.
+ * {@link Switched.SwitchAccepted} does not prove that the node was switched.
  */
 public final class Power {
 
@@ -31,7 +31,7 @@ public final class Power {
         this.runner = runner;
     }
 
-    /** Reads a node's power state. Returns {@link PowerState.Unknown} on any failure, or without a readable control. */
+    /** Reads a node's power state. Returns {@link PowerState.PowerUnknown} on any failure, or without a readable control. */
     public PowerState read(Target target) {
         return state(run(target, PowerRequest.STATE, READ_DEADLINE));
     }
@@ -67,33 +67,33 @@ public final class Power {
 
     static PowerState state(CommandResult result) {
         if (result instanceof Exited exited && exited.ok()) {
-            Optional<PowerState> state = Word.in(exited.out()).flatMap(Word::state);
-            return state.orElseGet(() -> new PowerState.Unknown(
-                    unexpectedAnswer(exited, Word.ON, Word.OFF, Word.POWERING_ON, Word.POWERING_OFF)));
+            Optional<PowerState> state = PowerWord.in(exited.out()).flatMap(PowerWord::state);
+            return state.orElseGet(() -> new PowerState.PowerUnknown(unexpectedAnswer(
+                    exited, PowerWord.ON, PowerWord.OFF, PowerWord.POWERING_ON, PowerWord.POWERING_OFF)));
         }
-        return new PowerState.Unknown(reason(result), NotDone.isLoginRefused(result));
+        return new PowerState.PowerUnknown(reason(result), NotDone.isLoginRefused(result));
     }
 
     static Switched switched(CommandResult result) {
         if (result instanceof Exited exited && exited.ok()) {
-            boolean taken = Word.in(exited.out())
-                    .filter(word -> word == Word.ACCEPTED || word == Word.SENT)
+            boolean taken = PowerWord.in(exited.out())
+                    .filter(word -> word == PowerWord.ACCEPTED || word == PowerWord.SENT)
                     .isPresent();
             return taken
-                    ? new Switched.Accepted()
-                    : new Switched.Unclear(unexpectedAnswer(exited, Word.ACCEPTED, Word.SENT));
+                    ? new Switched.SwitchAccepted()
+                    : new Switched.Unclear(unexpectedAnswer(exited, PowerWord.ACCEPTED, PowerWord.SENT));
         }
         if (result instanceof Exited) {
-            return new Switched.Refused(reason(result));
+            return new Switched.SwitchRefused(reason(result));
         }
         return result instanceof NotStarted
                 ? new Switched.NotSent(reason(result))
                 : new Switched.Unclear(reason(result));
     }
 
-    private static String unexpectedAnswer(Exited exited, Word... expected) {
+    private static String unexpectedAnswer(Exited exited, PowerWord... expected) {
         return "the power control said '%s', expected %s"
-                .formatted(Shown.of(exited.out().text()), Word.listed(expected));
+                .formatted(ControllerExcerpt.of(exited.out().text()), PowerWord.listed(expected));
     }
 
     private static String reason(CommandResult result) {

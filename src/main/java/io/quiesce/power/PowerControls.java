@@ -63,8 +63,8 @@ public final class PowerControls {
         this.mayAct = mayAct;
     }
 
-    Control control(Node node) {
-        PowerControl power = node.power().orElseGet(PowerControl.ByHand::new);
+    PowerDriver control(Node node) {
+        PowerControl power = node.power().orElseGet(PowerControl.PowerButton::new);
         if (power instanceof Redfish redfish) {
             return new RedfishSystem(redfish, environment, client(redfish.certificate()), request, mayAct);
         }
@@ -79,7 +79,7 @@ public final class PowerControls {
         return (request, id, limit) -> NotDone.refused(why).result();
     }
 
-    private Control unlessOvertaken(Control control) {
+    private PowerDriver unlessOvertaken(PowerDriver control) {
         return (request, id, limit) -> request.isRead() || mayAct.getAsBoolean()
                 ? control.ask(request, id, limit)
                 : NotDone.overtaken().result();

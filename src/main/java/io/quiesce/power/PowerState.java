@@ -23,8 +23,8 @@ public sealed interface PowerState {
      * @param why one clause for an operator, without a full stop; it names the control, never a secret
      * @param loginRefused whether Quiesce cannot log in to the control; waiting does not help, a person must fix it
      */
-    record Unknown(String why, boolean loginRefused) implements PowerState {
-        public Unknown(String why) {
+    record PowerUnknown(String why, boolean loginRefused) implements PowerState {
+        public PowerUnknown(String why) {
             this(why, false);
         }
     }

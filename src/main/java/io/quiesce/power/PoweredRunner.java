@@ -46,7 +46,7 @@ public final class PoweredRunner implements CommandRunner {
         if (node.isEmpty()) {
             return NotStarted.noSuchNode(target);
         }
-        Control control = controls.control(node.get());
+        PowerDriver control = controls.control(node.get());
         if (Thread.currentThread().isInterrupted()) {
             return NotDone.notSent(
                             Reason.CANCELLED, "told to stop before the power control of " + target + " was asked")

@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
         value = "GET and POST /redfish/v1",
         source = "DMTF DSP0266 1.15 and DSP0268, ComputerSystem",
         seen = "sushy-tools")
-final class RedfishSystem implements Control {
+final class RedfishSystem implements PowerDriver {
 
     private static final String SYSTEMS = "/redfish/v1/Systems";
 
@@ -76,7 +76,7 @@ final class RedfishSystem implements Control {
             throw NotDone.overtaken();
         }
         service.act(target, Json.object().put("ResetType", type));
-        return Word.ACCEPTED.answer();
+        return PowerWord.ACCEPTED.answer();
     }
 
     private static String resetType(PowerRequest request) {
@@ -185,13 +185,13 @@ final class RedfishSystem implements Control {
     }
 
     /** Maps the four on and off states of DSP0268. Any other value is an error that quotes the value. */
-    private static Word state(RedfishService service, JsonNode system) throws NotDone {
+    private static PowerWord state(RedfishService service, JsonNode system) throws NotDone {
         JsonNode value = system.path("PowerState");
         return switch (value.asText("")) {
-            case "On" -> Word.ON;
-            case "Off" -> Word.OFF;
-            case "PoweringOn" -> Word.POWERING_ON;
-            case "PoweringOff" -> Word.POWERING_OFF;
+            case "On" -> PowerWord.ON;
+            case "Off" -> PowerWord.OFF;
+            case "PoweringOn" -> PowerWord.POWERING_ON;
+            case "PoweringOff" -> PowerWord.POWERING_OFF;
             default ->
                 throw NotDone.refused(
                         value.isMissingNode() || value.isNull()

@@ -54,7 +54,7 @@ final class RedfishWire {
         for (Secret secret : secrets) {
             plain = secret.hiddenIn(plain);
         }
-        return Shown.of(plain);
+        return ControllerExcerpt.of(plain);
     }
 
     /** How much of the time for all requests is left; zero or less when it is over. */

@@ -3,6 +3,7 @@ package io.quiesce.power;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandLine;
 import io.quiesce.command.CommandResult;
+import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.SshAccess;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.List;
  * <p>The password is sent on standard input, because every user of the host can see arguments.
  * {@code IPMITOOL_PASSWORD} is unset because it would override {@code IPMI_PASSWORD}.
  */
-record RemoteIpmitool(ManagementHosts hosts, SshAccess.Jump host, SshAccess like) implements Ipmitool {
+record RemoteIpmitool(ManagementHosts hosts, JumpHost host, SshAccess like) implements Ipmitool {
 
     private static final String WITH_PASSWORD = "unset IPMITOOL_PASSWORD; IPMI_PASSWORD=$(cat) ";
 

@@ -8,10 +8,10 @@ package io.quiesce.power;
 public sealed interface Switched {
 
     /** The power control accepted the request, or a wake-on-LAN packet was sent, which gets no reply. */
-    record Accepted() implements Switched {}
+    record SwitchAccepted() implements Switched {}
 
     /** The power control refused the request, or Quiesce has no means to make it. A retry would not help. */
-    record Refused(String why) implements Switched {}
+    record SwitchRefused(String why) implements Switched {}
 
     /** The request was not sent, for example because the control was unreachable or the run was told to stop. */
     record NotSent(String why) implements Switched {}

@@ -29,8 +29,8 @@ final class AnsweredForms extends FormServiceImpl {
     public VariableMap getTaskFormVariables(String taskId, @Nullable Collection<String> names, boolean deserialize) {
         VariableMap variables = super.getTaskFormVariables(taskId, names, deserialize);
         Map<String, TypedValue> kept =
-                commandExecutor.execute(context -> force.get().shownAt(taskId, context));
-        return FormValues.shown(KeptForce.over(variables, names, kept));
+                commandExecutor.execute(context -> force.get().overridesAt(taskId, context));
+        return FormValues.withSigns(KeptForce.overridden(variables, names, kept));
     }
 
     @Override

@@ -28,12 +28,12 @@ final class AnsweredTasks extends TaskServiceImpl {
 
     @Override
     public VariableMap getVariablesTyped(String taskId, boolean deserialize) {
-        return KeptForce.over(super.getVariablesTyped(taskId, deserialize), null, shownAt(taskId));
+        return KeptForce.overridden(super.getVariablesTyped(taskId, deserialize), null, overridesAt(taskId));
     }
 
     @Override
     public VariableMap getVariablesTyped(String taskId, Collection<String> names, boolean deserialize) {
-        return KeptForce.over(super.getVariablesTyped(taskId, names, deserialize), names, shownAt(taskId));
+        return KeptForce.overridden(super.getVariablesTyped(taskId, names, deserialize), names, overridesAt(taskId));
     }
 
     @Override
@@ -41,11 +41,11 @@ final class AnsweredTasks extends TaskServiceImpl {
     protected <T extends TypedValue> T getVariableTyped(
             String taskId, String name, boolean local, boolean deserialize) {
         T value = super.getVariableTyped(taskId, name, local, deserialize);
-        return local ? value : (T) shownAt(taskId).getOrDefault(name, value);
+        return local ? value : (T) overridesAt(taskId).getOrDefault(name, value);
     }
 
-    private Map<String, TypedValue> shownAt(String taskId) {
-        return commandExecutor.execute(context -> force.get().shownAt(taskId, context));
+    private Map<String, TypedValue> overridesAt(String taskId) {
+        return commandExecutor.execute(context -> force.get().overridesAt(taskId, context));
     }
 
     @Override
@@ -74,7 +74,7 @@ final class AnsweredTasks extends TaskServiceImpl {
 
     @Override
     public void setAssignee(String taskId, @Nullable String userId) {
-        commandExecutor.execute(new Handover(taskId, userId, transcript));
+        commandExecutor.execute(new TaskHandover(taskId, userId, transcript));
     }
 
     @Override
@@ -124,7 +124,7 @@ final class AnsweredTasks extends TaskServiceImpl {
 
     @Override
     public Comment createComment(String taskId, @Nullable String processInstanceId, String message) {
-        commandExecutor.execute(new Remark(taskId));
+        commandExecutor.execute(new RemarkCheck(taskId));
         return commandExecutor.execute(context -> {
             TaskComment.of(taskId, message, context).ifPresent(comment -> comment.keepIn(transcript.get()));
             return super.createComment(taskId, processInstanceId, message);
@@ -139,20 +139,20 @@ final class AnsweredTasks extends TaskServiceImpl {
             String name,
             String text,
             InputStream content) {
-        commandExecutor.execute(new Remark(taskId));
+        commandExecutor.execute(new RemarkCheck(taskId));
         return super.createAttachment(type, taskId, processInstanceId, name, text, content);
     }
 
     @Override
     public Attachment createAttachment(
             String type, String taskId, @Nullable String processInstanceId, String name, String text, String url) {
-        commandExecutor.execute(new Remark(taskId));
+        commandExecutor.execute(new RemarkCheck(taskId));
         return super.createAttachment(type, taskId, processInstanceId, name, text, url);
     }
 
     @Override
     public void deleteTaskAttachment(String taskId, String attachmentId) {
-        commandExecutor.execute(new Remark(taskId));
+        commandExecutor.execute(new RemarkCheck(taskId));
         super.deleteTaskAttachment(taskId, attachmentId);
     }
 }

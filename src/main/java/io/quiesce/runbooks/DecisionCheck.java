@@ -11,7 +11,7 @@ import io.quiesce.json.Json;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.transcript.ForceToConfirm;
-import io.quiesce.transcript.ForceToConfirm.ForcefulDecision;
+import io.quiesce.transcript.ForcefulDecision;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.GivenByCall;
 import io.quiesce.work.Work;
@@ -82,7 +82,7 @@ final class DecisionCheck {
         askRules(rootId, task, question, choice, person);
         String shown = shownValues(rootId, task).toString();
         if (confirms) {
-            toConfirm.answered(rootId);
+            toConfirm.clear(rootId);
         }
         if (choices.forceful().contains(choice)) {
             String force =
@@ -92,7 +92,7 @@ final class DecisionCheck {
                     .getProcessInstance()
                     .setVariable(FORCE, SpinValues.jsonValue(force).create());
         }
-        transcript.decided(rootId, task.getId(), question, person.name(), choice, comment, shown);
+        transcript.recordDecision(rootId, task.getId(), question, person.name(), choice, comment, shown);
     }
 
     private void checkSecondPerson(String rootId, TaskEntity task, String choice, Respondent person) {
@@ -155,7 +155,7 @@ final class DecisionCheck {
         String rootId = TaskRun.of(task);
         work.endBeside(task.getExecution(), RETRY_ONCE_MENDED);
         if (question(task).equals(CONFIRM_FORCE)) {
-            toConfirm.answered(rootId);
+            toConfirm.clear(rootId);
         }
         if (CAUSE_GONE.stream().anyMatch(gone -> Boolean.TRUE.equals(task.getVariable(gone)))) {
             transcript.note(

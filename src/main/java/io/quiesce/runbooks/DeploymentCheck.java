@@ -1,6 +1,5 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.runbooks.FolderFiles.Content;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.Breach;
@@ -48,7 +47,7 @@ final class DeploymentCheck implements Deployer {
         Map<String, FileText> files = new TreeMap<>();
         deployment.getResources().forEach((name, resource) -> files.put(name, FileText.of(resource.getBytes())));
         List<Breach> breaches =
-                new ArrayList<>(rules.broken(new Submission(files, Optional.ofNullable(deployment.getTenantId()))));
+                new ArrayList<>(rules.breaches(new Submission(files, Optional.ofNullable(deployment.getTenantId()))));
         breaches.addAll(EngineFaults.in(deployment, files, breaches));
         if (!breaches.isEmpty()) {
             boolean incomplete = breaches.stream().map(Breach::rule).anyMatch(INCOMPLETE::contains);
@@ -58,10 +57,10 @@ final class DeploymentCheck implements Deployer {
 
     /** Returns the shipped files that the deployment lacks and its runbooks need, directly or through calls. */
     private List<String> neededBeside(Map<String, FileText> files) {
-        Map<String, Content> given = new TreeMap<>();
+        Map<String, FolderFileContent> given = new TreeMap<>();
         files.forEach((name, file) -> {
             if (FileKind.of(name, file.text()) != FileKind.OTHER) {
-                given.put(name, new Content.Text(file.text(), ""));
+                given.put(name, new FolderFileContent.DecodedText(file.text(), ""));
             }
         });
         return FolderRunbooks.of(new FolderFiles(Path.of(""), given), shipped.diagrams(), shipped.forms())

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.runbooks.rules.Breach;
-import io.quiesce.runbooks.rules.Fault;
+import io.quiesce.runbooks.rules.DeploymentFault;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class DeploymentRefused extends ParseException {
     }
 
     private static String message(List<Breach> breaches, List<String> neededBeside) {
-        List<Fault> faults = Fault.behind(breaches);
+        List<DeploymentFault> faults = DeploymentFault.behind(breaches);
         StringBuilder message =
                 new StringBuilder("The deployment is refused, and what is deployed stays as it is. %s wrong:"
                         .formatted(faults.size() == 1 ? "One thing is" : faults.size() + " things are"));

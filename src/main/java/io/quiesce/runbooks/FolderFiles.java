@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  *
  * @param contents the files, by their paths within the folder
  */
-record FolderFiles(Path folder, Map<String, Content> contents) {
+record FolderFiles(Path folder, Map<String, FolderFileContent> contents) {
 
     private static final List<String> PLACES = List.of("", "processes", "forms");
 
@@ -37,16 +37,6 @@ record FolderFiles(Path folder, Map<String, Content> contents) {
 
     FolderFiles {
         contents = new TreeMap<>(contents);
-    }
-
-    sealed interface Content {
-
-        String digest();
-
-        record Text(String text, String digest) implements Content {}
-
-        /** @param why one sentence with the reason, and one with the remedy */
-        record Unusable(String why, String digest) implements Content {}
     }
 
     /**
@@ -76,7 +66,7 @@ record FolderFiles(Path folder, Map<String, Content> contents) {
      * @throws IOException if one of these folders cannot be read
      */
     static FolderFiles in(Path folder) throws IOException {
-        Map<String, Content> contents = new TreeMap<>();
+        Map<String, FolderFileContent> contents = new TreeMap<>();
         for (String name : PLACES) {
             Path place = folder.resolve(name);
             if (name.isEmpty() || Files.isDirectory(place)) {
@@ -93,7 +83,7 @@ record FolderFiles(Path folder, Map<String, Content> contents) {
      * @throws IOException if the folder itself cannot be read
      */
     static FolderFiles directlyIn(Path folder) throws IOException {
-        Map<String, Content> contents = new TreeMap<>();
+        Map<String, FolderFileContent> contents = new TreeMap<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
             for (Path file : entries) {
                 String name = FileNames.of(file);
@@ -108,7 +98,7 @@ record FolderFiles(Path folder, Map<String, Content> contents) {
     }
 
     /** Returns empty if the file is neither a diagram nor a form, or has been deleted meanwhile. */
-    private static Optional<Content> read(Path file, String name) {
+    private static Optional<FolderFileContent> read(Path file, String name) {
         boolean isNamedSo = FileKind.byName(name) != FileKind.OTHER;
         try {
             if (Files.exists(file) && !Files.isRegularFile(file)) {
@@ -136,16 +126,17 @@ record FolderFiles(Path folder, Map<String, Content> contents) {
         }
     }
 
-    private static Optional<Content> unusable(String why) {
-        return Optional.of(new Content.Unusable(why, ""));
+    private static Optional<FolderFileContent> unusable(String why) {
+        return Optional.of(new FolderFileContent.Unusable(why, ""));
     }
 
-    private static Content content(byte[] bytes) {
+    private static FolderFileContent content(byte[] bytes) {
         String digest = new Canonical(new String(bytes, StandardCharsets.ISO_8859_1)).sha256();
         FileText read = FileText.of(bytes);
         return read.fault()
-                .<Content>map(fault -> new Content.Unusable(fault.problem() + " " + fault.remedy(), digest))
-                .orElseGet(() -> new Content.Text(read.text(), digest));
+                .<FolderFileContent>map(
+                        fault -> new FolderFileContent.Unusable(fault.problem() + " " + fault.remedy(), digest))
+                .orElseGet(() -> new FolderFileContent.DecodedText(read.text(), digest));
     }
 
     /** Returns the digest of each file by its path, to detect changes. */

@@ -1,7 +1,5 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.runbooks.FolderFiles.Content;
-import io.quiesce.runbooks.NotDeployed.Refusal;
 import io.quiesce.runbooks.files.FileKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,20 +17,12 @@ import java.util.stream.Collectors;
  *
  * @param faults files that no runbook can be deployed with
  */
-record FolderRunbooks(List<Found> runbooks, List<Refusal> faults) {
+record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> faults) {
 
     FolderRunbooks {
         runbooks = List.copyOf(runbooks);
         faults = List.copyOf(faults);
     }
-
-    /**
-     * A runbook in the folder.
-     *
-     * @param runbook the runbook with all files that it needs
-     * @param files only those of its files that are in the folder
-     */
-    record Found(Runbook runbook, Map<String, String> files) {}
 
     /**
      * Finds the runbooks in a folder.
@@ -51,11 +41,11 @@ record FolderRunbooks(List<Found> runbooks, List<Refusal> faults) {
         private final Set<String> names = new TreeSet<>();
         private final Set<String> ids = new HashSet<>();
         private final Map<String, String> usable = new TreeMap<>();
-        private final List<Refusal> faults = new ArrayList<>();
+        private final List<FolderRefusal> faults = new ArrayList<>();
 
         FolderMerge(FolderFiles files) {
             this.folder = files.folder();
-            Map<String, List<Map.Entry<String, Content>>> byName = files.contents().entrySet().stream()
+            Map<String, List<Map.Entry<String, FolderFileContent>>> byName = files.contents().entrySet().stream()
                     .collect(Collectors.groupingBy(
                             file -> FileNames.last(file.getKey()), TreeMap::new, Collectors.toList()));
             names.addAll(byName.keySet());
@@ -63,9 +53,9 @@ record FolderRunbooks(List<Found> runbooks, List<Refusal> faults) {
                 if (same.size() > 1) {
                     String places = same.stream().map(Map.Entry::getKey).collect(Collectors.joining(", "));
                     fault(name, "It lies there more than once: %s. Leave only one.".formatted(places));
-                } else if (same.get(0).getValue() instanceof Content.Unusable unusable) {
+                } else if (same.get(0).getValue() instanceof FolderFileContent.Unusable unusable) {
                     fault(same.get(0).getKey(), unusable.why());
-                } else if (same.get(0).getValue() instanceof Content.Text text) {
+                } else if (same.get(0).getValue() instanceof FolderFileContent.DecodedText text) {
                     usable.put(name, text.text());
                 }
             });
@@ -73,7 +63,7 @@ record FolderRunbooks(List<Found> runbooks, List<Refusal> faults) {
         }
 
         private void fault(String file, String why) {
-            faults.add(Refusal.ofFile(file, folder, why));
+            faults.add(FolderRefusal.ofFile(file, folder, why));
         }
 
         private void leaveOutCopies() {
@@ -107,17 +97,17 @@ record FolderRunbooks(List<Found> runbooks, List<Refusal> faults) {
                     .removeIf(shipped -> names.contains(shipped.getKey())
                             || formsHere.contains(Runbook.formIn(shipped.getKey(), shipped.getValue())));
             usable.forEach((name, text) -> (isDiagram(name) ? diagrams : forms).put(name, text));
-            List<Found> found = Runbook.among(diagrams, forms).stream()
+            List<FolderRunbook> found = Runbook.among(diagrams, forms).stream()
                     // a runbook with an unreadable diagram has its file name as its id
                     .filter(runbook -> ids.contains(runbook.id()) || names.contains(runbook.id()))
-                    .map(runbook -> new Found(runbook, ofFolder(runbook)))
+                    .map(runbook -> new FolderRunbook(runbook, ofFolder(runbook)))
                     .toList();
             reportUnused(found, shippedDiagrams, shippedForms);
             return new FolderRunbooks(found, faults);
         }
 
         private void reportUnused(
-                List<Found> found, Map<String, String> shippedDiagrams, Map<String, String> shippedForms) {
+                List<FolderRunbook> found, Map<String, String> shippedDiagrams, Map<String, String> shippedForms) {
             Map<String, String> unused = new TreeMap<>(usable);
             found.forEach(one -> one.files().keySet().forEach(resource -> unused.remove(FileNames.last(resource))));
             // people copy whole folders, so don't report unused files that equal the shipped ones

@@ -17,7 +17,7 @@ public interface ForWhoeverAsked {
     }
 
     /** Describes the request if other readers could not tell it from the message alone; otherwise empty. */
-    default String wanted() {
+    default String requestDescription() {
         return "";
     }
 

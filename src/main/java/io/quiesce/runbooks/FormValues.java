@@ -18,22 +18,22 @@ final class FormValues {
 
     private FormValues() {}
 
-    static VariableMap shown(VariableMap variables) {
+    static VariableMap withSigns(VariableMap variables) {
         for (String name : List.copyOf(variables.keySet())) {
             TypedValue value = variables.getValueTyped(name);
-            variables.putValueTyped(name, shown(value));
+            variables.putValueTyped(name, withSigns(value));
         }
         return variables;
     }
 
-    private static TypedValue shown(TypedValue value) {
+    private static TypedValue withSigns(TypedValue value) {
         if (value instanceof StringValue text && text.getValue() != null) {
             return Variables.stringValue(Signs.in(text.getValue()));
         }
-        return value instanceof JsonValue json && json.getValueSerialized() != null ? shown(json) : value;
+        return value instanceof JsonValue json && json.getValueSerialized() != null ? withSigns(json) : value;
     }
 
-    private static TypedValue shown(JsonValue value) {
+    private static TypedValue withSigns(JsonValue value) {
         Optional<JsonNode> before = Json.parse(value.getValueSerialized());
         if (before.isEmpty()) {
             return value;

@@ -3,7 +3,7 @@ package io.quiesce.runbooks;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.transcript.ForceToConfirm;
-import io.quiesce.transcript.ForceToConfirm.ForcefulDecision;
+import io.quiesce.transcript.ForcefulDecision;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,7 @@ final class KeptForce {
     }
 
     /** Returns the values that override variables, by name; empty unless the task is <i>Confirm force</i>. */
-    Map<String, TypedValue> shownAt(String taskId, CommandContext context) {
+    Map<String, TypedValue> overridesAt(String taskId, CommandContext context) {
         TaskEntity task = context.getTaskManager().findTaskById(taskId);
         if (task == null || !AskedQuestion.CONFIRM_FORCE.equals(AskedQuestion.of(task))) {
             return Map.of();
@@ -56,7 +56,8 @@ final class KeptForce {
      *
      * @param names the variables that were asked for; null for all
      */
-    static VariableMap over(VariableMap variables, @Nullable Collection<String> names, Map<String, TypedValue> shown) {
+    static VariableMap overridden(
+            VariableMap variables, @Nullable Collection<String> names, Map<String, TypedValue> shown) {
         shown.forEach((name, value) -> {
             if (names == null || names.contains(name)) {
                 variables.putValueTyped(name, value);

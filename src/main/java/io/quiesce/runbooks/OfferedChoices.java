@@ -1,7 +1,6 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.runbooks.TaskQuestion.Choice;
-import io.quiesce.runbooks.forms.AskedForm;
+import io.quiesce.runbooks.forms.FormChoice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,12 +11,12 @@ import java.util.Optional;
  * @param allowed the diagram's choices; if empty, all choices of the form apply
  * @param ofForm the form's choices
  */
-record OfferedChoices(Optional<Choices> allowed, List<AskedForm.Choice> ofForm) {
+record OfferedChoices(Optional<Choices> allowed, List<FormChoice> ofForm) {
 
     /** Returns the choices in the form's order. Choices missing from the form follow, labelled with their value. */
-    List<Choice> all() {
-        List<Choice> all = new ArrayList<>();
-        for (AskedForm.Choice option : ofForm) {
+    List<OfferedChoice> all() {
+        List<OfferedChoice> all = new ArrayList<>();
+        for (FormChoice option : ofForm) {
             if (allowed.isEmpty() || allowed.get().allowed().contains(option.value())) {
                 all.add(choice(option.value(), option.name(), option.cost()));
             }
@@ -30,13 +29,13 @@ record OfferedChoices(Optional<Choices> allowed, List<AskedForm.Choice> ofForm) 
         return all;
     }
 
-    private Choice choice(String value, String name, String cost) {
+    private OfferedChoice choice(String value, String name, String cost) {
         if (allowed.isEmpty()) {
-            return new Choice(value, name, cost, false, false);
+            return new OfferedChoice(value, name, cost, false, false);
         }
         Choices drawn = allowed.get();
         boolean force = drawn.forceful().contains(value);
         boolean needsComment = drawn.needComment().contains(value);
-        return new Choice(value, name, force && cost.isEmpty() ? drawn.cost() : cost, force, needsComment);
+        return new OfferedChoice(value, name, force && cost.isEmpty() ? drawn.cost() : cost, force, needsComment);
     }
 }

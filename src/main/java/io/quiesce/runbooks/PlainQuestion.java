@@ -1,9 +1,8 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.plan.Naming;
-import io.quiesce.runbooks.TaskQuestion.Choice;
-import io.quiesce.runbooks.forms.AskedForm.Kind;
-import io.quiesce.runbooks.forms.AskedForm.Part;
+import io.quiesce.runbooks.forms.FormPart;
+import io.quiesce.runbooks.forms.FormPartKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +32,7 @@ public record PlainQuestion(String sentence, String detail) {
         return new PlainQuestion(sentence(subject, question.choices()), detail(question.parts()));
     }
 
-    private static String sentence(String subject, List<Choice> choices) {
+    private static String sentence(String subject, List<OfferedChoice> choices) {
         Matcher plan = PLAN.matcher(subject);
         if (plan.matches()) {
             boolean isBlocked = choices.stream()
@@ -55,10 +54,10 @@ public record PlainQuestion(String sentence, String detail) {
     }
 
     /** Returns the texts above the first table, and its first rows. That table holds the question's subject. */
-    private static String detail(List<Part> parts) {
+    private static String detail(List<FormPart> parts) {
         List<String> sentences = new ArrayList<>();
-        for (Part part : parts) {
-            if (part.kind() == Kind.text) {
+        for (FormPart part : parts) {
+            if (part.kind() == FormPartKind.text) {
                 part.lines().forEach(line -> sentences.add(withFullStop(line)));
             } else {
                 if (!part.rows().isEmpty()) {

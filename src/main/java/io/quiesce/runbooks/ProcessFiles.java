@@ -1,6 +1,5 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.runbooks.NotDeployed.Refusal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +16,7 @@ import java.util.TreeSet;
  * @param processes the ids of all processes, including those that cannot be deployed
  * @param faults a refusal for each process that is in more than one file
  */
-record ProcessFiles(Map<String, String> diagrams, Set<String> processes, List<Refusal> faults) {
+record ProcessFiles(Map<String, String> diagrams, Set<String> processes, List<FolderRefusal> faults) {
 
     ProcessFiles {
         diagrams = new TreeMap<>(diagrams);
@@ -32,7 +31,7 @@ record ProcessFiles(Map<String, String> diagrams, Set<String> processes, List<Re
                 (file, text) -> Runbook.idIn(text).ifPresent(id -> filesOf.computeIfAbsent(id, any -> new TreeSet<>())
                         .add(file)));
         Map<String, String> deployable = new TreeMap<>(diagrams);
-        List<Refusal> faults = new ArrayList<>();
+        List<FolderRefusal> faults = new ArrayList<>();
         filesOf.forEach((id, files) -> {
             if (files.size() > 1) {
                 String own = id + ".bpmn";
@@ -43,18 +42,18 @@ record ProcessFiles(Map<String, String> diagrams, Set<String> processes, List<Re
         return new ProcessFiles(deployable, filesOf.keySet(), faults);
     }
 
-    private static Refusal copies(String id, String own, Set<String> files, Path folder) {
+    private static FolderRefusal copies(String id, String own, Set<String> files, Path folder) {
         Set<String> copies = new TreeSet<>(files);
         copies.remove(own);
-        return Refusal.ofFile(
+        return FolderRefusal.ofFile(
                 String.join(", ", copies),
                 folder,
                 "It holds the process %s, and so does %s. Give the process another id, or leave the file out."
                         .formatted(id, own));
     }
 
-    private static Refusal ambiguity(String id, Set<String> files, Path folder) {
-        return new Refusal(
+    private static FolderRefusal ambiguity(String id, Set<String> files, Path folder) {
+        return new FolderRefusal(
                 "The process %s in %s is not deployed".formatted(id, folder),
                 List.of("It is in more than one file: %s. Give the others another id, or leave them out."
                         .formatted(String.join(", ", files))));

@@ -14,7 +14,7 @@ final class ReachedEnd {
     private ReachedEnd() {}
 
     /** An end with the property {@code sets} sets that variable. Any other end of a process sets {@code outcome} to its own id. */
-    static void tell(Element element, ScopeImpl scope, ActivityImpl end) {
+    static void addListener(Element element, ScopeImpl scope, ActivityImpl end) {
         @Nullable String sets = ElementProperties.of(element).get("sets");
         if (sets != null) {
             String[] assignment = sets.split("=", 2);

@@ -1,8 +1,6 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.inventory.Inventory;
-import io.quiesce.runbooks.NotDeployed.Refusal;
-import io.quiesce.runbooks.RunbookDeployments.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -64,7 +62,7 @@ final class RunbookDeployer implements SmartLifecycle {
         RunbookFiles diagrams = shipped.readDiagrams();
         RunbookFiles forms = shipped.readForms();
         ProcessFiles processes = ProcessFiles.among(diagrams.texts(), shipped.folder());
-        List<Refusal> refused = new ArrayList<>(diagrams.faults());
+        List<FolderRefusal> refused = new ArrayList<>(diagrams.faults());
         refused.addAll(forms.faults());
         refused.addAll(processes.faults());
         List<Runbook> all = Runbook.among(processes.diagrams(), forms.texts());
@@ -82,7 +80,7 @@ final class RunbookDeployer implements SmartLifecycle {
         runbooks.stream()
                 .filter(runbook -> inWatchedFolder.contains(runbook.id()))
                 .forEach(runbook -> settle(runbook, deployments.standBack(runbook), refused));
-        notDeployed.are(Door.SHIPPED, refused);
+        notDeployed.replace(Door.SHIPPED, refused);
     }
 
     /** A runbook that names a stack is deployed only if the inventory has a cluster with that stack. */
@@ -93,10 +91,10 @@ final class RunbookDeployer implements SmartLifecycle {
                 .orElse(true);
     }
 
-    private void settle(Runbook runbook, Outcome outcome, List<Refusal> refused) {
-        if (outcome instanceof Outcome.Refused refusal) {
-            refused.add(Refusal.ofRunbook(runbook.id(), shipped.folder(), refusal.why()));
-        } else if (outcome instanceof Outcome.Later later) {
+    private void settle(Runbook runbook, DeploymentOutcome outcome, List<FolderRefusal> refused) {
+        if (outcome instanceof DeploymentOutcome.Undeployable refusal) {
+            refused.add(FolderRefusal.ofRunbook(runbook.id(), shipped.folder(), refusal.why()));
+        } else if (outcome instanceof DeploymentOutcome.Later later) {
             throw later.why();
         }
     }

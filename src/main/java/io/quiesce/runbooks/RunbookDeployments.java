@@ -1,8 +1,8 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.runbooks.Deed.Active;
+import io.quiesce.runbooks.DeploymentNeed.Active;
 import io.quiesce.runbooks.files.FileKind;
-import io.quiesce.runbooks.rules.Fault;
+import io.quiesce.runbooks.rules.DeploymentFault;
 import io.quiesce.work.DatabaseTrouble;
 import java.sql.SQLException;
 import java.util.List;
@@ -52,24 +52,12 @@ final class RunbookDeployments {
         this.transaction = new TransactionTemplate(transactions);
     }
 
-    sealed interface Outcome {
-
-        /** The runbook has just been deployed, or needed no deployment. */
-        record Settled(boolean deployed) implements Outcome {}
-
-        /** The deployed version stays in effect. The list has an entry for each fault. */
-        record Refused(List<String> why) implements Outcome {}
-
-        /** Try again later: the database is unavailable, or another engine is deploying the runbook. */
-        record Later(RuntimeException why) implements Outcome {}
-    }
-
     /**
-     * Deploys a runbook if {@link Deed} says that a deployment is due.
+     * Deploys a runbook if {@link DeploymentNeed} says that a deployment is due.
      *
      * @param files those of the runbook's files that are in this door's folder
      */
-    Outcome deploy(Door door, Runbook runbook, Map<String, String> files) {
+    DeploymentOutcome deploy(Door door, Runbook runbook, Map<String, String> files) {
         return attempt(() -> deployIfDue(door, runbook, files));
     }
 
@@ -77,7 +65,7 @@ final class RunbookDeployments {
      * Deploys a shipped runbook that is also in the watched folder, unless the active version has another source. Then
      * only its digests are stored: it takes effect once it has left that folder and its shipped files change.
      */
-    Outcome standBack(Runbook runbook) {
+    DeploymentOutcome standBack(Runbook runbook) {
         return attempt(() -> {
             if (activeOrigin(Door.SHIPPED, runbook.id()) != Active.ANOTHER) {
                 return deployIfDue(Door.SHIPPED, runbook, runbook.resources());
@@ -88,26 +76,29 @@ final class RunbookDeployments {
     }
 
     /** @param deploying tells whether it has deployed anything */
-    private Outcome attempt(BooleanSupplier deploying) {
+    private DeploymentOutcome attempt(BooleanSupplier deploying) {
         try {
-            return new Outcome.Settled(Boolean.TRUE.equals(transaction.execute(status -> deploying.getAsBoolean())));
+            return new DeploymentOutcome.Settled(
+                    Boolean.TRUE.equals(transaction.execute(status -> deploying.getAsBoolean())));
         } catch (DeploymentRefused refused) {
-            return new Outcome.Refused(Fault.behind(refused.breaches()).stream()
-                    .map(Fault::sentence)
+            return new DeploymentOutcome.Undeployable(DeploymentFault.behind(refused.breaches()).stream()
+                    .map(DeploymentFault::sentence)
                     .toList());
         } catch (RuntimeException failed) {
             Optional<String> misfitMessage = misfitMessage(failed);
             if (misfitMessage.isPresent()) {
-                return new Outcome.Refused(List.of("The database cannot keep it: " + misfitMessage.get()));
+                return new DeploymentOutcome.Undeployable(
+                        List.of("The database cannot keep it: " + misfitMessage.get()));
             }
             if (isPassing(failed)) {
-                return new Outcome.Later(failed);
+                return new DeploymentOutcome.Later(failed);
             }
             if (failed instanceof ProcessEngineException) {
-                return new Outcome.Refused(List.of(String.valueOf(failed.getMessage())));
+                return new DeploymentOutcome.Undeployable(List.of(String.valueOf(failed.getMessage())));
             }
             log.error("a runbook cannot be deployed by a fault of the program", failed);
-            return new Outcome.Refused(List.of("Quiesce itself failed: %s. The log says where.".formatted(failed)));
+            return new DeploymentOutcome.Undeployable(
+                    List.of("Quiesce itself failed: %s. The log says where.".formatted(failed)));
         }
     }
 
@@ -135,8 +126,8 @@ final class RunbookDeployments {
         Map<String, String> content = filled(runbook);
         Digests now = digests(files, content);
         Optional<Digests> before = storedDigests.locked(door, runbook.id());
-        Deed deed = Deed.of(door, now, before, activeOrigin(door, runbook.id()));
-        if (deed == Deed.LEAVE) {
+        DeploymentNeed deed = DeploymentNeed.of(door, now, before, activeOrigin(door, runbook.id()));
+        if (deed == DeploymentNeed.LEAVE) {
             return false;
         }
         if (before.isEmpty()) {
@@ -152,11 +143,11 @@ final class RunbookDeployments {
         return true;
     }
 
-    private void createDeployment(Door door, Runbook runbook, Map<String, String> content, Deed deed) {
+    private void createDeployment(Door door, Runbook runbook, Map<String, String> content, DeploymentNeed deed) {
         Map<String, Deployment> foreignVersions = foreignVersions(door, runbook);
         DeploymentBuilder deployment =
                 repository.createDeployment().name(runbook.id()).source(door.source());
-        if (deed == Deed.DEPLOY_UNLESS_SAME) {
+        if (deed == DeploymentNeed.DEPLOY_UNLESS_SAME) {
             deployment.enableDuplicateFiltering(false);
         }
         content.forEach(deployment::addString);

@@ -1,7 +1,5 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.runbooks.FolderFiles.Content;
-import io.quiesce.runbooks.NotDeployed.Refusal;
 import io.quiesce.runbooks.files.FileKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,7 +20,7 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
  * @param texts the contents, by file name
  * @param faults the unreadable files; they do not block the deployment of the others
  */
-record RunbookFiles(Map<String, String> texts, List<Refusal> faults) {
+record RunbookFiles(Map<String, String> texts, List<FolderRefusal> faults) {
 
     RunbookFiles {
         texts = Map.copyOf(texts);
@@ -40,12 +38,12 @@ record RunbookFiles(Map<String, String> texts, List<Refusal> faults) {
 
     private static RunbookFiles inFolder(Path folder, FileKind kind) throws IOException {
         Map<String, String> texts = new TreeMap<>();
-        List<Refusal> faults = new ArrayList<>();
+        List<FolderRefusal> faults = new ArrayList<>();
         FolderFiles.directlyIn(folder).contents().forEach((file, content) -> {
-            if (content instanceof Content.Text text && FileKind.of(file, text.text()) == kind) {
+            if (content instanceof FolderFileContent.DecodedText text && FileKind.of(file, text.text()) == kind) {
                 texts.put(file, text.text());
-            } else if (content instanceof Content.Unusable unusable && FileKind.byName(file) == kind) {
-                faults.add(Refusal.ofFile(file, folder, unusable.why()));
+            } else if (content instanceof FolderFileContent.Unusable unusable && FileKind.byName(file) == kind) {
+                faults.add(FolderRefusal.ofFile(file, folder, unusable.why()));
             }
         });
         return new RunbookFiles(texts, faults);

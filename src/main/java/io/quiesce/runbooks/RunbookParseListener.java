@@ -90,7 +90,7 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
                 .ifPresent(bean -> {
                     activity.setActivityBehavior(work.getObject().behavior(bean));
                     activity.addBuiltInListener(ExecutionListener.EVENTNAME_END, (ExecutionListener)
-                            execution -> work.getObject().left(execution.getActivityInstanceId()));
+                            execution -> work.getObject().cancelAt(execution.getActivityInstanceId()));
                 });
     }
 
@@ -113,7 +113,7 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
 
     @Override
     public void parseEndEvent(Element element, ScopeImpl scope, ActivityImpl end) {
-        ReachedEnd.tell(element, scope, end);
+        ReachedEnd.addListener(element, scope, end);
     }
 
     @Override
@@ -140,7 +140,7 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
             ExecutionEntity entity = (ExecutionEntity) execution;
             transcript
                     .getObject()
-                    .took(
+                    .recordFlow(
                             entity.getRootProcessInstanceId(),
                             entity.getProcessInstanceId(),
                             entity.getProcessDefinition().getKey(),

@@ -50,7 +50,7 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
         engine.setRepositoryService(new ToldDeletions());
         // the first interceptor sees the refusals of all others
         engine.setCustomPreCommandInterceptorsTxRequired(joined(
-                List.of(new Refusals(engine, attempts::getObject)),
+                List.of(new RefusalInterceptor(engine, attempts::getObject)),
                 engine.getCustomPreCommandInterceptorsTxRequired()));
         // unlike pre-command interceptors, these run within the engine's transaction
         engine.setCustomPostCommandInterceptorsTxRequired(

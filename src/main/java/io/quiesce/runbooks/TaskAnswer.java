@@ -1,7 +1,7 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.transcript.Transcript;
-import io.quiesce.work.Passing;
+import io.quiesce.work.TransientErrors;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -49,7 +49,7 @@ final class TaskAnswer {
      * @throws DecisionTooLate if the task has ended, or if the last try also lost a race
      */
     <T> T give(Supplier<T> giving) {
-        engine.execute(new AskedFor(taskId, answer));
+        engine.execute(new AnswerFieldsCheck(taskId, answer));
         for (int tried = 1; ; tried++) {
             try {
                 return engine.execute(context -> {
@@ -60,7 +60,7 @@ final class TaskAnswer {
                 refuseIfOver(noTask);
                 throw noTask;
             } catch (RuntimeException problem) {
-                if (!Passing.isRace(problem)) {
+                if (!TransientErrors.isRace(problem)) {
                     throw problem;
                 }
                 if (tried == TRIES) {
@@ -76,7 +76,7 @@ final class TaskAnswer {
         String person = context.getAuthenticatedUserId();
         TaskEntity task = context.getTaskManager().findTaskById(taskId);
         if (person != null && task != null && !person.equals(task.getAssignee())) {
-            new Handover(taskId, person, transcript).execute(context);
+            new TaskHandover(taskId, person, transcript).execute(context);
         }
     }
 

@@ -1,8 +1,8 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.runbooks.forms.AskedForm;
-import io.quiesce.runbooks.forms.AskedForm.Field;
-import io.quiesce.runbooks.forms.AskedForm.Part;
+import io.quiesce.runbooks.forms.FormField;
+import io.quiesce.runbooks.forms.FormPart;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,10 +23,10 @@ public record TaskQuestion(
         boolean mayAnswer,
         String whyNot,
         String title,
-        List<Part> parts,
-        List<Choice> choices,
+        List<FormPart> parts,
+        List<OfferedChoice> choices,
         String comment,
-        List<Field> fields) {
+        List<FormField> fields) {
 
     public TaskQuestion {
         parts = List.copyOf(parts);
@@ -34,7 +34,7 @@ public record TaskQuestion(
         fields = List.copyOf(fields);
     }
 
-    static TaskQuestion of(String question, AskedForm form, List<Choice> choices, Optional<String> refusal) {
+    static TaskQuestion of(String question, AskedForm form, List<OfferedChoice> choices, Optional<String> refusal) {
         return new TaskQuestion(
                 question,
                 refusal.isEmpty(),
@@ -44,26 +44,5 @@ public record TaskQuestion(
                 choices,
                 form.comment(),
                 form.fields());
-    }
-
-    /**
-     * One of the answers that the task accepts.
-     *
-     * @param value the value of the variable {@code decision}
-     * @param label the name of the choice, in a word or two
-     * @param cost the consequences of the choice
-     * @param force whether the choice can cause a loss, and therefore needs two people
-     * @param needsComment whether the choice is refused without a reason
-     * @param whyNot why the choice is currently unavailable; empty if it is available
-     */
-    public record Choice(String value, String label, String cost, boolean force, boolean needsComment, String whyNot) {
-
-        Choice(String value, String label, String cost, boolean force, boolean needsComment) {
-            this(value, label, cost, force, needsComment, "");
-        }
-
-        Choice refusedBecause(String reason) {
-            return new Choice(value, label, cost, force, needsComment, reason);
-        }
     }
 }

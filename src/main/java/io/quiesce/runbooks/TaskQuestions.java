@@ -2,11 +2,10 @@ package io.quiesce.runbooks;
 
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
-import io.quiesce.runbooks.TaskQuestion.Choice;
 import io.quiesce.runbooks.forms.AskedForm;
 import io.quiesce.runbooks.forms.FormReader;
 import io.quiesce.transcript.ForceToConfirm;
-import io.quiesce.transcript.ForceToConfirm.ForcefulDecision;
+import io.quiesce.transcript.ForcefulDecision;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +67,7 @@ public final class TaskQuestions {
         Map<String, @Nullable Object> values = values(task, context);
         AskedForm form =
                 TaskForm.of(task).map(text -> forms.read(text.text(), values)).orElse(AskedForm.NONE);
-        List<Choice> choices = new OfferedChoices(AskedQuestion.choices(task), form.choices())
+        List<OfferedChoice> choices = new OfferedChoices(AskedQuestion.choices(task), form.choices())
                 .all().stream().map(choice -> withRuleRefusal(choice, task)).toList();
         Optional<String> whyNot =
                 mayWork ? Optional.empty() : Optional.of("You may read this question, not answer it.");
@@ -90,7 +89,7 @@ public final class TaskQuestions {
     }
 
     /** Adds the reason to a choice that a rule currently forbids. */
-    private Choice withRuleRefusal(Choice choice, TaskEntity task) {
+    private OfferedChoice withRuleRefusal(OfferedChoice choice, TaskEntity task) {
         String rootId = TaskRun.of(task);
         String question = DecisionCheck.question(task);
         String runbook = leases.ofRunIfAny(rootId).map(Lease::runbook).orElse("");
@@ -102,18 +101,19 @@ public final class TaskQuestions {
                 .orElse(choice);
     }
 
-    private static Choice withCostIfConfirming(Choice choice, String cost) {
+    private static OfferedChoice withCostIfConfirming(OfferedChoice choice, String cost) {
         String fullCost = (choice.cost() + " " + cost).strip();
         return choice.value().equals(SecondPerson.CONFIRM)
-                ? new Choice(choice.value(), choice.label(), fullCost, true, choice.needsComment())
+                ? new OfferedChoice(choice.value(), choice.label(), fullCost, true, choice.needsComment())
                 : choice;
     }
 
     /** Returns the only choice for the person who asked for force: to withdraw the request. */
-    private static List<Choice> toWithdraw(List<Choice> choices) {
+    private static List<OfferedChoice> toWithdraw(List<OfferedChoice> choices) {
         return choices.stream()
                 .filter(choice -> choice.value().equals(SecondPerson.REFUSE))
-                .map(choice -> new Choice(choice.value(), "Withdraw", choice.cost(), false, choice.needsComment()))
+                .map(choice ->
+                        new OfferedChoice(choice.value(), "Withdraw", choice.cost(), false, choice.needsComment()))
                 .toList();
     }
 
@@ -123,8 +123,8 @@ public final class TaskQuestions {
 
     /** Returns the task's variables as Tasklist passes them to the form. */
     private Map<String, @Nullable Object> values(TaskEntity task, CommandContext context) {
-        VariableMap variables = FormValues.shown(
-                KeptForce.over(task.getVariablesTyped(false), null, force.shownAt(task.getId(), context)));
+        VariableMap variables = FormValues.withSigns(
+                KeptForce.overridden(task.getVariablesTyped(false), null, force.overridesAt(task.getId(), context)));
         Map<String, @Nullable Object> values = new TreeMap<>();
         for (String name : variables.keySet()) {
             TypedValue value = variables.getValueTyped(name);

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.transcript.AbortedRuns;
-import io.quiesce.transcript.AbortedRuns.Abort;
+import io.quiesce.transcript.RecordedAbort;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.runtime.ProcessInstance;
@@ -47,7 +47,7 @@ public final class UndrawnAbort {
      *
      * @throws org.camunda.bpm.engine.BadUserRequestException if it has ended already
      */
-    public void abort(String rootId, Abort abort) {
+    public void abort(String rootId, RecordedAbort abort) {
         aborted.keep(rootId, abort);
         runtime.setVariable(rootId, "outcome", OUTCOME);
         runtime.deleteProcessInstance(

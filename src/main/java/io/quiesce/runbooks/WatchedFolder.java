@@ -1,8 +1,5 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.runbooks.FolderRunbooks.Found;
-import io.quiesce.runbooks.NotDeployed.Refusal;
-import io.quiesce.runbooks.RunbookDeployments.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +39,7 @@ final class WatchedFolder {
     /** The runbooks that need no further deployment, each with the digest of its files. */
     private Map<String, String> settled = Map.of();
 
-    private List<Refusal> refused = List.of();
+    private List<FolderRefusal> refused = List.of();
 
     /**
      * Watches a folder, or none if its name is empty.
@@ -103,14 +100,14 @@ final class WatchedFolder {
         }
         try {
             FolderFiles files = FolderFiles.in(folder.get());
-            notDeployed.are(Door.WATCHED, refused);
+            notDeployed.replace(Door.WATCHED, refused);
             return Optional.of(files);
         } catch (IOException away) {
-            List<Refusal> all = new ArrayList<>(refused);
-            all.add(new Refusal(
+            List<FolderRefusal> all = new ArrayList<>(refused);
+            all.add(new FolderRefusal(
                     "The folder %s (quiesce.runbooks) cannot be read".formatted(folder.get()),
                     List.of(away + ". What is deployed stays as it is; it is looked for again every few seconds.")));
-            notDeployed.are(Door.WATCHED, all);
+            notDeployed.replace(Door.WATCHED, all);
             return Optional.empty();
         }
     }
@@ -118,36 +115,36 @@ final class WatchedFolder {
     private FolderRunbooks dealWith(FolderFiles files) {
         FolderRunbooks found = FolderRunbooks.of(files, shipped.diagrams(), shipped.forms());
         Map<String, String> nowSettled = new TreeMap<>();
-        List<Refusal> nowRefused = new ArrayList<>(found.faults());
+        List<FolderRefusal> nowRefused = new ArrayList<>(found.faults());
         boolean complete = true;
-        for (Found candidate : found.runbooks()) {
+        for (FolderRunbook candidate : found.runbooks()) {
             String id = candidate.runbook().id();
-            Outcome outcome = deployUnlessSettled(candidate, files.folder());
-            if (outcome instanceof Outcome.Settled) {
+            DeploymentOutcome outcome = deployUnlessSettled(candidate, files.folder());
+            if (outcome instanceof DeploymentOutcome.Settled) {
                 nowSettled.put(id, Digests.of(candidate.files()));
-            } else if (outcome instanceof Outcome.Refused refusal) {
-                nowRefused.add(Refusal.ofRunbook(id, files.folder(), refusal.why()));
-            } else if (outcome instanceof Outcome.Later later) {
+            } else if (outcome instanceof DeploymentOutcome.Undeployable refusal) {
+                nowRefused.add(FolderRefusal.ofRunbook(id, files.folder(), refusal.why()));
+            } else if (outcome instanceof DeploymentOutcome.Later later) {
                 complete = false;
                 log.debug("the runbook {} is tried again at the next look", id, later.why());
             }
         }
         settled = nowSettled;
         refused = nowRefused;
-        notDeployed.are(Door.WATCHED, refused);
+        notDeployed.replace(Door.WATCHED, refused);
         if (complete) {
             dealtWith = files.digests();
         }
         return found;
     }
 
-    private Outcome deployUnlessSettled(Found candidate, Path place) {
+    private DeploymentOutcome deployUnlessSettled(FolderRunbook candidate, Path place) {
         String id = candidate.runbook().id();
         if (Digests.of(candidate.files()).equals(settled.get(id))) {
-            return new Outcome.Settled(false);
+            return new DeploymentOutcome.Settled(false);
         }
-        Outcome outcome = deployments.deploy(Door.WATCHED, candidate.runbook(), candidate.files());
-        if (outcome instanceof Outcome.Settled done && done.deployed()) {
+        DeploymentOutcome outcome = deployments.deploy(Door.WATCHED, candidate.runbook(), candidate.files());
+        if (outcome instanceof DeploymentOutcome.Settled done && done.deployed()) {
             log.info("the runbook {} in {} is deployed", id, place);
         }
         return outcome;

@@ -6,18 +6,14 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.PlannedActs;
 import io.quiesce.lease.Plans;
-import io.quiesce.runs.LiveRun.Drain;
-import io.quiesce.runs.LiveRun.Facts;
 import io.quiesce.transcript.SeenNodes;
-import io.quiesce.transcript.SeenNodes.Seen;
+import io.quiesce.transcript.SeenNodes.LastSighting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Reports the last known state of the inventory's nodes, and what a run still plans for them. Thread-safe. */
@@ -39,26 +35,9 @@ final class ClusterNodes {
         this.acts = acts;
     }
 
-    /** @param at when the node was last probed; null if never */
-    record NodeSeen(String name, NodePresence presence, @Nullable Instant at) {
-
-        /** Returns the name of the node's status icon. */
-        public String sign() {
-            return at == null ? "unseen" : presence.name().toLowerCase(Locale.ROOT);
-        }
-
-        public String word() {
-            return switch (presence) {
-                case UP -> "on";
-                case DOWN -> "off";
-                case UNKNOWN -> at == null ? "not seen yet" : "unknown";
-            };
-        }
-    }
-
     /** Returns the nodes of each cluster, in inventory order. */
     Map<String, List<NodeSeen>> all() {
-        Map<Target, Seen> sightings = new HashMap<>();
+        Map<Target, LastSighting> sightings = new HashMap<>();
         seen.all().forEach(each -> sightings.put(each.target(), each));
         Map<String, List<NodeSeen>> nodes = new HashMap<>();
         inventory.clusters().forEach(cluster -> nodes.put(cluster.name(), nodesOf(cluster, sightings)));
@@ -66,24 +45,24 @@ final class ClusterNodes {
     }
 
     /** Returns the nodes of the run's cluster; empty if a node was probed after the run and its clean-up. */
-    List<NodeSeen> duringOrRightAfter(Facts run) {
+    List<NodeSeen> duringOrRightAfter(RunFacts run) {
         List<NodeSeen> nodes = all().getOrDefault(run.cluster(), List.of());
         Instant over = run.ended() == null ? Instant.MAX : run.ended().plus(AFTERWARDS);
         return nodes.stream().anyMatch(node -> node.at() != null && node.at().isAfter(over)) ? List.of() : nodes;
     }
 
     /** Maps each node to its remaining work. The map is empty until the plan is approved. */
-    Map<String, String> workAhead(String rootId, List<NodeSeen> nodes, Optional<Drain> awaited) {
+    Map<String, String> workAhead(String rootId, List<NodeSeen> nodes, Optional<DrainChart> awaited) {
         return plans.of(rootId)
                 .filter(plan -> plan.approvedBy() != null)
                 .map(plan -> NodesAhead.of(acts.of(plan), nodes, awaited))
                 .orElse(Map.of());
     }
 
-    private static List<NodeSeen> nodesOf(Cluster cluster, Map<Target, Seen> sightings) {
+    private static List<NodeSeen> nodesOf(Cluster cluster, Map<Target, LastSighting> sightings) {
         return cluster.nodes().stream()
                 .map(node -> {
-                    Seen last = sightings.get(new Target(cluster.name(), node.name()));
+                    LastSighting last = sightings.get(new Target(cluster.name(), node.name()));
                     return last == null
                             ? new NodeSeen(node.name(), NodePresence.UNKNOWN, null)
                             : new NodeSeen(node.name(), last.presence(), last.at());

@@ -4,11 +4,6 @@ import io.quiesce.command.NodePresence;
 import io.quiesce.inventory.Stack;
 import io.quiesce.lease.Lease;
 import io.quiesce.runbooks.UndrawnAbort;
-import io.quiesce.runs.ClusterNodes.NodeSeen;
-import io.quiesce.runs.LiveRun.Facts;
-import io.quiesce.runs.LiveRun.Kept;
-import io.quiesce.runs.SearchChoices.End;
-import io.quiesce.runs.SearchChoices.Runbook;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -34,11 +29,11 @@ record ClusterNow(
         Stack stack,
         List<NodeSeen> nodes,
         @Nullable Lease lease,
-        @Nullable Facts holder,
+        @Nullable RunFacts holder,
         boolean asks,
-        @Nullable Kept kept,
-        @Nullable Facts last,
-        Optional<End> end) {
+        @Nullable KeptReason kept,
+        @Nullable RunFacts last,
+        Optional<RunbookEnd> end) {
 
     /** The most nodes listed by name. A larger cluster names only nodes that are not on, and counts the rest. */
     private static final int NAMED = 12;
@@ -52,12 +47,12 @@ record ClusterNow(
 
     /** Returns the key of the runbook that should follow the last run; empty while the cluster is leased. */
     public Optional<String> next() {
-        return lease == null ? end.flatMap(End::next) : Optional.empty();
+        return lease == null ? end.flatMap(RunbookEnd::next) : Optional.empty();
     }
 
     /** Returns the label that the end event gives the next runbook; empty if the runbook's own name applies. */
     public Optional<String> nextName() {
-        return end.flatMap(End::nextName);
+        return end.flatMap(RunbookEnd::nextName);
     }
 
     /**
@@ -65,13 +60,13 @@ record ClusterNow(
      *
      * @param notNow why starting the runbook makes no sense at present; empty if no such reason is known
      */
-    record Start(Runbook runbook, Optional<String> notNow) {}
+    record StartOffer(StartableRunbook runbook, Optional<String> notNow) {}
 
     /** @param all the runbooks of all stacks */
-    public List<Start> starts(List<Runbook> all, Instant now) {
+    public List<StartOffer> starts(List<StartableRunbook> all, Instant now) {
         return all.stream()
                 .filter(runbook -> stack.isOf(runbook.key()))
-                .map(runbook -> new Start(runbook, runbook.needsNodes() ? offReason(now) : Optional.empty()))
+                .map(runbook -> new StartOffer(runbook, runbook.needsNodes() ? offReason(now) : Optional.empty()))
                 .toList();
     }
 
@@ -92,7 +87,7 @@ record ClusterNow(
         return last != null
                 && last.node().isEmpty()
                 && next().isPresent()
-                && Answer.tone(last, end).isDone()
+                && RunSummary.tone(last, end).isDone()
                 && nodes.stream().anyMatch(node -> node.presence() == NodePresence.DOWN);
     }
 
@@ -103,10 +98,10 @@ record ClusterNow(
         if (lease != null) {
             return asks ? Tone.waits : Tone.work;
         }
-        if (last != null && last.state() == LiveRun.State.deleted) {
+        if (last != null && last.state() == RunState.deleted) {
             return Tone.bad;
         }
-        return last == null || next().isEmpty() ? Tone.over : Answer.tone(last, end);
+        return last == null || next().isEmpty() ? Tone.over : RunSummary.tone(last, end);
     }
 
     /** Describes the cluster's state in a few words. */
@@ -118,7 +113,7 @@ record ClusterNow(
             String runbook = holder == null ? lease.runbook() : holder.runbook().name();
             return runbook + (asks ? " waits for an answer" : " is at work");
         }
-        if (last != null && last.state() == LiveRun.State.deleted) {
+        if (last != null && last.state() == RunState.deleted) {
             return UndrawnAbort.OUTCOME.equals(last.outcome())
                     ? "A run was aborted; the state is not known"
                     : "A run was deleted; the state is not known";

@@ -4,9 +4,6 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
-import io.quiesce.runs.ClusterNodes.NodeSeen;
-import io.quiesce.runs.LiveRun.Facts;
-import io.quiesce.runs.SearchChoices.Ends;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,17 +34,17 @@ final class ClusterStates {
     }
 
     /** @param asking the ids of the runs that wait for a person */
-    List<ClusterNow> all(Set<String> asking, Ends ends) {
+    List<ClusterNow> all(Set<String> asking, RunbookEnds ends) {
         Map<String, List<NodeSeen>> sightings = nodes.all();
         Map<String, Lease> held = leases.all().stream().collect(Collectors.toMap(Lease::cluster, lease -> lease));
-        Map<String, Facts> lastByCluster = lastRuns.all(ends);
-        Map<String, Facts> holders = runs.factsById(held.values().stream().map(Lease::rootId));
+        Map<String, RunFacts> lastByCluster = lastRuns.all(ends);
+        Map<String, RunFacts> holders = runs.factsById(held.values().stream().map(Lease::rootId));
         List<ClusterNow> clusters = new ArrayList<>();
         for (Cluster cluster : inventory.clusters()) {
             Lease lease = held.get(cluster.name());
-            Facts holder = lease == null ? null : holders.get(lease.rootId());
+            RunFacts holder = lease == null ? null : holders.get(lease.rootId());
             boolean goesOn = holder != null && holder.goesOn();
-            Facts last = lastByCluster.get(cluster.name());
+            RunFacts last = lastByCluster.get(cluster.name());
             clusters.add(new ClusterNow(
                     cluster.name(),
                     cluster.stack(),

@@ -13,12 +13,12 @@ import java.util.Map;
  * @param step the step's id
  * @param how the kind of outcome
  */
-record CommandQuery(String text, String node, String step, How how) {
+record CommandQuery(String text, String node, String step, OutcomeFilter how) {
 
-    static final CommandQuery ALL = new CommandQuery("", "", "", How.any);
+    static final CommandQuery ALL = new CommandQuery("", "", "", OutcomeFilter.any);
 
     /** The kinds of outcome to filter by. */
-    enum How {
+    enum OutcomeFilter {
         any(""),
         fine(Evidence.FINE),
         answered(Evidence.ANSWERED),
@@ -27,7 +27,7 @@ record CommandQuery(String text, String node, String step, How how) {
 
         private final String condition;
 
-        How(String condition) {
+        OutcomeFilter(String condition) {
             this.condition = condition;
         }
 
@@ -36,8 +36,8 @@ record CommandQuery(String text, String node, String step, How how) {
          *
          * @throws RunRefused if there is no such word
          */
-        static How of(String word) {
-            for (How how : values()) {
+        static OutcomeFilter of(String word) {
+            for (OutcomeFilter how : values()) {
                 if (how.name().equals(word) || word.isEmpty()) {
                     return how;
                 }
@@ -60,7 +60,7 @@ record CommandQuery(String text, String node, String step, How how) {
         if (!step.isEmpty()) {
             conditions.add("step = :step");
         }
-        if (how != How.any) {
+        if (how != OutcomeFilter.any) {
             conditions.add(how.condition);
         }
         if (!text.isEmpty()) {

@@ -4,17 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.quiesce.basics.Sha256;
 import io.quiesce.json.Json;
-import io.quiesce.runs.LeftOut.Way;
-import io.quiesce.runs.LiveRun.Command;
-import io.quiesce.runs.LiveRun.Decision;
-import io.quiesce.runs.LiveRun.Drain;
-import io.quiesce.runs.LiveRun.Input;
-import io.quiesce.runs.LiveRun.Note;
-import io.quiesce.runs.LiveRun.Output;
-import io.quiesce.runs.LiveRun.Report;
-import io.quiesce.runs.LiveRun.Tally;
-import io.quiesce.runs.RunRecord.Given;
-import io.quiesce.runs.RunRecord.Taken;
+import io.quiesce.runs.LeftOut.Treatment;
 import io.quiesce.transcript.BugReports;
 import io.quiesce.transcript.Repetition;
 import java.nio.charset.StandardCharsets;
@@ -78,7 +68,7 @@ final class Evidence {
     }
 
     /** Returns a drain with its latest {@code atMost} samples. */
-    Drain drain(String rootId, String name, int atMost) {
+    DrainChart drain(String rootId, String name, int atMost) {
         List<ChartSample> newestFirst = samples(rootId, name, atMost);
         String rest = jdbc.sql(
                         "select rest from sample where root_id = ? and drain = ? order by no desc fetch first 1 rows only")
@@ -89,7 +79,8 @@ final class Evidence {
         newestFirst.forEach(sample -> points.add(new long[] {sample.at().toEpochMilli(), sample.left()}));
         Collections.reverse(points);
         ChartSample latest = newestFirst.get(0);
-        return new Drain(name, latest.unit(), latest.total(), latest.left(), latest.at(), points, jsonOrText(rest));
+        return new DrainChart(
+                name, latest.unit(), latest.total(), latest.left(), latest.at(), points, jsonOrText(rest));
     }
 
     private record ChartSample(Instant at, long left, long total, String unit) {}
@@ -125,8 +116,9 @@ final class Evidence {
      * @param before only commands with a lower number are returned
      * @param names maps a step's id to its label
      */
-    List<Command> commands(String rootId, CommandQuery query, int atMost, long before, UnaryOperator<String> names) {
-        List<Command> sent = jdbc.sql(
+    List<ListedCommand> commands(
+            String rootId, CommandQuery query, int atMost, long before, UnaryOperator<String> names) {
+        List<ListedCommand> sent = jdbc.sql(
                         "%s where root_id = :root and no < :before%s order by no desc fetch first %s rows only"
                                 .formatted(COMMANDS, query.condition(), atMost))
                 .param("root", rootId)
@@ -138,8 +130,8 @@ final class Evidence {
     }
 
     /** Returns the commands after number {@code after}, the oldest first, with their whole stored output. */
-    List<Command> commandsInFull(String rootId, long after, int atMost, UnaryOperator<String> names) {
-        List<Command> sent = jdbc.sql(
+    List<ListedCommand> commandsInFull(String rootId, long after, int atMost, UnaryOperator<String> names) {
+        List<ListedCommand> sent = jdbc.sql(
                         COMMANDS + " where root_id = ? and no > ? order by no fetch first " + atMost + " rows only")
                 .params(rootId, after)
                 .query((row, index) -> command(row, names))
@@ -147,18 +139,19 @@ final class Evidence {
         return withOutputs(sent, ALL_CHARACTERS);
     }
 
-    private List<Command> withOutputs(List<Command> sent, int characters) {
+    private List<ListedCommand> withOutputs(List<ListedCommand> sent, int characters) {
         if (sent.isEmpty()) {
             return List.of();
         }
-        Map<String, Output> outputs = outputs(sent.stream().map(Command::no).toList(), characters);
+        Map<String, ListedOutput> outputs =
+                outputs(sent.stream().map(ListedCommand::no).toList(), characters);
         return sent.stream()
                 .map(bare -> bare.withOutputs(outputs.get(bare.no() + " out"), outputs.get(bare.no() + " err")))
                 .toList();
     }
 
     /** Counts command outcomes per node and step. The tallies are ordered by their first command. */
-    List<Tally> grid(String rootId, UnaryOperator<String> names) {
+    List<CommandTally> grid(String rootId, UnaryOperator<String> names) {
         return jdbc.sql(
                         """
                         select node, step, sum(case when %s then 1 else 0 end), sum(case when %s then 1 else 0 end),
@@ -169,7 +162,7 @@ final class Evidence {
                         order by min(no)"""
                                 .formatted(FINE, ANSWERED, UNKNOWN, UNDERWAY))
                 .param(rootId)
-                .query((row, index) -> new Tally(
+                .query((row, index) -> new CommandTally(
                         row.getString(1),
                         row.getString(2),
                         names.apply(row.getString(2)),
@@ -180,12 +173,12 @@ final class Evidence {
                 .list();
     }
 
-    private static Command command(ResultSet row, UnaryOperator<String> names) throws SQLException {
+    private static ListedCommand command(ResultSet row, UnaryOperator<String> names) throws SQLException {
         Instant sent = row.getTimestamp("sent_at").toInstant();
         Timestamp end = row.getTimestamp("ended_at");
         Instant ended = end == null ? null : end.toInstant();
         String step = row.getString("step");
-        return new Command(
+        return new ListedCommand(
                 row.getLong("no"),
                 step,
                 names.apply(step),
@@ -204,16 +197,16 @@ final class Evidence {
                 null);
     }
 
-    private static @Nullable Input input(String text) {
+    private static @Nullable InputDigest input(String text) {
         if (text.isEmpty()) {
             return null;
         }
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return new Input(bytes.length, Sha256.of(bytes));
+        return new InputDigest(bytes.length, Sha256.of(bytes));
     }
 
-    private Map<String, Output> outputs(List<Long> numbers, int characters) {
-        Map<String, Output> outputs = new HashMap<>();
+    private Map<String, ListedOutput> outputs(List<Long> numbers, int characters) {
+        Map<String, ListedOutput> outputs = new HashMap<>();
         jdbc.sql(
                         """
                         select command_no, stream, substring(text from 1 for %s) as beginning,
@@ -228,7 +221,8 @@ final class Evidence {
                     boolean cut = row.getLong("kept") > characters || offersRepeated;
                     outputs.put(
                             row.getLong("command_no") + " " + row.getString("stream"),
-                            new Output(row.getString("beginning"), row.getLong("bytes"), cut, row.getString("sha256")));
+                            new ListedOutput(
+                                    row.getString("beginning"), row.getLong("bytes"), cut, row.getString("sha256")));
                 });
         return outputs;
     }
@@ -257,19 +251,19 @@ final class Evidence {
     }
 
     /** Returns the distinct standard inputs of a run's commands. */
-    List<Given> inputs(String rootId) {
+    List<ExportedInput> inputs(String rootId) {
         return jdbc
                 .sql("select distinct input from command where root_id = ? and input <> ''")
                 .param(rootId)
                 .query(String.class)
                 .list()
                 .stream()
-                .map(text -> new Given(Sha256.of(text), text))
+                .map(text -> new ExportedInput(Sha256.of(text), text))
                 .toList();
     }
 
     /** Returns the latest decisions, the newest first. */
-    List<Decision> decisions(String rootId, int atMost, UnaryOperator<String> names) {
+    List<ListedDecision> decisions(String rootId, int atMost, UnaryOperator<String> names) {
         return jdbc.sql(
                         """
                         select no, decided_at, task, person, choice, comment_text from decision
@@ -277,7 +271,7 @@ final class Evidence {
                         order by no desc fetch first %s rows only"""
                                 .formatted(atMost))
                 .param(rootId)
-                .query((row, index) -> new Decision(
+                .query((row, index) -> new ListedDecision(
                         row.getLong("no"),
                         row.getTimestamp("decided_at").toInstant(),
                         row.getString("task"),
@@ -296,7 +290,7 @@ final class Evidence {
             AnsweredTask answer = answers.get(i);
             String before = i > 0 ? answers.get(i - 1).choice() : null;
             String next = i + 1 < answers.size() ? answers.get(i + 1).question() : null;
-            Optional<Way> way = Way.of(answer.question(), answer.choice(), before, next);
+            Optional<Treatment> way = Treatment.of(answer.question(), answer.choice(), before, next);
             if (way.isPresent()) {
                 String amount = confirmedRemainder(rootId, answer).orElse("");
                 leftOut.add(new LeftOut(answer.instance(), answer.task(), way.get(), amount, answer.person()));
@@ -333,7 +327,7 @@ final class Evidence {
 
     /** Returns the amount in the last sample before a second person confirmed. */
     private Optional<String> confirmedRemainder(String rootId, AnsweredTask answer) {
-        if (!answer.choice().equals(Way.CONFIRM)) {
+        if (!answer.choice().equals(Treatment.CONFIRM)) {
             return Optional.empty();
         }
         return jdbc.sql(
@@ -345,7 +339,7 @@ final class Evidence {
                         rootId,
                         answer.since().atOffset(ZoneOffset.UTC),
                         answer.at().atOffset(ZoneOffset.UTC))
-                .query((row, index) -> Drain.amount(row.getLong(1), row.getString(2)))
+                .query((row, index) -> DrainChart.amount(row.getLong(1), row.getString(2)))
                 .optional();
     }
 
@@ -362,10 +356,10 @@ final class Evidence {
     }
 
     /** Returns the sequence flows in the order in which the run took them. */
-    List<Taken> path(String rootId) {
+    List<TakenFlow> path(String rootId) {
         return jdbc.sql("select instance_id, flow, taken_at from path where root_id = ? order by no")
                 .param(rootId)
-                .query((row, index) -> new Taken(
+                .query((row, index) -> new TakenFlow(
                         row.getString("instance_id"),
                         row.getString("flow"),
                         row.getTimestamp("taken_at").toInstant()))
@@ -383,7 +377,7 @@ final class Evidence {
     }
 
     /** Returns the latest notes, the newest first. */
-    List<Note> notes(String rootId, int atMost) {
+    List<ListedNote> notes(String rootId, int atMost) {
         return jdbc.sql(
                         """
                         select noted_at, text from note
@@ -391,13 +385,14 @@ final class Evidence {
                         order by no desc fetch first %s rows only"""
                                 .formatted(atMost))
                 .param(rootId)
-                .query((row, index) -> new Note(row.getTimestamp("noted_at").toInstant(), row.getString("text")))
+                .query((row, index) ->
+                        new ListedNote(row.getTimestamp("noted_at").toInstant(), row.getString("text")))
                 .list();
     }
 
-    List<Report> reports(String rootId) {
+    List<ListedReport> reports(String rootId) {
         return reports.of(rootId).stream()
-                .map(report -> new Report(report.number(), report.at(), report.title()))
+                .map(report -> new ListedReport(report.number(), report.at(), report.title()))
                 .toList();
     }
 }

@@ -16,7 +16,7 @@ final class FrontPage {
 
     private final Overview overview;
     private final NotDeployed notDeployed;
-    private final SearchChoices startable;
+    private final StartableRunbooks startable;
     private final MissingAddresses addresses;
     private final Approvals approvals;
     private final PowerFailures failures;
@@ -25,7 +25,7 @@ final class FrontPage {
     FrontPage(
             Overview overview,
             NotDeployed notDeployed,
-            SearchChoices startable,
+            StartableRunbooks startable,
             MissingAddresses addresses,
             Approvals approvals,
             PowerFailures failures,

@@ -3,7 +3,6 @@ package io.quiesce.runs;
 import io.quiesce.basics.Durations;
 import io.quiesce.command.NodePresence;
 import io.quiesce.plan.Naming;
-import io.quiesce.runs.ClusterNodes.NodeSeen;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

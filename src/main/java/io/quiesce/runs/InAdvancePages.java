@@ -1,9 +1,9 @@
 package io.quiesce.runs;
 
 import io.quiesce.advance.Approval;
+import io.quiesce.advance.ApprovalRequests;
 import io.quiesce.advance.Approvals;
 import io.quiesce.advance.PowerFailures;
-import io.quiesce.advance.Requests;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 final class InAdvancePages {
 
     private final Approvals approvals;
-    private final Requests requests;
+    private final ApprovalRequests requests;
     private final PowerFailures failures;
     private final IdentityService identity;
     private final ZoneId zone;
@@ -32,7 +32,7 @@ final class InAdvancePages {
 
     InAdvancePages(
             Approvals approvals,
-            Requests requests,
+            ApprovalRequests requests,
             PowerFailures failures,
             IdentityService identity,
             ZoneId zone,

@@ -1,7 +1,6 @@
 package io.quiesce.runs;
 
 import io.quiesce.lease.Leases;
-import io.quiesce.runs.LiveRun.Kept;
 import io.quiesce.work.Work;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -35,14 +34,14 @@ final class KeptCluster {
      *
      * @param goesOn whether the run is still active
      */
-    Optional<Kept> reason(String rootId, boolean goesOn) {
+    Optional<KeptReason> reason(String rootId, boolean goesOn) {
         if (leases.isEffectUnknown(rootId)) {
-            return Optional.of(Kept.unknown);
+            return Optional.of(KeptReason.unknown);
         }
         if (goesOn || leases.ofRunIfAny(rootId).isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(work.isStuck(rootId) ? Kept.stuck : Kept.cleaning);
+        return Optional.of(work.isStuck(rootId) ? KeptReason.stuck : KeptReason.cleaning);
     }
 
     /**

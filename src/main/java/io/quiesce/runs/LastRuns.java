@@ -1,8 +1,5 @@
 package io.quiesce.runs;
 
-import io.quiesce.runs.LiveRun.Facts;
-import io.quiesce.runs.SearchChoices.End;
-import io.quiesce.runs.SearchChoices.Ends;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,62 +23,62 @@ final class LastRuns {
 
     private final RunSearch search;
     private final RunList runs;
-    private final SearchChoices startable;
+    private final StartableRunbooks startable;
 
-    LastRuns(RunSearch search, RunList runs, SearchChoices startable) {
+    LastRuns(RunSearch search, RunList runs, StartableRunbooks startable) {
         this.search = search;
         this.runs = runs;
         this.startable = startable;
     }
 
     /** Maps each cluster to the run that determines its state. Clusters without an ended run have no entry. */
-    Map<String, Facts> all(Ends ends) {
-        return telling(search.lastEnded(LOOKED_AT), ends);
+    Map<String, RunFacts> all(RunbookEnds ends) {
+        return decisive(search.lastEnded(LOOKED_AT), ends);
     }
 
     /** Returns the ids of the runs that {@link #all} finds. */
     Set<String> ids() {
-        return all(startable.ends()).values().stream().map(Facts::id).collect(Collectors.toCollection(HashSet::new));
+        return all(startable.ends()).values().stream().map(RunFacts::id).collect(Collectors.toCollection(HashSet::new));
     }
 
     /** Whether this run still determines its cluster's state, because no later run has superseded it. */
-    boolean tells(Facts run) {
-        Facts last = telling(search.lastEnded(run.cluster(), LOOKED_AT), startable.ends())
+    boolean determinesState(RunFacts run) {
+        RunFacts last = decisive(search.lastEnded(run.cluster(), LOOKED_AT), startable.ends())
                 .get(run.cluster());
         return last != null && last.id().equals(run.id());
     }
 
     /** Whether this run determines its cluster's state, ended well, and names a follow-up such as a restart. */
     boolean leftClusterOff(String rootId) {
-        Facts run = runs.find(rootId).orElse(null);
-        if (run == null || !tells(run)) {
+        RunFacts run = runs.find(rootId).orElse(null);
+        if (run == null || !determinesState(run)) {
             return false;
         }
-        Ends ends = startable.ends();
-        return Answer.tone(run, ends.of(run)).isDone() && ends.next(run).isPresent();
+        RunbookEnds ends = startable.ends();
+        return RunSummary.tone(run, ends.of(run)).isDone() && ends.next(run).isPresent();
     }
 
-    private Map<String, Facts> telling(Map<String, List<String>> ended, Ends ends) {
-        Map<String, Facts> facts = runs.factsById(ended.values().stream().flatMap(Collection::stream));
-        Map<String, Facts> byCluster = new HashMap<>();
+    private Map<String, RunFacts> decisive(Map<String, List<String>> ended, RunbookEnds ends) {
+        Map<String, RunFacts> facts = runs.factsById(ended.values().stream().flatMap(Collection::stream));
+        Map<String, RunFacts> byCluster = new HashMap<>();
         ended.forEach((cluster, ids) -> {
-            List<Facts> ofCluster =
+            List<RunFacts> ofCluster =
                     ids.stream().map(facts::get).filter(Objects::nonNull).toList();
-            telling(ofCluster, ends).ifPresent(run -> byCluster.put(cluster, run));
+            decisive(ofCluster, ends).ifPresent(run -> byCluster.put(cluster, run));
         });
         return byCluster;
     }
 
     /** @param ended the ended runs of one cluster, the latest first */
-    static Optional<Facts> telling(List<Facts> ended, Ends ends) {
+    static Optional<RunFacts> decisive(List<RunFacts> ended, RunbookEnds ends) {
         Set<String> doneLater = new HashSet<>();
-        for (Facts run : ended) {
-            Optional<End> end = ends.of(run);
-            String next = end.flatMap(End::next).orElse(null);
+        for (RunFacts run : ended) {
+            Optional<RunbookEnd> end = ends.of(run);
+            String next = end.flatMap(RunbookEnd::next).orElse(null);
             if (next != null && !doneLater.contains(next) && !doneLater.contains(next + "/" + run.node())) {
                 return Optional.of(run);
             }
-            if (Answer.tone(run, end).isDone()) {
+            if (RunSummary.tone(run, end).isDone()) {
                 doneLater.add(run.runbook().key() + (run.node().isEmpty() ? "" : "/" + run.node()));
             }
         }

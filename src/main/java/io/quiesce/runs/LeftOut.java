@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param what the remaining amount, such as {@code 3 volumes}; empty if it was not counted
  * @param person who answered; the second person if two had to agree
  */
-record LeftOut(String instance, String activity, Way way, String what, String person) {
+record LeftOut(String instance, String activity, Treatment way, String what, String person) {
 
     /** The decision about the remaining work. */
-    enum Way {
+    enum Treatment {
         /** The work was skipped. */
         leftOut,
         /** The work was done by force. */
@@ -37,7 +37,7 @@ record LeftOut(String instance, String activity, Way way, String what, String pe
          * @param next the following question; if it asks a second person to confirm, only that answer counts
          * @return empty if the answer leaves nothing out
          */
-        static Optional<Way> of(String question, String choice, @Nullable String before, @Nullable String next) {
+        static Optional<Treatment> of(String question, String choice, @Nullable String before, @Nullable String next) {
             if (CONFIRM_FORCE.equals(next)) {
                 return Optional.empty();
             }

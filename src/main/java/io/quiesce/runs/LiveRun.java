@@ -1,17 +1,7 @@
 package io.quiesce.runs;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.basics.Durations;
-import io.quiesce.plan.Debt;
-import io.quiesce.plan.Naming;
-import io.quiesce.plan.Remainder;
-import io.quiesce.runs.ClusterNodes.NodeSeen;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,26 +30,26 @@ import org.jspecify.annotations.Nullable;
  * @param noteCount how many notes there are in all
  */
 record LiveRun(
-        Facts run,
-        Answer answer,
+        RunFacts run,
+        RunSummary answer,
         List<NodeSeen> nodes,
         Map<String, String> ahead,
-        List<Instance> instances,
+        List<RunInstance> instances,
         List<OpenTask> tasks,
         @Nullable String noAbort,
         @Nullable String hindrance,
-        @Nullable Kept kept,
-        @Nullable Drain drain,
+        @Nullable KeptReason kept,
+        @Nullable DrainChart drain,
         List<String> drains,
-        List<Command> commands,
+        List<ListedCommand> commands,
         long commandCount,
-        List<Tally> grid,
-        List<Span> spans,
+        List<CommandTally> grid,
+        List<TimelineSpan> spans,
         List<LeftOut> leftOut,
-        List<Decision> decisions,
+        List<ListedDecision> decisions,
         long decisionCount,
-        List<Report> reports,
-        List<Note> notes,
+        List<ListedReport> reports,
+        List<ListedNote> notes,
         long noteCount) {
 
     LiveRun {
@@ -79,266 +69,6 @@ record LiveRun(
 
     /** Whether the run is active or its clean-up is unfinished. */
     boolean mayChange() {
-        return run.goesOn() || kept == Kept.cleaning || kept == Kept.stuck;
+        return run.goesOn() || kept == KeptReason.cleaning || kept == KeptReason.stuck;
     }
-
-    /** Whether a run goes on, reached an end of its diagram, or was deleted from outside. */
-    enum State {
-        running,
-        ended,
-        deleted
-    }
-
-    /** Why a cluster is not free although its run is over. */
-    enum Kept {
-        /** The clean-up is in progress. */
-        cleaning("Being cleaned up"),
-        /** The clean-up failed and waits for a person. */
-        stuck("Cleaning up is stuck"),
-        /** A command of the run may still be running on a node. */
-        unknown("Effect unknown");
-
-        private final String label;
-
-        Kept(String label) {
-            this.label = label;
-        }
-
-        public String label() {
-            return label;
-        }
-    }
-
-    /**
-     * The key facts of a run.
-     *
-     * @param node the node that the run is about; empty if it is about the whole cluster
-     * @param outcome the id of the end event that the run reached, or null
-     * @param ending the end event's name or the reason for deletion, followed by the debts; null while running
-     * @param owed the debts that remained when the run ended
-     */
-    record Facts(
-            String id,
-            Runbook runbook,
-            String cluster,
-            String node,
-            String person,
-            String reason,
-            Instant started,
-            @Nullable Instant ended,
-            @Nullable String outcome,
-            @Nullable String ending,
-            List<Debt> owed,
-            State state) {
-
-        boolean goesOn() {
-            return state == State.running;
-        }
-
-        /** Returns the cluster and the node, if any, such as {@code vx-lab/vx-1}. */
-        public String place() {
-            return node.isEmpty() ? cluster : cluster + "/" + node;
-        }
-
-        /** How long it took, such as {@code 3 min 5 s}; empty while it is running. */
-        public String took() {
-            return ended == null ? "" : Durations.exactText(Duration.between(started, ended));
-        }
-    }
-
-    /** A diagram in one of its versions; {@code id} is the engine's id of the definition. */
-    record Runbook(String id, String key, String name, int version) {}
-
-    /**
-     * One process instance of the run and its position in the diagram.
-     *
-     * @param parent the instance that called it; null for the root
-     * @param calledFrom the call activity that called it; null for the root
-     * @param active where tokens are: steps that work, tasks and events that wait, and steps queued to begin
-     * @param finished the activities that completed normally at least once
-     * @param cancelled the activities that were interrupted and never completed
-     * @param flows the sequence flows taken, and how often
-     * @param nodes the nodes that the instance acted on, ordered by the first act
-     */
-    record Instance(
-            String id,
-            @Nullable String parent,
-            @Nullable String calledFrom,
-            Runbook runbook,
-            Instant started,
-            @Nullable Instant ended,
-            List<String> active,
-            List<String> finished,
-            List<String> cancelled,
-            List<Flow> flows,
-            List<Incident> incidents,
-            List<String> nodes) {}
-
-    record Flow(String id, long times) {}
-
-    record Incident(String activity, String kind, String text, Instant since) {}
-
-    /** A user task that waits; {@code assignee} is null until a person has claimed it. */
-    record OpenTask(
-            String id,
-            String instance,
-            String activity,
-            String name,
-            Instant since,
-            @Nullable String assignee,
-            List<String> groups) {}
-
-    /**
-     * The progress of a drain over time.
-     *
-     * @param samples pairs of epoch milliseconds and the remaining amount in {@code unit}; the oldest first
-     * @param rows the items that remained at the latest sample, one object each
-     */
-    record Drain(
-            String name, String unit, long total, long left, Instant updated, List<long[]> samples, JsonNode rows) {
-
-        /** Formats an amount, such as {@code 1 volume}. The caller passes the unit in the plural. */
-        static String amount(long number, String unit) {
-            return number + " " + Naming.unit(number, unit);
-        }
-
-        /** Whether the run still waits for this drain. It does not once the phase of the latest sample has ended. */
-        boolean isAtWork(List<Span> spans) {
-            return spans.stream()
-                    .filter(span -> span.kind() == Kind.phase && !updated.isBefore(span.started()))
-                    .noneMatch(phase -> phase.ended() != null && !updated.isAfter(phase.ended()));
-        }
-
-        /** Describes the progress as of the latest sample, in one sentence. */
-        @JsonProperty("known")
-        String progressSentence() {
-            return progressSentence(updated);
-        }
-
-        String progressSentence(Instant now) {
-            return new Remainder(
-                            unit,
-                            total,
-                            samples.stream()
-                                    .map(sample -> new Remainder.Look(Instant.ofEpochMilli(sample[0]), sample[1]))
-                                    .toList(),
-                            StreamSupport.stream(rows.spliterator(), false)
-                                    .map(Drain::thing)
-                                    .toList())
-                    .sentence(now);
-        }
-
-        /** Samples of earlier releases lack fields. */
-        private static Remainder.Thing thing(JsonNode row) {
-            return new Remainder.Thing(
-                    row.path("what").asText(),
-                    row.hasNonNull("disk") ? row.path("disk").asText() : null,
-                    row.hasNonNull("usedBy") ? row.path("usedBy").asText() : null,
-                    row.hasNonNull("bytes") ? row.path("bytes").asLong() : null);
-        }
-    }
-
-    /**
-     * Counts the commands that one step sent to one node, by outcome.
-     *
-     * @param fine commands that exited with code 0
-     * @param answered commands that exited with another code or could not be sent
-     * @param unknown commands that were sent and got no answer; they may or may not have taken effect
-     * @param underway commands that have not ended
-     */
-    record Tally(String node, String step, String stepName, long fine, long answered, long unknown, long underway) {}
-
-    /** The kinds of span in a run's timeline. */
-    enum Kind {
-        step,
-        task,
-        phase
-    }
-
-    /**
-     * A period in which an activity was active.
-     *
-     * @param instance the id of the process instance
-     * @param ended null while any of the executions is unfinished
-     * @param times the number of executions in the span; only an activity that ran many times is merged
-     * @param millis the total duration of the finished executions
-     * @param cancelled whether all executions were interrupted
-     */
-    record Span(
-            String instance,
-            String activity,
-            String name,
-            Kind kind,
-            Instant started,
-            @Nullable Instant ended,
-            long times,
-            long millis,
-            boolean cancelled) {}
-
-    /**
-     * One command line on one node.
-     *
-     * @param stepName the step's label in the diagram
-     * @param input null if it was given nothing to read
-     * @param millis how long it took; null while it is not over
-     * @param outcome how it ended; null while it is not known
-     * @param exit the exit code, if it answered with one
-     */
-    record Command(
-            long no,
-            String step,
-            String stepName,
-            String node,
-            String kind,
-            String line,
-            @Nullable Input input,
-            String person,
-            Instant sent,
-            @Nullable Instant ended,
-            @Nullable Long millis,
-            @Nullable String outcome,
-            @Nullable Integer exit,
-            String detail,
-            @Nullable Output out,
-            @Nullable Output err) {
-
-        Command withOutputs(@Nullable Output out, @Nullable Output err) {
-            return new Command(
-                    no, step, stepName, node, kind, line, input, person, sent, ended, millis, outcome, exit, detail,
-                    out, err);
-        }
-    }
-
-    /** The size and the hexadecimal SHA-256 of a command's standard input. */
-    record Input(long bytes, String sha256) {}
-
-    /**
-     * The beginning of a command's output.
-     *
-     * @param bytes the size of the whole output
-     * @param cut whether more than {@code text} is stored
-     * @param sha256 the hexadecimal hash of the whole output, including parts not stored; empty if unknown
-     */
-    record Output(String text, long bytes, boolean cut, String sha256) {}
-
-    /** A person's answer. Clients use {@code no} to fetch the data that the task showed. */
-    record Decision(long no, Instant at, String task, String taskName, String person, String choice, String comment) {}
-
-    /**
-     * Commands that were searched for.
-     *
-     * @param commands a portion of them, the newest first
-     * @param count how many there are in all
-     */
-    record FoundCommands(List<Command> commands, long count) {
-
-        FoundCommands {
-            commands = List.copyOf(commands);
-        }
-    }
-
-    /** A bug report, by its number in the run. */
-    record Report(int number, Instant at, String title) {}
-
-    record Note(Instant at, String text) {}
 }

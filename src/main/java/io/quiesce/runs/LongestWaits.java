@@ -1,9 +1,6 @@
 package io.quiesce.runs;
 
 import io.quiesce.runbooks.PlainQuestion;
-import io.quiesce.runs.LiveRun.Facts;
-import io.quiesce.runs.LiveRun.Incident;
-import io.quiesce.runs.LiveRun.OpenTask;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -30,9 +27,9 @@ final class LongestWaits {
     private final RunList runs;
     private final Whereabouts whereabouts;
     private final StepNames steps;
-    private final AskedPlainly summaries;
+    private final QuestionSummaries summaries;
 
-    LongestWaits(JdbcClient jdbc, RunList runs, Whereabouts whereabouts, StepNames steps, AskedPlainly summaries) {
+    LongestWaits(JdbcClient jdbc, RunList runs, Whereabouts whereabouts, StepNames steps, QuestionSummaries summaries) {
         this.jdbc = jdbc;
         this.runs = runs;
         this.whereabouts = whereabouts;
@@ -40,38 +37,18 @@ final class LongestWaits {
         this.summaries = summaries;
     }
 
-    /**
-     * The beginning of a list.
-     *
-     * @param more how many there are beyond it
-     */
-    record Longest<T>(List<T> first, long more) {
-
-        Longest {
-            first = List.copyOf(first);
-        }
-
-        long total() {
-            return first.size() + more;
-        }
-
-        public boolean isEmpty() {
-            return first.isEmpty();
-        }
-    }
-
     /** @param sentence the question, without the cluster's name */
-    record AskingRun(Facts run, OpenTask task, String sentence) {}
+    record AskingRun(RunFacts run, OpenTask task, String sentence) {}
 
     /** @param step the name of the stuck step */
-    record Stuck(Facts run, String step, Incident incident) {}
+    record RunWithIncident(RunFacts run, String step, RunIncident incident) {}
 
-    private record IncidentOfRun(String rootId, String definition, Incident incident) {}
+    private record IncidentOfRun(String rootId, String definition, RunIncident incident) {}
 
     private record TaskOfRun(String rootId, String taskId) {}
 
     /** Questions that wait for a person's answer. */
-    Longest<AskingRun> questions(int atMost) {
+    ListHead<AskingRun> questions(int atMost) {
         List<TaskOfRun> oldest = jdbc.sql(
                         """
                         select E.ROOT_PROC_INST_ID_, T.ID_ %s
@@ -79,12 +56,12 @@ final class LongestWaits {
                                 .formatted(OPEN_TASKS, atMost))
                 .query((row, index) -> new TaskOfRun(row.getString(1), row.getString(2)))
                 .list();
-        Map<String, Facts> facts = runs.factsById(oldest.stream().map(TaskOfRun::rootId));
+        Map<String, RunFacts> facts = runs.factsById(oldest.stream().map(TaskOfRun::rootId));
         Map<String, OpenTask> tasks = whereabouts.tasksById(facts.keySet());
         long more = countBeyond(OPEN_TASKS, oldest.size());
         List<AskingRun> asking = new ArrayList<>();
         for (TaskOfRun question : oldest) {
-            Facts run = facts.get(question.rootId());
+            RunFacts run = facts.get(question.rootId());
             OpenTask task = tasks.get(question.taskId());
             // the question may have been answered since the first query
             if (run != null && task != null) {
@@ -92,25 +69,25 @@ final class LongestWaits {
                 asking.add(new AskingRun(run, task, summary.sentence()));
             }
         }
-        return new Longest<>(asking, more);
+        return new ListHead<>(asking, more);
     }
 
     /** The runs that wait for a person. */
-    Set<String> asking() {
+    Set<String> askingRunIds() {
         return Set.copyOf(jdbc.sql("select distinct E.ROOT_PROC_INST_ID_ " + OPEN_TASKS)
                 .query(String.class)
                 .list());
     }
 
     /** Returns the ids of the runs that have an incident. */
-    Set<String> broken() {
+    Set<String> stuckRunIds() {
         return Set.copyOf(jdbc.sql("select distinct E.ROOT_PROC_INST_ID_ " + INCIDENTS)
                 .query(String.class)
                 .list());
     }
 
     /** Returns the steps that have an incident and need a person. */
-    Longest<Stuck> stuck(int atMost) {
+    ListHead<RunWithIncident> stuck(int atMost) {
         List<IncidentOfRun> oldest = jdbc.sql(
                         """
                         select E.ROOT_PROC_INST_ID_, I.PROC_DEF_ID_, coalesce(I.FAILED_ACTIVITY_ID_, I.ACTIVITY_ID_, ''),
@@ -119,21 +96,21 @@ final class LongestWaits {
                                 .formatted(INCIDENTS, atMost))
                 .query(LongestWaits::incident)
                 .list();
-        Map<String, Facts> facts = runs.factsById(oldest.stream().map(IncidentOfRun::rootId));
-        List<Stuck> stuck = new ArrayList<>();
+        Map<String, RunFacts> facts = runs.factsById(oldest.stream().map(IncidentOfRun::rootId));
+        List<RunWithIncident> stuck = new ArrayList<>();
         for (IncidentOfRun broken : oldest) {
-            Facts run = facts.get(broken.rootId());
+            RunFacts run = facts.get(broken.rootId());
             if (run != null) {
                 String step = steps.of(broken.definition(), broken.incident().activity());
-                stuck.add(new Stuck(run, step, broken.incident()));
+                stuck.add(new RunWithIncident(run, step, broken.incident()));
             }
         }
-        return new Longest<>(stuck, countBeyond(INCIDENTS, oldest.size()));
+        return new ListHead<>(stuck, countBeyond(INCIDENTS, oldest.size()));
     }
 
     private static IncidentOfRun incident(ResultSet row, int index) throws SQLException {
         Instant since = row.getTimestamp(6).toInstant();
-        Incident incident = new Incident(row.getString(3), row.getString(4), row.getString(5), since);
+        RunIncident incident = new RunIncident(row.getString(3), row.getString(4), row.getString(5), since);
         return new IncidentOfRun(row.getString(1), row.getString(2), incident);
     }
 

@@ -1,8 +1,6 @@
 package io.quiesce.runs;
 
 import io.quiesce.lease.Lease;
-import io.quiesce.runs.Answer.Next;
-import io.quiesce.runs.LiveRun.Facts;
 import java.util.Optional;
 import org.camunda.bpm.engine.IdentityService;
 import org.springframework.stereotype.Controller;
@@ -17,7 +15,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 final class NextRunPage {
 
     private final RunList runs;
-    private final SearchChoices startable;
+    private final StartableRunbooks startable;
     private final LastRuns lastRuns;
     private final SameAgain again;
     private final NextRunStarter starter;
@@ -25,7 +23,7 @@ final class NextRunPage {
 
     NextRunPage(
             RunList runs,
-            SearchChoices startable,
+            StartableRunbooks startable,
             LastRuns lastRuns,
             SameAgain again,
             NextRunStarter starter,
@@ -44,16 +42,16 @@ final class NextRunPage {
         if (!Visitor.of(identity).mayStart()) {
             throw RunRefused.notAllowed("Only operators and administrators may start a run.");
         }
-        Facts run = runs.find(rootId).orElseThrow(() -> RunRefused.unknown("run", rootId));
-        Optional<Next> same = again.of(run);
-        Next next = same.or(() -> startable.ends().next(run))
+        RunFacts run = runs.find(rootId).orElseThrow(() -> RunRefused.unknown("run", rootId));
+        Optional<NextRunbook> same = again.of(run);
+        NextRunbook next = same.or(() -> startable.ends().next(run))
                 .orElseThrow(() -> RunRefused.notNow("No runbook follows the end of this run."));
         // a second click leads to the run that the first one started
         Optional<Lease> begun = starter.leaseIfBegun(next, run);
         if (begun.isPresent()) {
             return "redirect:/runs/" + begun.get().rootId();
         }
-        if (!(same.isPresent() ? again.isLast(run) : lastRuns.tells(run))) {
+        if (!(same.isPresent() ? again.isLast(run) : lastRuns.determinesState(run))) {
             throw RunRefused.notNow("Other runs have worked on %s since this one.".formatted(run.cluster()));
         }
         if (same.isPresent()) {

@@ -6,8 +6,7 @@ import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.ForWhoeverAsked;
 import io.quiesce.runbooks.FurtherFields;
 import io.quiesce.runbooks.rules.Originals;
-import io.quiesce.runs.Answer.Next;
-import io.quiesce.runs.LiveRun.Facts;
+import io.quiesce.runbooks.rules.RunbookStartVariables;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +34,7 @@ final class NextRunStarter {
     }
 
     /** Returns the lease if the next runbook already works where this run did. */
-    Optional<Lease> leaseIfBegun(Next next, Facts run) {
+    Optional<Lease> leaseIfBegun(NextRunbook next, RunFacts run) {
         return leases.of(run.cluster())
                 .filter(lease -> lease.runbook().equals(next.key()))
                 .filter(lease ->
@@ -43,11 +42,11 @@ final class NextRunStarter {
     }
 
     /** Whether the runbook asks for more than {@link #startValues} gives. */
-    boolean needsForm(Next next) {
+    boolean needsForm(NextRunbook next) {
         return further.areAskedBy(next.key());
     }
 
-    Map<String, Object> startValues(Next next, Facts run) {
+    Map<String, Object> startValues(NextRunbook next, RunFacts run) {
         String reason = "After '%s': %s"
                 .formatted(run.ending(), EARLIER.matcher(run.reason()).replaceFirst(""));
         Map<String, Object> variables = new HashMap<>(Map.of("cluster", run.cluster(), "reason", shortened(reason)));
@@ -67,9 +66,9 @@ final class NextRunStarter {
         }
     }
 
-    private boolean takesNode(Next next) {
+    private boolean takesNode(NextRunbook next) {
         return runbooks.startOf(next.key())
-                .filter(Originals.Start::isForOneNode)
+                .filter(RunbookStartVariables::isForOneNode)
                 .isPresent();
     }
 

@@ -13,7 +13,7 @@ final class NoWayBack {
      * @param passed the point of no return; empty if the run has recorded none
      * @param asks whether a task of the run waits for a person
      */
-    static String because(Optional<PointOfNoReturn> passed, boolean asks) {
+    static String sentence(Optional<PointOfNoReturn> passed, boolean asks) {
         return passed.map(NoWayBack::pastPointSentence)
                         .orElse("The diagram of this run waits for no abort at this point. The run goes on to its end.")
                 + (asks ? " What its tasks ask can still be decided in Tasklist." : "");

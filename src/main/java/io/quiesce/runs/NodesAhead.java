@@ -2,9 +2,7 @@ package io.quiesce.runs;
 
 import io.quiesce.command.NodePresence;
 import io.quiesce.plan.PlannedAct;
-import io.quiesce.plan.PlannedAct.Power;
-import io.quiesce.runs.ClusterNodes.NodeSeen;
-import io.quiesce.runs.LiveRun.Drain;
+import io.quiesce.plan.PlannedPower;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +20,8 @@ final class NodesAhead {
      * @param acts the acts of the approved plan
      * @param drain the drain that the run is waiting for
      */
-    static Map<String, String> of(List<PlannedAct> acts, List<NodeSeen> nodes, Optional<Drain> drain) {
-        Map<String, Power> switched = new HashMap<>();
+    static Map<String, String> of(List<PlannedAct> acts, List<NodeSeen> nodes, Optional<DrainChart> drain) {
+        Map<String, PlannedPower> switched = new HashMap<>();
         for (PlannedAct act : acts) {
             if (act.power() != null) {
                 switched.put(act.where(), act.power());
@@ -40,17 +38,17 @@ final class NodesAhead {
         return ahead;
     }
 
-    private static Optional<String> remainder(Drain drain, NodeSeen node) {
+    private static Optional<String> remainder(DrainChart drain, NodeSeen node) {
         long left = drain.rows().findValuesAsText("node").stream()
                 .filter(node.name()::equals)
                 .count();
         // a large sample stores only some of its rows, so the count could be too low
         return left == 0 || drain.rows().size() < drain.left()
                 ? Optional.empty()
-                : Optional.of(Drain.amount(left, drain.unit()) + " left");
+                : Optional.of(DrainChart.amount(left, drain.unit()) + " left");
     }
 
-    private static String plannedPower(@Nullable Power wanted, NodeSeen node) {
+    private static String plannedPower(@Nullable PlannedPower wanted, NodeSeen node) {
         if (wanted == null) {
             return switch (node.presence()) {
                 case UP -> "stays on";

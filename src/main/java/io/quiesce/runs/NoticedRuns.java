@@ -1,35 +1,36 @@
 package io.quiesce.runs;
 
-import io.quiesce.notices.KnownRuns;
+import io.quiesce.notices.NoticeQuestion;
+import io.quiesce.notices.RunWording;
+import io.quiesce.notices.RunWordings;
 import io.quiesce.runbooks.PlainQuestion;
-import io.quiesce.runs.LiveRun.Facts;
 import java.util.Objects;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Gives notices the same names for runs, questions and steps that the pages use. */
 @Component
-final class NoticedRuns implements KnownRuns {
+final class NoticedRuns implements RunWordings {
 
     private final RunList runs;
-    private final AskedPlainly summaries;
+    private final QuestionSummaries summaries;
     private final StepNames steps;
 
-    NoticedRuns(RunList runs, AskedPlainly summaries, StepNames steps) {
+    NoticedRuns(RunList runs, QuestionSummaries summaries, StepNames steps) {
         this.runs = runs;
         this.summaries = summaries;
         this.steps = steps;
     }
 
     @Override
-    public Optional<KnownRun> of(String run) {
+    public Optional<RunWording> of(String run) {
         return runs.find(run).map(NoticedRuns::knownRun);
     }
 
     @Override
-    public KnownQuestion question(String task, String name, String cluster) {
+    public NoticeQuestion question(String task, String name, String cluster) {
         PlainQuestion question = summaries.of(task, name, cluster);
-        return new KnownQuestion(question.sentence(), question.detail());
+        return new NoticeQuestion(question.sentence(), question.detail());
     }
 
     @Override
@@ -37,8 +38,8 @@ final class NoticedRuns implements KnownRuns {
         return steps.of(definition, activity);
     }
 
-    private static KnownRun knownRun(Facts run) {
-        return new KnownRun(
+    private static RunWording knownRun(RunFacts run) {
+        return new RunWording(
                 run.cluster(), run.node(), run.runbook().name(), Objects.requireNonNullElse(run.ending(), ""));
     }
 }

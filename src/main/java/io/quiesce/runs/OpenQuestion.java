@@ -1,10 +1,9 @@
 package io.quiesce.runs;
 
+import io.quiesce.runbooks.OfferedChoice;
 import io.quiesce.runbooks.TaskQuestion;
-import io.quiesce.runbooks.TaskQuestion.Choice;
-import io.quiesce.runbooks.forms.AskedForm.Field;
-import io.quiesce.runbooks.forms.AskedForm.Part;
-import io.quiesce.runs.LiveRun.OpenTask;
+import io.quiesce.runbooks.forms.FormField;
+import io.quiesce.runbooks.forms.FormPart;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +29,10 @@ record OpenQuestion(
         boolean mayAnswer,
         String whyNot,
         String title,
-        List<Part> parts,
-        List<Choice> choices,
+        List<FormPart> parts,
+        List<OfferedChoice> choices,
         String comment,
-        List<Field> fields) {
+        List<FormField> fields) {
 
     OpenQuestion(OpenTask task, TaskQuestion asked) {
         this(

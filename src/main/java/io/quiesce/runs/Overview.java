@@ -1,11 +1,8 @@
 package io.quiesce.runs;
 
 import io.quiesce.basics.Durations;
-import io.quiesce.runs.LiveRun.Facts;
 import io.quiesce.runs.LongestWaits.AskingRun;
-import io.quiesce.runs.LongestWaits.Longest;
-import io.quiesce.runs.LongestWaits.Stuck;
-import io.quiesce.runs.SearchChoices.Ends;
+import io.quiesce.runs.LongestWaits.RunWithIncident;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +35,7 @@ final class Overview {
     private final RunList runs;
     private final RunSearch search;
     private final LongestWaits waits;
-    private final SearchChoices startable;
+    private final StartableRunbooks startable;
     private final Clock clock;
     private final TransactionTemplate oneConnection;
 
@@ -47,7 +44,7 @@ final class Overview {
             RunList runs,
             RunSearch search,
             LongestWaits waits,
-            SearchChoices startable,
+            StartableRunbooks startable,
             Clock clock,
             PlatformTransactionManager transactions) {
         this.states = states;
@@ -69,16 +66,16 @@ final class Overview {
      * @param stuck the stuck steps, the longest wait first
      * @param ended the most recently ended runs
      */
-    record Now(
+    record FrontPageContent(
             Instant at,
             Headline headline,
             List<ClusterNow> clusters,
-            Longest<Facts> running,
-            Longest<AskingRun> waiting,
-            Longest<Stuck> stuck,
-            List<Ended> ended) {
+            ListHead<RunFacts> running,
+            ListHead<AskingRun> waiting,
+            ListHead<RunWithIncident> stuck,
+            List<RecentRun> ended) {
 
-        Now {
+        FrontPageContent {
             clusters = List.copyOf(clusters);
             ended = List.copyOf(ended);
         }
@@ -89,44 +86,45 @@ final class Overview {
         }
     }
 
-    record Ended(Facts run, Tone tone) {}
+    record RecentRun(RunFacts run, Tone tone) {}
 
     /** @param all whether to return the full lists instead of their first entries */
-    Now now(boolean all) {
+    FrontPageContent now(boolean all) {
         int atMost = all ? AT_MOST : AT_FIRST;
         // outside the transaction, which an unreadable form or diagram would roll back
-        Longest<AskingRun> waiting = waits.questions(atMost);
-        Longest<Stuck> stuck = waits.stuck(atMost);
+        ListHead<AskingRun> waiting = waits.questions(atMost);
+        ListHead<RunWithIncident> stuck = waits.stuck(atMost);
         return Objects.requireNonNull(oneConnection.execute(status -> read(waiting, stuck, atMost)));
     }
 
-    private Now read(Longest<AskingRun> waiting, Longest<Stuck> stuck, int atMost) {
+    private FrontPageContent read(ListHead<AskingRun> waiting, ListHead<RunWithIncident> stuck, int atMost) {
         Instant now = clock.instant();
-        Ends ends = startable.ends();
-        List<ClusterNow> clusters = states.all(waits.asking(), ends);
+        RunbookEnds ends = startable.ends();
+        List<ClusterNow> clusters = states.all(waits.askingRunIds(), ends);
         Duration longest = waiting.isEmpty()
                 ? null
                 : Duration.between(waiting.first().get(0).task().since(), now);
         Headline headline = Headline.of(waiting.total(), longest, stuck.total(), clusters);
-        return new Now(now, headline, clusters, runsWithoutCluster(clusters, atMost), waiting, stuck, endedRuns(ends));
+        return new FrontPageContent(
+                now, headline, clusters, runsWithoutCluster(clusters, atMost), waiting, stuck, endedRuns(ends));
     }
 
-    private List<Ended> endedRuns(Ends ends) {
-        return runs.facts(search.lately(LATELY)).stream()
-                .map(run -> new Ended(run, Answer.tone(run, ends.of(run))))
+    private List<RecentRun> endedRuns(RunbookEnds ends) {
+        return runs.facts(search.recentlyEndedIds(LATELY)).stream()
+                .map(run -> new RecentRun(run, RunSummary.tone(run, ends.of(run))))
                 .toList();
     }
 
-    private Longest<Facts> runsWithoutCluster(List<ClusterNow> clusters, int atMost) {
+    private ListHead<RunFacts> runsWithoutCluster(List<ClusterNow> clusters, int atMost) {
         Set<String> holders = clusters.stream()
                 .map(ClusterNow::holder)
                 .filter(Objects::nonNull)
-                .map(Facts::id)
+                .map(RunFacts::id)
                 .collect(Collectors.toSet());
         List<String> ids = search.all(RUNNING, AT_MOST).stream()
                 .filter(id -> !holders.contains(id))
                 .toList();
-        List<Facts> first = runs.facts(ids.subList(0, Math.min(ids.size(), atMost)));
-        return new Longest<>(first, Math.max(0, ids.size() - atMost));
+        List<RunFacts> first = runs.facts(ids.subList(0, Math.min(ids.size(), atMost)));
+        return new ListHead<>(first, Math.max(0, ids.size() - atMost));
     }
 }

@@ -1,10 +1,10 @@
 package io.quiesce.runs;
 
 import io.quiesce.advance.Approval;
-import io.quiesce.advance.Approval.State;
+import io.quiesce.advance.Approval.ApprovalState;
 import io.quiesce.advance.Approvals;
 import io.quiesce.advance.PowerFailures;
-import io.quiesce.advance.PowerFailures.Begun;
+import io.quiesce.advance.PowerFailures.PowerReportOutcome;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -57,7 +57,7 @@ final class PowerFailureApi {
         }
         String obstacle = "Nobody has approved its shutdown in advance.";
         for (Approval approval : approvals.open()) {
-            if (approval.clusters().contains(cluster) && approval.state(Instant.now(clock)) == State.APPROVED) {
+            if (approval.clusters().contains(cluster) && approval.state(Instant.now(clock)) == ApprovalState.APPROVED) {
                 Optional<String> lack = failures.lacks(approval);
                 if (lack.isEmpty()) {
                     return new Ready(cluster, true, "Its shutdown is approved until %s.".formatted(approval.until()));
@@ -70,9 +70,10 @@ final class PowerFailureApi {
 
     /** @param clusters the clusters that are losing power; an empty list never means all */
     @PostMapping("/power-failure")
-    ResponseEntity<List<Begun>> begin(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters) {
+    ResponseEntity<List<PowerReportOutcome>> begin(
+            @RequestParam(name = "cluster", defaultValue = "") List<String> clusters) {
         String person = requireReporter();
-        List<Begun> begun = clusters.isEmpty()
+        List<PowerReportOutcome> begun = clusters.isEmpty()
                 ? List.of(failures.withoutClusters(person))
                 : failures.begin(clusters, person, lastRuns::leftClusterOff);
         boolean allBegun = begun.stream().noneMatch(each -> each.run().isEmpty());
@@ -81,7 +82,7 @@ final class PowerFailureApi {
     }
 
     @DeleteMapping("/power-failure")
-    List<Begun> back(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters) {
+    List<PowerReportOutcome> back(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters) {
         return failures.back(clusters, requireReporter());
     }
 

@@ -3,8 +3,7 @@ package io.quiesce.runs;
 import io.quiesce.json.Json;
 import io.quiesce.runbooks.ForWhoeverAsked;
 import io.quiesce.runbooks.TaskQuestions;
-import io.quiesce.runs.LiveRun.OpenTask;
-import io.quiesce.runs.RunRefusals.Refusal;
+import io.quiesce.runs.RunRefusals.RefusalBody;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -68,7 +67,7 @@ final class QuestionApi {
     }
 
     /** Confirms that an answer was accepted. */
-    record Taken(String run, String task, String text) {}
+    record AnswerReceipt(String run, String task, String text) {}
 
     /**
      * Answers a question, even if another person has claimed it.
@@ -76,7 +75,7 @@ final class QuestionApi {
      * @param answer {@code decision}, {@code comment} and the other fields of the form, by name
      */
     @PostMapping(path = "/runs/{rootId}/questions/{taskId}", consumes = MediaType.APPLICATION_JSON_VALUE)
-    Taken answer(
+    AnswerReceipt answer(
             @PathVariable("rootId") String rootId,
             @PathVariable("taskId") String taskId,
             @RequestBody Map<String, @Nullable Object> answer) {
@@ -89,7 +88,7 @@ final class QuestionApi {
         Map<String, Object> variables = new TreeMap<>();
         answer.forEach((name, value) -> variables.put(name, variable(value)));
         forms.submitTaskForm(taskId, variables);
-        return new Taken(rootId, taskId, "Your answer was taken.");
+        return new AnswerReceipt(rootId, taskId, "Your answer was taken.");
     }
 
     /** Converts lists and objects to JSON variables, as a form in Tasklist does. */
@@ -102,7 +101,7 @@ final class QuestionApi {
 
     /** Does not record the refused attempt, because that has already happened inside the engine. */
     @ExceptionHandler
-    ResponseEntity<Refusal> refused(RestException refused) {
+    ResponseEntity<RefusalBody> refused(RestException refused) {
         HttpStatus status = Objects.requireNonNullElse(
                 HttpStatus.resolve(refused.getStatus().getStatusCode()), HttpStatus.BAD_REQUEST);
         String sentence =
@@ -111,12 +110,12 @@ final class QuestionApi {
     }
 
     @ExceptionHandler
-    ResponseEntity<Refusal> withoutRight(AuthorizationException noRight) {
+    ResponseEntity<RefusalBody> withoutRight(AuthorizationException noRight) {
         return RunRefusals.refusal(HttpStatus.FORBIDDEN, "You may read this question, not answer it.");
     }
 
     @ExceptionHandler
-    ResponseEntity<Refusal> unreadable(HttpMessageNotReadableException unreadable) {
+    ResponseEntity<RefusalBody> unreadable(HttpMessageNotReadableException unreadable) {
         return RunRefusals.refusal(
                 HttpStatus.BAD_REQUEST,
                 "The body is not the JSON that was expected: {\"decision\": \"…\", \"comment\": \"…\"}.");

@@ -1,6 +1,6 @@
 package io.quiesce.runs;
 
-import io.quiesce.transcript.BugReports.Form;
+import io.quiesce.transcript.BugReportText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,7 +26,7 @@ final class ReportArchive {
      *
      * @param at when the report was made
      */
-    static byte[] of(Form report, Instant at) {
+    static byte[] of(BugReportText report, Instant at) {
         LocalDateTime time = LocalDateTime.ofInstant(at, ZoneOffset.UTC);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes, StandardCharsets.UTF_8)) {

@@ -1,10 +1,9 @@
 package io.quiesce.runs;
 
 import io.quiesce.basics.Sha256;
-import io.quiesce.runs.RunRecord.ReportFile;
+import io.quiesce.transcript.BugReportText;
 import io.quiesce.transcript.BugReports;
-import io.quiesce.transcript.BugReports.Form;
-import io.quiesce.transcript.BugReports.Kept;
+import io.quiesce.transcript.BugReports.BugReportSummary;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +15,7 @@ import org.springframework.stereotype.Component;
 final class ReportFiles {
 
     /** The file format: an archive of the report and its logs, or the report alone. */
-    enum Ending {
+    enum ReportFormat {
         zip,
         md
     }
@@ -27,23 +26,23 @@ final class ReportFiles {
         this.reports = reports;
     }
 
-    static String name(int number, boolean masked, Ending ending) {
+    static String name(int number, boolean masked, ReportFormat ending) {
         return "bug-report-%d%s.%s".formatted(number, masked ? "-masked" : "", ending);
     }
 
     /** A file; empty if the run has no report of this number. */
-    Optional<byte[]> file(String rootId, int number, boolean masked, Ending ending) {
+    Optional<byte[]> file(String rootId, int number, boolean masked, ReportFormat ending) {
         return reports.of(rootId).stream()
                 .filter(report -> report.number() == number)
                 .findFirst()
                 .map(report -> file(rootId, report, masked, ending));
     }
 
-    private byte[] file(String rootId, Kept report, boolean masked, Ending ending) {
-        Form form = reports.find(rootId, report.number(), masked)
+    private byte[] file(String rootId, BugReportSummary report, boolean masked, ReportFormat ending) {
+        BugReportText form = reports.find(rootId, report.number(), masked)
                 .orElseThrow(() -> new IllegalStateException(
                         "the bug report %d of the run %s is not whole".formatted(report.number(), rootId)));
-        return ending == Ending.zip
+        return ending == ReportFormat.zip
                 ? ReportArchive.of(form, report.at())
                 : form.markdown().getBytes(StandardCharsets.UTF_8);
     }
@@ -51,9 +50,9 @@ final class ReportFiles {
     /** Lists the files of a run's reports without their content, the newest report first. */
     List<ReportFile> of(String rootId) {
         List<ReportFile> files = new ArrayList<>();
-        for (Kept report : reports.of(rootId)) {
+        for (BugReportSummary report : reports.of(rootId)) {
             for (boolean masked : List.of(false, true)) {
-                for (Ending ending : Ending.values()) {
+                for (ReportFormat ending : ReportFormat.values()) {
                     byte[] bytes = file(rootId, report, masked, ending);
                     files.add(new ReportFile(
                             report.number(),

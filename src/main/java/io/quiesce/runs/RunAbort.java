@@ -1,10 +1,10 @@
 package io.quiesce.runs;
 
 import io.quiesce.runbooks.UndrawnAbort;
-import io.quiesce.transcript.AbortedRuns.Abort;
+import io.quiesce.transcript.RecordedAbort;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.transcript.Transcript.PointOfNoReturn;
-import io.quiesce.work.Passing;
+import io.quiesce.work.TransientErrors;
 import java.util.Optional;
 import org.camunda.bpm.engine.BadUserRequestException;
 import org.camunda.bpm.engine.HistoryService;
@@ -120,7 +120,7 @@ final class RunAbort {
     private void abortDespiteRaces(String rootId, String person, String reason) {
         for (int attempt = 1; ; attempt++) {
             // check first: the engine logs an error for a message that no execution waits for
-            whyNot(rootId).ifPresent(why -> {
+            obstacle(rootId).ifPresent(why -> {
                 throw RunRefused.notNow(why);
             });
             try {
@@ -128,11 +128,11 @@ final class RunAbort {
                 transaction.executeWithoutResult(status -> abortAndRecord(rootId, person, reason));
                 return;
             } catch (MismatchingMessageCorrelationException nobodyWaits) {
-                throw RunRefused.notNow(whyNot(rootId).orElse(MOVES_ON));
+                throw RunRefused.notNow(obstacle(rootId).orElse(MOVES_ON));
             } catch (NullValueException | BadUserRequestException ended) {
                 throw RunRefused.notNow(MOVES_ON);
             } catch (ProcessEngineException moved) {
-                if (!Passing.isRace(moved)) {
+                if (!TransientErrors.isRace(moved)) {
                     throw moved;
                 }
                 if (attempt == ATTEMPTS) {
@@ -146,14 +146,14 @@ final class RunAbort {
         if (whereabouts.waitsFor(MESSAGE, rootId)) {
             runtime.createMessageCorrelation(MESSAGE).processInstanceId(rootId).correlate();
         } else {
-            undrawn.abort(rootId, new Abort(person, reason));
+            undrawn.abort(rootId, new RecordedAbort(person, reason));
         }
-        transcript.decided(rootId, "", WHERE, person, "abort", reason, "{}");
+        transcript.recordDecision(rootId, "", WHERE, person, "abort", reason, "{}");
         transcript.note(rootId, person, "The run was aborted by %s: %s".formatted(person, reason));
     }
 
     /** Returns why an active run cannot be aborted at present; empty if it can. */
-    Optional<String> whyNot(String rootId) {
+    Optional<String> obstacle(String rootId) {
         if (whereabouts.waitsFor(MESSAGE, rootId)) {
             return Optional.empty();
         }
@@ -164,7 +164,7 @@ final class RunAbort {
         boolean drawn = Visitor.bypassingRights(identity, () -> undrawn.isDrawn(rootId, MESSAGE));
         return passed.isPresent() || drawn
                 ? Optional.of(
-                        NoWayBack.because(passed, !whereabouts.tasks(rootId).isEmpty()))
+                        NoWayBack.sentence(passed, !whereabouts.tasks(rootId).isEmpty()))
                 : Optional.empty();
     }
 }

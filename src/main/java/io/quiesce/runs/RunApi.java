@@ -1,8 +1,7 @@
 package io.quiesce.runs;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.runs.CommandQuery.How;
-import io.quiesce.runs.LiveRun.FoundCommands;
+import io.quiesce.runs.CommandQuery.OutcomeFilter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
 import org.springframework.http.MediaType;
@@ -30,14 +29,14 @@ final class RunApi {
     }
 
     /** A run, and a process instance in it. */
-    record Place(String run, String instance) {}
+    record InstanceInRun(String run, String instance) {}
 
     @GetMapping("/runs/{rootId}/live")
     LiveRun live(
             @PathVariable("rootId") String rootId,
             @RequestParam(name = "commands", defaultValue = "" + RunFeed.COMMANDS) int commands,
             @RequestParam(name = "drain", required = false) @Nullable String drain) {
-        return reader.look(rootId, commands, drain).orElseThrow(() -> RunRefused.unknown("run", rootId));
+        return reader.read(rootId, commands, drain).orElseThrow(() -> RunRefused.unknown("run", rootId));
     }
 
     /** Streams the run's current state and then every change, until the run has ended and is cleaned up. */
@@ -61,7 +60,7 @@ final class RunApi {
             @RequestParam(name = "how", defaultValue = "") String how,
             @RequestParam(name = "limit", defaultValue = "100") int limit,
             @RequestParam(name = "before", defaultValue = "" + RunReader.NEWEST) long before) {
-        return reader.commands(rootId, new CommandQuery(text, node, step, How.of(how)), limit, before)
+        return reader.commands(rootId, new CommandQuery(text, node, step, OutcomeFilter.of(how)), limit, before)
                 .orElseThrow(() -> RunRefused.unknown("run", rootId));
     }
 
@@ -74,16 +73,16 @@ final class RunApi {
 
     /** The run that a process instance belongs to, itself or as a called process. */
     @GetMapping("/runs/of-instance/{instanceId}")
-    Place ofInstance(@PathVariable("instanceId") String instanceId) {
+    InstanceInRun ofInstance(@PathVariable("instanceId") String instanceId) {
         return runs.rootOf(instanceId)
-                .map(root -> new Place(root, instanceId))
+                .map(root -> new InstanceInRun(root, instanceId))
                 .orElseThrow(() -> RunRefused.unknown("process instance", instanceId));
     }
 
     @GetMapping("/runs/of-task/{taskId}")
-    Place ofTask(@PathVariable("taskId") String taskId) {
+    InstanceInRun ofTask(@PathVariable("taskId") String taskId) {
         return runs.task(taskId)
-                .map(task -> new Place(task.getRootProcessInstanceId(), task.getProcessInstanceId()))
+                .map(task -> new InstanceInRun(task.getRootProcessInstanceId(), task.getProcessInstanceId()))
                 .orElseThrow(() -> RunRefused.unknown("task", taskId));
     }
 }

@@ -1,7 +1,6 @@
 package io.quiesce.runs;
 
 import io.quiesce.runbooks.UndrawnAbort;
-import io.quiesce.runs.LiveRun.State;
 import io.quiesce.transcript.Words;
 import java.nio.charset.StandardCharsets;
 import java.sql.Timestamp;
@@ -25,7 +24,7 @@ final class RunConditions {
     private final List<String> conditions = new ArrayList<>(List.of("p.SUPER_PROCESS_INSTANCE_ID_ is null"));
     private final List<Object> parameters = new ArrayList<>();
 
-    RunConditions(RunQuery query, SearchChoices startable) {
+    RunConditions(RunQuery query, StartableRunbooks startable) {
         if (!query.cluster().isEmpty()) {
             String anyNode = escapedForLike(query.cluster()) + "/%";
             add("(p.BUSINESS_KEY_ = ? or p.BUSINESS_KEY_ like ? escape '!')", query.cluster(), anyNode);
@@ -70,7 +69,7 @@ final class RunConditions {
         interruptions.forEach(interruption -> parameters.addAll(List.of(interruption, end)));
     }
 
-    private static String inState(State state) {
+    private static String inState(RunState state) {
         return switch (state) {
             case running -> "p.END_TIME_ is null";
             case ended ->

@@ -1,7 +1,6 @@
 package io.quiesce.runs;
 
 import io.quiesce.runbooks.Signs;
-import io.quiesce.runs.LiveRun.Facts;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,8 +44,8 @@ final class RunCsv {
     }
 
     /** @param approvers maps each run's id to the person who approved its plan */
-    void add(Collection<Facts> runs, Map<String, String> approvers) throws IOException {
-        for (Facts run : runs) {
+    void add(Collection<RunFacts> runs, Map<String, String> approvers) throws IOException {
+        for (RunFacts run : runs) {
             printer.printRecord(
                     run.id(),
                     run.runbook().key(),
@@ -80,10 +79,10 @@ final class RunCsv {
     }
 
     private static String cell(String text) {
-        return safe(Signs.in(text));
+        return withoutFormula(Signs.in(text));
     }
 
-    static String safe(String cell) {
+    static String withoutFormula(String cell) {
         boolean isFormula = !cell.isEmpty() && "=+-@\t\r\n".indexOf(cell.charAt(0)) >= 0;
         return isFormula ? "'" + cell : cell;
     }

@@ -1,7 +1,6 @@
 package io.quiesce.runs;
 
-import io.quiesce.runs.LiveRun.Facts;
-import io.quiesce.runs.ReportFiles.Ending;
+import io.quiesce.runs.ReportFiles.ReportFormat;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,10 +30,11 @@ final class RunDownloads {
     private final RunList runs;
     private final Evidence evidence;
     private final ReportFiles reports;
-    private final RunFile exports;
+    private final RunExportReader exports;
     private final RunExportWriter writer;
 
-    RunDownloads(RunList runs, Evidence evidence, ReportFiles reports, RunFile exports, RunExportWriter writer) {
+    RunDownloads(
+            RunList runs, Evidence evidence, ReportFiles reports, RunExportReader exports, RunExportWriter writer) {
         this.runs = runs;
         this.evidence = evidence;
         this.reports = reports;
@@ -62,7 +62,7 @@ final class RunDownloads {
     /** The record of a run as a page that needs no server. */
     @GetMapping("/runs/{rootId}/record.html")
     void recordAsPage(@PathVariable("rootId") String rootId, HttpServletResponse response) throws IOException {
-        RunRecord record = record(rootId);
+        RunExport record = record(rootId);
         setDownloadHeaders(response, record, MediaType.TEXT_HTML);
         writer.writePage(record, response.getWriter());
     }
@@ -70,12 +70,12 @@ final class RunDownloads {
     /** The record of a run for programs. */
     @GetMapping("/runs/{rootId}/record.json")
     void recordAsJson(@PathVariable("rootId") String rootId, HttpServletResponse response) throws IOException {
-        RunRecord record = record(rootId);
+        RunExport record = record(rootId);
         setDownloadHeaders(response, record, MediaType.APPLICATION_JSON);
         writer.writeJson(record, response.getWriter());
     }
 
-    private RunRecord record(String rootId) {
+    private RunExport record(String rootId) {
         return exports.read(rootId).orElseThrow(() -> RunRefused.unknown("run", rootId));
     }
 
@@ -107,7 +107,12 @@ final class RunDownloads {
             @PathVariable("rootId") String rootId,
             @PathVariable("number") int number,
             @RequestParam(name = "masked", defaultValue = "false") boolean masked) {
-        return file(new MediaType(MediaType.TEXT_MARKDOWN, StandardCharsets.UTF_8), rootId, number, masked, Ending.md);
+        return file(
+                new MediaType(MediaType.TEXT_MARKDOWN, StandardCharsets.UTF_8),
+                rootId,
+                number,
+                masked,
+                ReportFormat.md);
     }
 
     /** Returns a bug report together with its logs. */
@@ -116,10 +121,11 @@ final class RunDownloads {
             @PathVariable("rootId") String rootId,
             @PathVariable("number") int number,
             @RequestParam(name = "masked", defaultValue = "false") boolean masked) {
-        return file(new MediaType("application", "zip"), rootId, number, masked, Ending.zip);
+        return file(new MediaType("application", "zip"), rootId, number, masked, ReportFormat.zip);
     }
 
-    private ResponseEntity<byte[]> file(MediaType type, String rootId, int number, boolean masked, Ending ending) {
+    private ResponseEntity<byte[]> file(
+            MediaType type, String rootId, int number, boolean masked, ReportFormat ending) {
         byte[] bytes = reports.file(rootId, number, masked, ending)
                 .orElseThrow(() -> RunRefused.unknown("bug report in this run", Integer.toString(number)));
         return asItIs(type)
@@ -127,11 +133,11 @@ final class RunDownloads {
                 .body(bytes);
     }
 
-    private static void setDownloadHeaders(HttpServletResponse response, RunRecord record, MediaType type) {
+    private static void setDownloadHeaders(HttpServletResponse response, RunExport record, MediaType type) {
         AS_IT_IS.forEach(response::setHeader);
         response.setContentType(type.toString());
         response.setCharacterEncoding(StandardCharsets.UTF_8.name());
-        Facts run = record.run().run();
+        RunFacts run = record.run().run();
         response.setHeader(
                 HttpHeaders.CONTENT_DISPOSITION,
                 attachment("%s-%s-%s.%s".formatted(run.runbook().key(), run.cluster(), run.id(), type.getSubtype())));

@@ -26,13 +26,13 @@ final class RunExportWriter {
         this.json = json;
     }
 
-    void writeJson(RunRecord record, Writer out) throws IOException {
+    void writeJson(RunExport record, Writer out) throws IOException {
         // never close the generator: that would make a truncated file look complete
         json.writeValue(json.createGenerator(out).useDefaultPrettyPrinter(), record);
         out.flush();
     }
 
-    void writePage(RunRecord record, Writer out) throws IOException {
+    void writePage(RunExport record, Writer out) throws IOException {
         // a placeholder for the record, which is too large to render with the page in memory
         String place = UUID.randomUUID().toString();
         Context values = new Context(Locale.ROOT);

@@ -107,7 +107,7 @@ final class RunFeed implements SmartLifecycle {
     }
 
     private Optional<LiveRun> look(String rootId) {
-        return reader.look(rootId, COMMANDS, null);
+        return reader.read(rootId, COMMANDS, null);
     }
 
     private void lookAtAll() {

@@ -2,9 +2,6 @@ package io.quiesce.runs;
 
 import io.quiesce.plan.Debt;
 import io.quiesce.runbooks.UndrawnAbort;
-import io.quiesce.runs.LiveRun.Facts;
-import io.quiesce.runs.LiveRun.Runbook;
-import io.quiesce.runs.LiveRun.State;
 import io.quiesce.transcript.AbortedRuns;
 import io.quiesce.transcript.Debts;
 import java.util.Collection;
@@ -51,7 +48,7 @@ final class RunList {
     }
 
     /** The facts of these runs, in this order; one that does not exist is left out. */
-    List<Facts> facts(List<String> ids) {
+    List<RunFacts> facts(List<String> ids) {
         if (ids.isEmpty()) {
             return List.of();
         }
@@ -63,12 +60,12 @@ final class RunList {
         return factsOf(ids.stream().map(roots::get).filter(Objects::nonNull).toList());
     }
 
-    Optional<Facts> find(String rootId) {
+    Optional<RunFacts> find(String rootId) {
         return facts(List.of(rootId)).stream().findFirst();
     }
 
-    Map<String, Facts> factsById(Stream<String> ids) {
-        return facts(ids.distinct().toList()).stream().collect(Collectors.toMap(Facts::id, run -> run));
+    Map<String, RunFacts> factsById(Stream<String> ids) {
+        return facts(ids.distinct().toList()).stream().collect(Collectors.toMap(RunFacts::id, run -> run));
     }
 
     /** Returns the first process instances of a run, the root first; empty if there is no such run. */
@@ -85,7 +82,7 @@ final class RunList {
     }
 
     /** Why the server that a run was to stop stayed on; empty if it did not. */
-    Optional<String> keptOnline(String rootId) {
+    Optional<String> keptOnlineReason(String rootId) {
         return jdbc
                 .sql("select TEXT_ from ACT_HI_VARINST where PROC_INST_ID_ = ? and NAME_ = 'keptOnline'")
                 .param(rootId)
@@ -115,21 +112,22 @@ final class RunList {
                         history.createHistoricTaskInstanceQuery().taskId(taskId).singleResult()));
     }
 
-    Facts facts(HistoricProcessInstance root) {
+    RunFacts facts(HistoricProcessInstance root) {
         return factsOf(List.of(root)).get(0);
     }
 
-    private List<Facts> factsOf(List<HistoricProcessInstance> roots) {
+    private List<RunFacts> factsOf(List<HistoricProcessInstance> roots) {
         if (roots.isEmpty()) {
             return List.of();
         }
         List<String> ids = roots.stream().map(HistoricProcessInstance::getId).toList();
         Map<String, Map<String, String>> startValues = startValues(ids);
-        Map<String, End> ends = ends(ids);
+        Map<String, HistoricEnd> ends = ends(ids);
         aborted.of(ids)
                 .forEach((id, abort) -> ends.put(
                         id,
-                        new End(UndrawnAbort.OUTCOME, "Aborted by %s: %s".formatted(abort.person(), abort.reason()))));
+                        new HistoricEnd(
+                                UndrawnAbort.OUTCOME, "Aborted by %s: %s".formatted(abort.person(), abort.reason()))));
         Map<String, List<Debt>> owed = debts.of(ids);
         return roots.stream()
                 .map(root -> facts(
@@ -140,10 +138,10 @@ final class RunList {
                 .toList();
     }
 
-    private static Facts facts(
-            HistoricProcessInstance root, Map<String, String> startValues, @Nullable End end, List<Debt> owed) {
-        State state = state(root);
-        return new Facts(
+    private static RunFacts facts(
+            HistoricProcessInstance root, Map<String, String> startValues, @Nullable HistoricEnd end, List<Debt> owed) {
+        RunState state = state(root);
+        return new RunFacts(
                 root.getId(),
                 runbook(root),
                 startValues.getOrDefault("cluster", orEmpty(root.getBusinessKey())),
@@ -154,7 +152,7 @@ final class RunList {
                 root.getEndTime() == null ? null : root.getEndTime().toInstant(),
                 end != null && hasOutcome(state, end) ? end.id() : null,
                 ending(root, state, end, owed),
-                state == State.running ? List.of() : owed,
+                state == RunState.running ? List.of() : owed,
                 state);
     }
 
@@ -164,23 +162,23 @@ final class RunList {
         return slash < 0 ? "" : businessKey.substring(slash + 1);
     }
 
-    private static State state(HistoricProcessInstance root) {
+    private static RunState state(HistoricProcessInstance root) {
         if (root.getEndTime() == null) {
-            return State.running;
+            return RunState.running;
         }
         // REST and Cockpit set "externally terminated"; the Java API sets only a delete reason
         boolean deleted = root.getDeleteReason() != null
                 || HistoricProcessInstance.STATE_EXTERNALLY_TERMINATED.equals(root.getState());
-        return deleted ? State.deleted : State.ended;
+        return deleted ? RunState.deleted : RunState.ended;
     }
 
     /** A run aborted without an abort handler has an outcome too, although the engine records it as deleted. */
-    private static boolean hasOutcome(State state, End end) {
-        return state == State.ended || end.id().equals(UndrawnAbort.OUTCOME);
+    private static boolean hasOutcome(RunState state, HistoricEnd end) {
+        return state == RunState.ended || end.id().equals(UndrawnAbort.OUTCOME);
     }
 
     private static @Nullable String ending(
-            HistoricProcessInstance root, State state, @Nullable End end, List<Debt> owed) {
+            HistoricProcessInstance root, RunState state, @Nullable HistoricEnd end, List<Debt> owed) {
         if (end != null && end.id().equals(UndrawnAbort.OUTCOME)) {
             return withDebts(end.name(), owed);
         }
@@ -194,12 +192,12 @@ final class RunList {
 
     /** Appends the debts. The end's name alone could say "off" and hide that volumes were not flushed. */
     private static String withDebts(String end, List<Debt> owed) {
-        return Stream.concat(Stream.of(end), owed.stream().map(Debt::words)).collect(Collectors.joining(", "));
+        return Stream.concat(Stream.of(end), owed.stream().map(Debt::phrase)).collect(Collectors.joining(", "));
     }
 
-    static Runbook runbook(HistoricProcessInstance instance) {
+    static RunbookVersion runbook(HistoricProcessInstance instance) {
         String key = instance.getProcessDefinitionKey();
-        return new Runbook(
+        return new RunbookVersion(
                 instance.getProcessDefinitionId(),
                 key,
                 Objects.requireNonNullElse(instance.getProcessDefinitionName(), key),
@@ -229,14 +227,14 @@ final class RunList {
         return values;
     }
 
-    private record End(String id, String name) {}
+    private record HistoricEnd(String id, String name) {}
 
     /**
      * Returns the end event that each run reached. For an interrupted run, such as an aborted one, the engine records
      * the event sub-process instead. The last end event in the run's history is used then.
      */
-    private Map<String, End> ends(Collection<String> ids) {
-        Map<String, End> ends = ends(ids, "a.ACT_ID_ = p.END_ACT_ID_");
+    private Map<String, HistoricEnd> ends(Collection<String> ids) {
+        Map<String, HistoricEnd> ends = ends(ids, "a.ACT_ID_ = p.END_ACT_ID_");
         List<String> others = ids.stream().filter(id -> !ends.containsKey(id)).toList();
         if (!others.isEmpty()) {
             ends.putAll(ends(others, "p.END_ACT_ID_ is not null"));
@@ -244,8 +242,8 @@ final class RunList {
         return ends;
     }
 
-    private Map<String, End> ends(Collection<String> ids, String condition) {
-        Map<String, End> ends = new HashMap<>();
+    private Map<String, HistoricEnd> ends(Collection<String> ids, String condition) {
+        Map<String, HistoricEnd> ends = new HashMap<>();
         jdbc.sql(
                         """
                         select p.ID_, a.ACT_ID_, coalesce(a.ACT_NAME_, a.ACT_ID_) from ACT_HI_PROCINST p
@@ -255,7 +253,7 @@ final class RunList {
                                 .formatted(condition))
                 .param("ids", ids)
                 .query(row -> {
-                    ends.put(row.getString(1), new End(row.getString(2), row.getString(3)));
+                    ends.put(row.getString(1), new HistoricEnd(row.getString(2), row.getString(3)));
                 });
         return ends;
     }

@@ -1,7 +1,5 @@
 package io.quiesce.runs;
 
-import io.quiesce.runs.LiveRun.Facts;
-import io.quiesce.runs.LiveRun.Kept;
 import io.quiesce.work.Work;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -21,17 +19,17 @@ final class RunObstacles {
     }
 
     @Nullable
-    String toAbort(Facts run) {
-        return run.goesOn() ? aborts.whyNot(run.id()).orElse(null) : null;
+    String toAbort(RunFacts run) {
+        return run.goesOn() ? aborts.obstacle(run.id()).orElse(null) : null;
     }
 
     @Nullable
-    String toProgress(Facts run) {
+    String toProgress(RunFacts run) {
         return run.goesOn() ? work.trouble().orElse(null) : null;
     }
 
     @Nullable
-    Kept toFreeCluster(Facts run) {
+    KeptReason toFreeCluster(RunFacts run) {
         return kept.reason(run.id(), run.goesOn()).orElse(null);
     }
 }

@@ -25,7 +25,7 @@ final class RunPages {
 
     @GetMapping("/runs/{rootId}")
     String run(@PathVariable("rootId") String rootId, Model model) {
-        LiveRun live = reader.look(rootId, 0, null).orElseThrow(() -> RunRefused.unknown("run", rootId));
+        LiveRun live = reader.read(rootId, 0, null).orElseThrow(() -> RunRefused.unknown("run", rootId));
         model.addAttribute("run", live.run());
         model.addAttribute("answer", live.answer());
         model.addAttribute("mayAbort", Visitor.of(identity).mayAbort());

@@ -1,10 +1,5 @@
 package io.quiesce.runs;
 
-import io.quiesce.runs.LiveRun.Drain;
-import io.quiesce.runs.LiveRun.Facts;
-import io.quiesce.runs.LiveRun.Instance;
-import io.quiesce.runs.LiveRun.OpenTask;
-import io.quiesce.runs.LiveRun.Span;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -17,19 +12,19 @@ import org.jspecify.annotations.Nullable;
  */
 record RunProgress(
         String rootId,
-        Facts run,
+        RunFacts run,
         UnaryOperator<String> labels,
-        List<Instance> instances,
+        List<RunInstance> instances,
         List<OpenTask> tasks,
-        List<Span> spans,
+        List<TimelineSpan> spans,
         List<String> drains,
-        @Nullable Drain latestDrain) {
+        @Nullable DrainChart latestDrain) {
 
     boolean hasIncident() {
         return instances.stream().anyMatch(instance -> !instance.incidents().isEmpty());
     }
 
-    Optional<Drain> awaitedDrain() {
+    Optional<DrainChart> awaitedDrain() {
         return Optional.ofNullable(latestDrain).filter(drain -> drain.isAtWork(spans));
     }
 }

@@ -1,6 +1,5 @@
 package io.quiesce.runs;
 
-import io.quiesce.runs.LiveRun.State;
 import io.quiesce.transcript.Words;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -40,7 +39,7 @@ record RunQuery(
         int version,
         String person,
         String outcome,
-        Optional<State> state,
+        Optional<RunState> state,
         Optional<Instant> from,
         Optional<Instant> to,
         Order order,
@@ -150,7 +149,7 @@ record RunQuery(
     }
 
     private static List<String> searchWords(String text) {
-        List<String> words = Words.asked(text);
+        List<String> words = Words.searchPrefixes(text);
         if (words.size() > MOST_WORDS) {
             throw RunRefused.wrong("'text' has %d words, at most %d are taken.".formatted(words.size(), MOST_WORDS));
         }
@@ -168,12 +167,12 @@ record RunQuery(
         return Integer.parseInt(value);
     }
 
-    private static Optional<State> state(Map<String, String> given) {
+    private static Optional<RunState> state(Map<String, String> given) {
         String value = given.get("state");
         if (value == null) {
             return Optional.empty();
         }
-        for (State state : State.values()) {
+        for (RunState state : RunState.values()) {
             if (state.name().equals(value)) {
                 return Optional.of(state);
             }

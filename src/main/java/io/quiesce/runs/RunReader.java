@@ -1,9 +1,5 @@
 package io.quiesce.runs;
 
-import io.quiesce.runs.ClusterNodes.NodeSeen;
-import io.quiesce.runs.LiveRun.Drain;
-import io.quiesce.runs.LiveRun.Facts;
-import io.quiesce.runs.LiveRun.FoundCommands;
 import io.quiesce.runs.Whereabouts.Visited;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +27,7 @@ final class RunReader {
     private final RunList runs;
     private final Whereabouts whereabouts;
     private final Evidence evidence;
-    private final RunAnswers summaries;
+    private final RunSummaries summaries;
     private final ClusterNodes nodes;
     private final RunObstacles obstacles;
     private final TransactionTemplate oneConnection;
@@ -40,7 +36,7 @@ final class RunReader {
             RunList runs,
             Whereabouts whereabouts,
             Evidence evidence,
-            RunAnswers summaries,
+            RunSummaries summaries,
             ClusterNodes nodes,
             RunObstacles obstacles,
             PlatformTransactionManager transactions) {
@@ -61,7 +57,7 @@ final class RunReader {
      * @param drain the drain to show; null for the latest
      * @return empty if there is no such run
      */
-    Optional<LiveRun> look(String rootId, int commands, @Nullable String drain) {
+    Optional<LiveRun> read(String rootId, int commands, @Nullable String drain) {
         return inOneTransaction(
                 rootId,
                 RunList.MOST_INSTANCES,
@@ -69,14 +65,14 @@ final class RunReader {
     }
 
     /** Reads a run with all its entries but without its commands; empty if there is no such run. */
-    Optional<LiveRun> lookAtAll(String rootId) {
+    Optional<LiveRun> readInFull(String rootId) {
         return inOneTransaction(rootId, ALL, instances -> live(progress(rootId, instances), 0, ALL, null));
     }
 
     /**
      * Searches the commands of a run.
      *
-     * @param atMost as in {@link #look}
+     * @param atMost as in {@link #read}
      * @param before show commands before this number only
      * @return empty if there is no such run
      */
@@ -102,7 +98,7 @@ final class RunReader {
     }
 
     private RunProgress progress(String rootId, List<HistoricProcessInstance> instances) {
-        Facts run = runs.facts(instances.get(0));
+        RunFacts run = runs.facts(instances.get(0));
         Visited visited = whereabouts.visited(rootId);
         List<String> drains = evidence.drains(rootId);
         return new RunProgress(
@@ -118,7 +114,7 @@ final class RunReader {
 
     private LiveRun live(RunProgress progress, int commands, int entries, @Nullable String wantedDrain) {
         String rootId = progress.rootId();
-        Facts run = progress.run();
+        RunFacts run = progress.run();
         List<NodeSeen> sightings = nodes.duringOrRightAfter(run);
         return new LiveRun(
                 run,
@@ -144,7 +140,7 @@ final class RunReader {
                 evidence.noteCount(rootId));
     }
 
-    private @Nullable Drain drain(String rootId, List<String> drains, @Nullable String wanted) {
+    private @Nullable DrainChart drain(String rootId, List<String> drains, @Nullable String wanted) {
         if (drains.isEmpty()) {
             return null;
         }

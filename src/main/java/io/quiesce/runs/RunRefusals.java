@@ -36,11 +36,11 @@ final class RunRefusals {
         this.identity = identity;
     }
 
-    record Refusal(String type, String message) {}
+    record RefusalBody(String type, String message) {}
 
     /** Records a refused POST as an attempt. Refused reads are not recorded. */
     @ExceptionHandler
-    ResponseEntity<Refusal> refused(RunRefused refused, HttpServletRequest request) {
+    ResponseEntity<RefusalBody> refused(RunRefused refused, HttpServletRequest request) {
         if (request.getMethod().equals("POST")) {
             attempts.keep(runInPath(request).orElse(""), Visitor.of(identity).person(), refused.sentence());
         }
@@ -55,21 +55,21 @@ final class RunRefusals {
     }
 
     @ExceptionHandler
-    ResponseEntity<Refusal> unreadable(HttpMessageNotReadableException unreadable) {
+    ResponseEntity<RefusalBody> unreadable(HttpMessageNotReadableException unreadable) {
         return refusal(HttpStatus.BAD_REQUEST, "The body is not the JSON that was expected: {\"reason\": \"…\"}.");
     }
 
     @ExceptionHandler
-    ResponseEntity<Refusal> ofAnotherType(MethodArgumentTypeMismatchException mismatch) {
+    ResponseEntity<RefusalBody> ofAnotherType(MethodArgumentTypeMismatchException mismatch) {
         String expected = mismatch.getRequiredType() == boolean.class ? "true or false" : "a number";
         return refusal(
                 HttpStatus.BAD_REQUEST,
                 "'%s' is '%s', expected %s.".formatted(mismatch.getName(), mismatch.getValue(), expected));
     }
 
-    static ResponseEntity<Refusal> refusal(HttpStatus status, String sentence) {
+    static ResponseEntity<RefusalBody> refusal(HttpStatus status, String sentence) {
         return ResponseEntity.status(status)
                 .contentType(MediaType.APPLICATION_JSON)
-                .body(new Refusal(status.getReasonPhrase().replace(" ", ""), sentence));
+                .body(new RefusalBody(status.getReasonPhrase().replace(" ", ""), sentence));
     }
 }

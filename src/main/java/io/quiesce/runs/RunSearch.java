@@ -1,7 +1,5 @@
 package io.quiesce.runs;
 
-import io.quiesce.runs.LiveRun.Facts;
-import io.quiesce.runs.RunsByWord.Wanted;
 import io.quiesce.transcript.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,9 +50,9 @@ final class RunSearch {
     private final JdbcClient jdbc;
     private final RunList runs;
     private final RunsByWord byWord;
-    private final SearchChoices startable;
+    private final StartableRunbooks startable;
 
-    RunSearch(JdbcClient jdbc, RunList runs, RunsByWord byWord, SearchChoices startable) {
+    RunSearch(JdbcClient jdbc, RunList runs, RunsByWord byWord, StartableRunbooks startable) {
         this.jdbc = jdbc;
         this.runs = runs;
         this.byWord = byWord;
@@ -68,9 +66,9 @@ final class RunSearch {
      * @param more whether there are more than that
      * @param hasNext whether there is another page after this one
      */
-    record Found(List<Facts> runs, int count, boolean more, int page, boolean hasNext) {
+    record PageOfRuns(List<RunFacts> runs, int count, boolean more, int page, boolean hasNext) {
 
-        Found {
+        PageOfRuns {
             runs = List.copyOf(runs);
         }
 
@@ -83,7 +81,7 @@ final class RunSearch {
         }
     }
 
-    Found find(RunQuery query) {
+    PageOfRuns find(RunQuery query) {
         int from = (query.page() - 1) * PER_PAGE;
         if (hasWords(query)) {
             List<String> all = all(query, Math.max(from + PER_PAGE, COUNTED) + 1);
@@ -96,8 +94,8 @@ final class RunSearch {
     }
 
     /** Builds a page from the first ids. Further ids only show that there is a next page. */
-    private Found page(RunQuery query, List<String> ids, int counted) {
-        return new Found(
+    private PageOfRuns page(RunQuery query, List<String> ids, int counted) {
+        return new PageOfRuns(
                 runs.facts(ids.subList(0, Math.min(ids.size(), PER_PAGE))),
                 Math.min(counted, COUNTED),
                 counted > COUNTED,
@@ -116,7 +114,7 @@ final class RunSearch {
     }
 
     /** Returns the ids of the most recently ended runs, the latest first. */
-    List<String> lately(int atMost) {
+    List<String> recentlyEndedIds(int atMost) {
         return jdbc.sql(
                         """
                         select p.ID_ from ACT_HI_PROCINST p
@@ -154,12 +152,12 @@ final class RunSearch {
     }
 
     /** Includes the node filter, because a run's nodes are indexed among its words. */
-    private static List<Wanted> wordRanges(RunQuery query) {
-        List<Wanted> words = new ArrayList<>();
+    private static List<WordRange> wordRanges(RunQuery query) {
+        List<WordRange> words = new ArrayList<>();
         if (!query.node().isEmpty()) {
-            words.add(Wanted.whole(Words.node(query.node())));
+            words.add(WordRange.whole(Words.node(query.node())));
         }
-        query.words().forEach(word -> words.add(isWhole(word) ? Wanted.whole(word) : Wanted.beginning(word)));
+        query.words().forEach(word -> words.add(isWhole(word) ? WordRange.whole(word) : WordRange.beginning(word)));
         return words;
     }
 

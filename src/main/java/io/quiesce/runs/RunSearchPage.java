@@ -4,9 +4,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.lease.Plans;
-import io.quiesce.runs.RunSearch.Found;
-import io.quiesce.runs.SearchChoices.End;
-import io.quiesce.runs.SearchChoices.Runbook;
+import io.quiesce.runs.RunSearch.PageOfRuns;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -34,8 +32,8 @@ final class RunSearchPage {
 
     private final RunSearch search;
     private final RunList runs;
-    private final Fares tones;
-    private final SearchChoices startable;
+    private final RunTones tones;
+    private final StartableRunbooks startable;
     private final Inventory inventory;
     private final Plans plans;
     private final ZoneId zone;
@@ -43,8 +41,8 @@ final class RunSearchPage {
     RunSearchPage(
             RunSearch search,
             RunList runs,
-            Fares tones,
-            SearchChoices startable,
+            RunTones tones,
+            StartableRunbooks startable,
             Inventory inventory,
             Plans plans,
             ZoneId zone) {
@@ -62,7 +60,7 @@ final class RunSearchPage {
     String list(@RequestParam Map<String, String> parameters, Model model, HttpServletResponse response) {
         try {
             RunQuery query = RunQuery.of(parameters, zone);
-            Found found = search.find(query);
+            PageOfRuns found = search.find(query);
             model.addAttribute("query", query);
             model.addAttribute("found", found);
             model.addAttribute("tones", tones.of(found.runs()));
@@ -76,10 +74,10 @@ final class RunSearchPage {
     }
 
     private void addChoices(Model model) {
-        List<Runbook> runbooks = startable.runbooks();
+        List<StartableRunbook> runbooks = startable.runbooks();
         model.addAttribute("runbooks", runbooks);
-        Stream<End> ends = runbooks.stream().flatMap(runbook -> runbook.ends().stream());
-        model.addAttribute("ends", ends.map(End::id).toList());
+        Stream<RunbookEnd> ends = runbooks.stream().flatMap(runbook -> runbook.ends().stream());
+        model.addAttribute("ends", ends.map(RunbookEnd::id).toList());
         model.addAttribute(
                 "clusters", inventory.clusters().stream().map(Cluster::name).toList());
         model.addAttribute("nodes", nodeNames());

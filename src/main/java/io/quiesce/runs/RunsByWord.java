@@ -1,8 +1,6 @@
 package io.quiesce.runs;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +24,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class RunsByWord {
 
-    private static final byte AFTER_ALL_LETTERS = (byte) 0xff;
     private static final int ASKED_AT_ONCE = 200;
 
     /** Avoids "exists": PostgreSQL would read all runs that have the word, again for each batch. */
@@ -38,33 +35,6 @@ final class RunsByWord {
 
     private final JdbcClient jdbc;
     private final int mostRead;
-
-    /**
-     * A range of words in UTF-8. A run matches if it has a word in the range.
-     *
-     * @param from the lower bound, inclusive
-     * @param to the upper bound, exclusive
-     * @param isWhole whether the range is a single word, which has at most one row per run
-     */
-    record Wanted(byte[] from, byte[] to, boolean isWhole) {
-
-        /** Matches all words with this prefix. The upper bound ends in a byte that never occurs in UTF-8. */
-        static Wanted beginning(String beginning) {
-            return upTo(beginning, AFTER_ALL_LETTERS);
-        }
-
-        /** This word and no longer one. */
-        static Wanted whole(String word) {
-            return upTo(word, (byte) 0);
-        }
-
-        private static Wanted upTo(String word, byte next) {
-            byte[] from = word.getBytes(StandardCharsets.UTF_8);
-            byte[] to = Arrays.copyOf(from, from.length + 1);
-            to[from.length] = next;
-            return new Wanted(from, to, next == 0);
-        }
-    }
 
     @Autowired
     RunsByWord(JdbcClient jdbc) {
@@ -82,10 +52,10 @@ final class RunsByWord {
     }
 
     /** Returns the runs that have all the words, in the given order. The stream may query the database lazily. */
-    Stream<String> having(List<Wanted> words, List<String> runs) {
+    Stream<String> having(List<WordRange> words, List<String> runs) {
         List<String> candidates = runs;
-        List<Wanted> frequent = new ArrayList<>();
-        for (Wanted word : words) {
+        List<WordRange> frequent = new ArrayList<>();
+        for (WordRange word : words) {
             List<String> read = runsWith(word);
             if (!word.isWhole() && read.size() > mostRead) {
                 frequent.add(word);
@@ -97,7 +67,7 @@ final class RunsByWord {
         return frequent.isEmpty() ? candidates.stream() : filterInBatches(frequent, candidates);
     }
 
-    private List<String> runsWith(Wanted word) {
+    private List<String> runsWith(WordRange word) {
         String bound = word.isWhole() ? "" : " fetch first " + (mostRead + 1) + " rows only";
         return jdbc.sql("select root_id from run_word where word >= ? and word < ?" + bound)
                 .params(word.from(), word.to())
@@ -105,16 +75,16 @@ final class RunsByWord {
                 .list();
     }
 
-    private Stream<String> filterInBatches(List<Wanted> words, List<String> runs) {
+    private Stream<String> filterInBatches(List<WordRange> words, List<String> runs) {
         return IntStream.iterate(0, from -> from < runs.size(), from -> from + ASKED_AT_ONCE)
                 .mapToObj(from -> runs.subList(from, Math.min(from + ASKED_AT_ONCE, runs.size())))
                 .flatMap(batch -> filterBatch(batch, words).stream());
     }
 
-    private List<String> filterBatch(List<String> runs, List<Wanted> words) {
+    private List<String> filterBatch(List<String> runs, List<WordRange> words) {
         StringBuilder sql = new StringBuilder("select p.ID_ from ACT_HI_PROCINST p where p.ID_ in (:runs)");
         Map<String, Object> values = new HashMap<>(Map.of("runs", runs));
-        for (Wanted word : words) {
+        for (WordRange word : words) {
             int number = values.size();
 
             sql.append(" and ").append(HAS_WORD.formatted(number));

@@ -1,8 +1,5 @@
 package io.quiesce.runs;
 
-import io.quiesce.runs.Answer.Next;
-import io.quiesce.runs.LiveRun.Facts;
-import io.quiesce.runs.LiveRun.State;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
@@ -25,14 +22,14 @@ final class SameAgain {
     private final HistoryService history;
     private final IdentityService identity;
     private final RunSearch search;
-    private final SearchChoices startable;
+    private final StartableRunbooks startable;
 
     SameAgain(
             JdbcClient jdbc,
             HistoryService history,
             IdentityService identity,
             RunSearch search,
-            SearchChoices startable) {
+            StartableRunbooks startable) {
         this.jdbc = jdbc;
         this.history = history;
         this.identity = identity;
@@ -41,13 +38,13 @@ final class SameAgain {
     }
 
     /** Returns the runbook if the run's plan was rejected and the runbook can still be started. */
-    Optional<Next> of(Facts run) {
+    Optional<NextRunbook> of(RunFacts run) {
         String runbook = run.runbook().key();
-        boolean repeatable = run.state() == State.ended
+        boolean repeatable = run.state() == RunState.ended
                 && startable.ends().next(run).isEmpty()
                 && isRejected(run.id())
                 && startable.runbooks().stream().anyMatch(each -> each.key().equals(runbook));
-        return repeatable ? Optional.of(new Next(runbook, NAME, PURPOSE)) : Optional.empty();
+        return repeatable ? Optional.of(new NextRunbook(runbook, NAME, PURPOSE)) : Optional.empty();
     }
 
     /** Whether every answer to the plan was a rejection. False for a run that a power failure started. */
@@ -65,7 +62,7 @@ final class SameAgain {
     }
 
     /** Whether no other run was started on its cluster since. */
-    boolean isLast(Facts run) {
+    boolean isLast(RunFacts run) {
         RunQuery ofCluster = RunQuery.of(Map.of("cluster", run.cluster()), ZoneOffset.UTC);
         return search.all(ofCluster, 1).equals(List.of(run.id()));
     }

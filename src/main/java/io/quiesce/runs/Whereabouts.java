@@ -1,11 +1,5 @@
 package io.quiesce.runs;
 
-import io.quiesce.runs.LiveRun.Flow;
-import io.quiesce.runs.LiveRun.Incident;
-import io.quiesce.runs.LiveRun.Instance;
-import io.quiesce.runs.LiveRun.Kind;
-import io.quiesce.runs.LiveRun.OpenTask;
-import io.quiesce.runs.LiveRun.Span;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -82,7 +76,7 @@ final class Whereabouts {
      *
      * @param called the instance that it called; null for everything but a call activity
      */
-    private record Visit(
+    private record ActivityVisit(
             String instance, String id, String name, String type, @Nullable String called, long open, long completed) {
 
         /** False for containers such as sub-processes. Their tokens are shown at the activities inside. */
@@ -119,11 +113,11 @@ final class Whereabouts {
     }
 
     Visited visited(String rootId) {
-        List<Visit> visits =
+        List<ActivityVisit> visits =
                 jdbc.sql(VISITS).param("root", rootId).query(Whereabouts::visit).list();
         Map<String, String> callers = new HashMap<>();
         Map<String, String> names = new HashMap<>();
-        for (Visit visit : visits) {
+        for (ActivityVisit visit : visits) {
             if (visit.called() != null) {
                 callers.put(visit.called(), visit.id());
             }
@@ -134,9 +128,9 @@ final class Whereabouts {
         return new Visited(placesByInstance(visits, queued(rootId)), callers, names);
     }
 
-    private static Map<String, Places> placesByInstance(List<Visit> visits, Map<String, List<String>> queued) {
+    private static Map<String, Places> placesByInstance(List<ActivityVisit> visits, Map<String, List<String>> queued) {
         Map<String, Map<String, ExecutionCount>> counts = new HashMap<>();
-        for (Visit visit : visits) {
+        for (ActivityVisit visit : visits) {
             if (visit.isPlace()) {
                 counts.computeIfAbsent(visit.instance(), any -> new LinkedHashMap<>())
                         .merge(visit.id(), new ExecutionCount(visit.open(), visit.completed()), ExecutionCount::plus);
@@ -164,15 +158,15 @@ final class Whereabouts {
     }
 
     /** Adds to each process instance its position in the diagram, its incidents and the nodes it acted on. */
-    List<Instance> instances(String rootId, List<HistoricProcessInstance> history, Visited visited, boolean goesOn) {
-        Map<String, List<Flow>> flows = flows(rootId);
-        Map<String, List<Incident>> incidents = goesOn ? incidents(rootId) : Map.of();
+    List<RunInstance> instances(String rootId, List<HistoricProcessInstance> history, Visited visited, boolean goesOn) {
+        Map<String, List<FlowCount>> flows = flows(rootId);
+        Map<String, List<RunIncident>> incidents = goesOn ? incidents(rootId) : Map.of();
         Map<String, List<String>> nodes = nodesActedOn(rootId);
-        List<Instance> instances = new ArrayList<>();
+        List<RunInstance> instances = new ArrayList<>();
         for (HistoricProcessInstance instance : history) {
             String id = instance.getId();
             Places places = visited.places().getOrDefault(id, Places.NONE);
-            instances.add(new Instance(
+            instances.add(new RunInstance(
                     id,
                     instance.getSuperProcessInstanceId(),
                     visited.callers().get(id),
@@ -201,8 +195,8 @@ final class Whereabouts {
                 (row, index) -> row.getString(2));
     }
 
-    private static Visit visit(ResultSet row, int index) throws SQLException {
-        return new Visit(
+    private static ActivityVisit visit(ResultSet row, int index) throws SQLException {
+        return new ActivityVisit(
                 row.getString(1),
                 row.getString(2),
                 row.getString(3),
@@ -241,31 +235,31 @@ final class Whereabouts {
     }
 
     /** The sequence flows taken, by process instance. */
-    private Map<String, List<Flow>> flows(String rootId) {
+    private Map<String, List<FlowCount>> flows(String rootId) {
         return byInstance(
                 rootId,
                 """
                 select instance_id, flow, count(*) from path where root_id = :root
                 group by instance_id, flow order by min(no)""",
-                (row, index) -> new Flow(row.getString(2), row.getLong(3)));
+                (row, index) -> new FlowCount(row.getString(2), row.getLong(3)));
     }
 
     /** Returns the periods in which steps, tasks and called processes were active, ordered by start. */
-    List<Span> spans(String rootId) {
+    List<TimelineSpan> spans(String rootId) {
         return jdbc.sql(SPANS).param("root", rootId).query(Whereabouts::span).list();
     }
 
-    private static Span span(ResultSet row, int index) throws SQLException {
+    private static TimelineSpan span(ResultSet row, int index) throws SQLException {
         long times = row.getLong(7);
         boolean over = row.getLong(8) == times;
-        return new Span(
+        return new TimelineSpan(
                 row.getString(1),
                 row.getString(2),
                 row.getString(3),
                 switch (row.getString(4)) {
-                    case "userTask" -> Kind.task;
-                    case "callActivity" -> Kind.phase;
-                    default -> Kind.step;
+                    case "userTask" -> SpanKind.task;
+                    case "callActivity" -> SpanKind.phase;
+                    default -> SpanKind.step;
                 },
                 row.getTimestamp(5).toInstant(),
                 over ? row.getTimestamp(6).toInstant() : null,
@@ -301,7 +295,7 @@ final class Whereabouts {
     }
 
     /** Returns the latest incidents by process instance, without their copies in calling processes. */
-    private Map<String, List<Incident>> incidents(String rootId) {
+    private Map<String, List<RunIncident>> incidents(String rootId) {
         return byInstance(
                 rootId,
                 """
@@ -311,7 +305,7 @@ final class Whereabouts {
                 where (I.CAUSE_INCIDENT_ID_ is null or I.CAUSE_INCIDENT_ID_ = I.ID_) and E.ROOT_PROC_INST_ID_ = :root
                 order by I.INCIDENT_TIMESTAMP_ desc fetch first %s rows only"""
                         .formatted(MOST_INCIDENTS),
-                (row, index) -> new Incident(
+                (row, index) -> new RunIncident(
                         row.getString(2).replace("#multiInstanceBody", ""),
                         row.getString(3),
                         row.getString(4),

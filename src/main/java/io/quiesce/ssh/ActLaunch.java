@@ -20,11 +20,11 @@ record ActLaunch(Command command, boolean sudo) {
     private static final Duration WAIT_FOR_LAST_ACT = Duration.ofMillis(2500);
 
     /** @param forgottenIds the acts whose directories the launch removes first */
-    Request request(int outputCapBytes, Set<String> forgottenIds) {
+    ExecRequest request(int outputCapBytes, Set<String> forgottenIds) {
         // the node keeps up to sixteen times the cap on disk
         int cap = Math.min(outputCapBytes, SshSettings.ACT_OUTPUT_CAP_BYTES);
         String script = Scripts.launch(command, waitOnNode(), cap, sudo, forgottenIds);
-        return new Request(script, command.input(), cap + LaunchReply.ROOM);
+        return new ExecRequest(script, command.input(), cap + LaunchReply.ROOM);
     }
 
     Duration longestWait() {
@@ -40,18 +40,19 @@ record ActLaunch(Command command, boolean sudo) {
     }
 
     CommandResult result(LaunchReply status, ExecReply reply) {
-        if (status instanceof LaunchReply.Refused refused) {
+        if (status instanceof LaunchReply.LaunchRefused refused) {
             return new NotStarted(
                     Reason.BROKEN, "%s cannot keep the command: %s".formatted(reply.endpoint(), refused.why()));
         }
         boolean startIsSuccess = command.kind() == Command.Kind.LAST_ACT || command.kind() == Command.Kind.LONG_ACT;
-        if (status instanceof LaunchReply.Gone || (status instanceof LaunchReply.Started && startIsSuccess)) {
+        if (status instanceof LaunchReply.ActRemovedItself
+                || (status instanceof LaunchReply.ActLaunched && startIsSuccess)) {
             return new Exited(0, Output.EMPTY, Output.EMPTY);
         }
-        if (reply.ending() instanceof Exec.Ending.Broken broken) {
+        if (reply.ending() instanceof Exec.ExecEnding.ChannelBroken broken) {
             return unknownEffect(reply, "the line broke %s (%s)".formatted(momentOfBreak(status), broken.why()));
         }
-        if (reply.isRunning() || status instanceof LaunchReply.Started) {
+        if (reply.isRunning() || status instanceof LaunchReply.ActLaunched) {
             return stillRunning(reply);
         }
         if (status instanceof LaunchReply.Lost) {
@@ -59,7 +60,7 @@ record ActLaunch(Command command, boolean sudo) {
                     reply,
                     "the command was started and ended without an exit code: it was killed or the node was switched off");
         }
-        if (status instanceof LaunchReply.Ended ended) {
+        if (status instanceof LaunchReply.ActExited ended) {
             return new Exited(ended.code(), ended.out(), ended.err());
         }
         return resultWithoutStatus(reply);
@@ -67,7 +68,7 @@ record ActLaunch(Command command, boolean sudo) {
 
     private CommandResult resultWithoutStatus(ExecReply reply) {
         Output err = reply.err();
-        int code = reply.ending() instanceof Exec.Ending.Answered answered ? answered.code() : -1;
+        int code = reply.ending() instanceof Exec.ExecEnding.ExitReceived answered ? answered.code() : -1;
         if (sudo && code == 1 && err.text().startsWith("sudo: ")) {
             return reply.sudoRefusal(err.text().strip());
         }

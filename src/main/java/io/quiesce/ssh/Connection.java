@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 record Connection(SSHClient client, @Nullable Tunnel tunnel) {
 
     /** A channel of the jump host's connection, which stays open while the tunnel does. */
-    record Tunnel(Line jump, DirectConnection channel) {}
+    record Tunnel(EndpointPool jump, DirectConnection channel) {}
 
     /** Whether the connection is usable. The {@code isConnected} of sshj stays true after a connection breaks. */
     boolean isRunning() {

@@ -16,18 +16,18 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import net.schmizz.sshj.connection.channel.direct.Session;
 
-/** Keeps one {@link Line} per endpoint, connected on demand and closed when idle. Owns the background threads. */
+/** Keeps one {@link EndpointPool} per endpoint, connected on demand and closed when idle. Owns the background threads. */
 final class Connections implements AutoCloseable {
 
     private final SshSettings settings;
     private final Consumer<Endpoint> beforeIdleClose;
     private final Runnable atSweep;
-    private final ConcurrentHashMap<Endpoint, Line> lines = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Endpoint, EndpointPool> lines = new ConcurrentHashMap<>();
     private final ExecutorService background = Executors.newCachedThreadPool(DaemonThreads.named("quiesce-ssh"));
     private final ScheduledExecutorService watch =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("quiesce-ssh-watch"));
     private final Connector connector;
-    private final Room room = Room.ofTheHeap();
+    private final OutputBudget room = OutputBudget.ofTheHeap();
 
     /**
      * Opens no connection yet.
@@ -52,7 +52,7 @@ final class Connections implements AutoCloseable {
      * @throws NotConnected if nothing was sent
      * @throws InterruptedException if the thread was interrupted before anything was sent
      */
-    Exec send(Endpoint endpoint, Request request, Duration patience) throws NotConnected, InterruptedException {
+    Exec send(Endpoint endpoint, ExecRequest request, Duration patience) throws NotConnected, InterruptedException {
         return send(endpoint, request, patience, () -> true);
     }
 
@@ -61,12 +61,12 @@ final class Connections implements AutoCloseable {
      *
      * @param may whether the command may still be sent; opening the connection may have taken a long time
      */
-    Exec send(Endpoint endpoint, Request request, Duration patience, BooleanSupplier may)
+    Exec send(Endpoint endpoint, ExecRequest request, Duration patience, BooleanSupplier may)
             throws NotConnected, InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        Line line = line(endpoint);
+        EndpointPool line = line(endpoint);
         Session session = line.open(patience);
         if (!may.getAsBoolean()) {
             Exec.giveBack(line, session, background);
@@ -82,8 +82,9 @@ final class Connections implements AutoCloseable {
         return background.submit(work);
     }
 
-    private Line line(Endpoint endpoint) {
-        return lines.computeIfAbsent(endpoint, e -> new Line(e, connector, SshSettings.CHANNELS_PER_CONNECTION));
+    private EndpointPool line(Endpoint endpoint) {
+        return lines.computeIfAbsent(
+                endpoint, e -> new EndpointPool(e, connector, SshSettings.CHANNELS_PER_CONNECTION));
     }
 
     private void cutSilent() {
@@ -92,10 +93,10 @@ final class Connections implements AutoCloseable {
 
     private void sweep() {
         atSweep.run();
-        List<Line> idle = lines.values().stream()
-                .filter(l -> l.idle(settings.idleClose()))
+        List<EndpointPool> idle = lines.values().stream()
+                .filter(l -> l.isIdle(settings.idleClose()))
                 .toList();
-        for (Line line : idle) {
+        for (EndpointPool line : idle) {
             background.execute(() -> {
                 if (line.isOpen()) {
                     beforeIdleClose.accept(line.endpoint());
@@ -107,7 +108,7 @@ final class Connections implements AutoCloseable {
 
     @Override
     public void close() {
-        lines.values().forEach(Line::close);
+        lines.values().forEach(EndpointPool::close);
         background.shutdown();
         try {
             if (!background.awaitTermination(SshSettings.CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {

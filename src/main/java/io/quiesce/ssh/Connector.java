@@ -39,7 +39,7 @@ final class Connector {
     private static final Duration LONGEST_PERMIT = Duration.ofMillis(500);
 
     private final SshSettings settings;
-    private final Function<Endpoint, Line> lines;
+    private final Function<Endpoint, EndpointPool> lines;
     private final Executor background;
     private final ScheduledExecutorService watch;
     // shared by all connections: building a config costs more time and memory than a connection does
@@ -49,7 +49,10 @@ final class Connector {
     private final Semaphore connects;
 
     Connector(
-            SshSettings settings, Function<Endpoint, Line> lines, Executor background, ScheduledExecutorService watch) {
+            SshSettings settings,
+            Function<Endpoint, EndpointPool> lines,
+            Executor background,
+            ScheduledExecutorService watch) {
         this.settings = settings;
         this.lines = lines;
         this.background = background;
@@ -225,7 +228,7 @@ final class Connector {
     }
 
     private Tunnel tunnel(Endpoint endpoint, Endpoint via) throws NotConnected, InterruptedException {
-        Line jump = lines.apply(via);
+        EndpointPool jump = lines.apply(via);
         DirectConnection channel = jump.tunnel(endpoint.host(), endpoint.port());
         return new Tunnel(jump, channel);
     }

@@ -1,6 +1,7 @@
 package io.quiesce.ssh;
 
 import io.quiesce.command.Target;
+import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
 import java.nio.file.Path;
@@ -36,17 +37,17 @@ record Endpoint(
                 ssh.jump().map(jump -> ofJump(jump, ssh)));
     }
 
-    private static Endpoint ofJump(SshAccess.Jump jump, SshAccess ssh) {
+    private static Endpoint ofJump(JumpHost jump, SshAccess ssh) {
         return ofHost("jump host", jump, ssh, Optional.empty());
     }
 
     /** Uses a node's SSH settings. Goes through the node's jump host, unless that is the management host itself. */
-    static Endpoint ofManagementHost(SshAccess.Jump host, SshAccess like) {
+    static Endpoint ofManagementHost(JumpHost host, SshAccess like) {
         Optional<Endpoint> via = like.jump().filter(jump -> !jump.equals(host)).map(jump -> ofJump(jump, like));
         return ofHost("management host", host, like, via);
     }
 
-    private static Endpoint ofHost(String name, SshAccess.Jump host, SshAccess ssh, Optional<Endpoint> via) {
+    private static Endpoint ofHost(String name, JumpHost host, SshAccess ssh, Optional<Endpoint> via) {
         return new Endpoint(
                 name,
                 host.user(),

@@ -22,12 +22,12 @@ import org.slf4j.LoggerFactory;
 final class Exec implements AutoCloseable {
 
     /** The state of the command when {@link Exec#await} returns. */
-    sealed interface Ending {
-        record Running() implements Ending {}
+    sealed interface ExecEnding {
+        record Running() implements ExecEnding {}
 
-        record Answered(int code) implements Ending {}
+        record ExitReceived(int code) implements ExecEnding {}
 
-        record Broken(String why) implements Ending {}
+        record ChannelBroken(String why) implements ExecEnding {}
     }
 
     private static final Logger log = LoggerFactory.getLogger(Exec.class);
@@ -36,18 +36,18 @@ final class Exec implements AutoCloseable {
     // KiB/s a single packet takes half a second.
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Line line;
+    private final EndpointPool line;
     private final Session session;
     private final Executor background;
     private final Object progress = new Object();
     private final Session.@Nullable Command command;
-    private final @Nullable Tally out;
-    private final @Nullable Tally err;
+    private final @Nullable StreamTally out;
+    private final @Nullable StreamTally err;
     private final @Nullable String failure;
     private boolean interrupted;
     private boolean closed;
 
-    Exec(Line line, Session session, Request request, Room room, Executor background) {
+    Exec(EndpointPool line, Session session, ExecRequest request, OutputBudget room, Executor background) {
         this.line = line;
         this.session = session;
         this.background = background;
@@ -65,8 +65,8 @@ final class Exec implements AutoCloseable {
             out = null;
             err = null;
         } else {
-            out = new Tally(sent.getInputStream(), request.cap(), room, request.startMarker(), this::progressed);
-            err = new Tally(sent.getErrorStream(), request.cap(), room, request.startMarker(), this::progressed);
+            out = new StreamTally(sent.getInputStream(), request.cap(), room, request.startMarker(), this::progressed);
+            err = new StreamTally(sent.getErrorStream(), request.cap(), room, request.startMarker(), this::progressed);
             background.execute(out);
             background.execute(err);
             feed(sent.getOutputStream(), request.input().getBytes(StandardCharsets.UTF_8));
@@ -100,17 +100,17 @@ final class Exec implements AutoCloseable {
      *
      * @param deadline in the scale of {@link System#nanoTime}
      */
-    Ending await(long deadline) throws InterruptedException {
+    ExecEnding await(long deadline) throws InterruptedException {
         if (interrupted || Thread.interrupted()) {
             throw new InterruptedException();
         }
         if (command == null || out == null || err == null) {
-            return new Ending.Broken(String.valueOf(failure));
+            return new ExecEnding.ChannelBroken(String.valueOf(failure));
         }
         return poll(command, out, err, deadline);
     }
 
-    private Ending poll(Session.Command running, Tally stdout, Tally stderr, long deadline)
+    private ExecEnding poll(Session.Command running, StreamTally stdout, StreamTally stderr, long deadline)
             throws InterruptedException {
         long lastLength = -1;
         long quietSince = 0;
@@ -130,7 +130,7 @@ final class Exec implements AutoCloseable {
                 }
             }
             if (now >= deadline) {
-                return new Ending.Running();
+                return new ExecEnding.Running();
             }
             pause(running, streamsEnded, Math.min(LOOK_MILLIS, 1 + TimeUnit.NANOSECONDS.toMillis(deadline - now)));
         }
@@ -155,17 +155,19 @@ final class Exec implements AutoCloseable {
         return command.getExitStatus() != null || command.getExitSignal() != null;
     }
 
-    private static Ending ending(Session.Command command, Tally out, Tally err) {
+    private static ExecEnding ending(Session.Command command, StreamTally out, StreamTally err) {
         IOException cut = out.failure() != null ? out.failure() : err.failure();
         if (cut != null) {
-            return new Ending.Broken(ConnectFailures.message(cut));
+            return new ExecEnding.ChannelBroken(ConnectFailures.message(cut));
         }
         Signal signal = command.getExitSignal();
         Integer status = command.getExitStatus();
         if (signal != null) {
-            return new Ending.Answered(128 + number(signal));
+            return new ExecEnding.ExitReceived(128 + number(signal));
         }
-        return status == null ? new Ending.Broken("it ended without an exit status") : new Ending.Answered(status);
+        return status == null
+                ? new ExecEnding.ChannelBroken("it ended without an exit status")
+                : new ExecEnding.ExitReceived(status);
     }
 
     private static int number(Signal signal) {
@@ -189,13 +191,13 @@ final class Exec implements AutoCloseable {
 
     /** Returns the standard output so far; null if the exec request failed. */
     @Nullable
-    Tally out() {
+    StreamTally out() {
         return out;
     }
 
     /** Returns the standard error so far; null if the exec request failed. */
     @Nullable
-    Tally err() {
+    StreamTally err() {
         return err;
     }
 
@@ -214,7 +216,7 @@ final class Exec implements AutoCloseable {
     }
 
     /** Closes a channel that is not needed any more. */
-    static void giveBack(Line line, Session session, Executor background) {
+    static void giveBack(EndpointPool line, Session session, Executor background) {
         if (!session.isOpen()) {
             line.release(session);
             return;

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param interrupted whether an interrupt ended the wait; the command then counts as running
  */
-record ExecReply(Endpoint endpoint, Exec exec, Exec.Ending ending, Duration waited, boolean interrupted) {
+record ExecReply(Endpoint endpoint, Exec exec, Exec.ExecEnding ending, Duration waited, boolean interrupted) {
 
     static ExecReply await(Endpoint endpoint, Exec exec, Duration wait) {
         long begin = System.nanoTime();
-        Exec.Ending ending = new Exec.Ending.Running();
+        Exec.ExecEnding ending = new Exec.ExecEnding.Running();
         boolean interrupted = false;
         try {
             ending = exec.await(begin + wait.toNanos());
@@ -31,7 +31,7 @@ record ExecReply(Endpoint endpoint, Exec exec, Exec.Ending ending, Duration wait
     }
 
     boolean isRunning() {
-        return ending instanceof Exec.Ending.Running;
+        return ending instanceof Exec.ExecEnding.Running;
     }
 
     Output out() {
@@ -51,26 +51,26 @@ record ExecReply(Endpoint endpoint, Exec exec, Exec.Ending ending, Duration wait
     }
 
     CommandResult result() {
-        if (ending instanceof Exec.Ending.Answered answered) {
+        if (ending instanceof Exec.ExecEnding.ExitReceived answered) {
             return new Exited(answered.code(), out(), err());
         }
-        String why = ending instanceof Exec.Ending.Broken broken ? broken.why() : "it still runs";
+        String why = ending instanceof Exec.ExecEnding.ChannelBroken broken ? broken.why() : "it still runs";
         return new ConnectionLost(
                 "%s: the line broke after the command was sent (%s)".formatted(endpoint, why), out(), err());
     }
 
     /** Returns a refusal if a login shell, a forced command or sudo answered in place of the command. */
     Optional<CommandResult> loginRefusal(boolean sudo) {
-        Tally out = exec.out();
-        Tally err = exec.err();
-        if (!(ending instanceof Exec.Ending.Answered answered) || out == null || err == null) {
+        StreamTally out = exec.out();
+        StreamTally err = exec.err();
+        if (!(ending instanceof Exec.ExecEnding.ExitReceived answered) || out == null || err == null) {
             return Optional.empty();
         }
-        Optional<String> greeting = out.unbegun();
+        Optional<String> greeting = out.textWithoutMarker();
         if (greeting.isEmpty()) {
             return Optional.empty();
         }
-        String complaint = err.unbegun().orElse("").strip();
+        String complaint = err.textWithoutMarker().orElse("").strip();
         if (sudo && complaint.contains("sudo: ")) {
             return Optional.of(sudoRefusal(complaint));
         }
@@ -91,11 +91,11 @@ record ExecReply(Endpoint endpoint, Exec exec, Exec.Ending ending, Duration wait
         return text.isEmpty() ? "it said nothing" : text.substring(text.lastIndexOf('\n') + 1);
     }
 
-    private static Output output(@Nullable Tally tally) {
+    private static Output output(@Nullable StreamTally tally) {
         return tally == null ? Output.EMPTY : tally.output();
     }
 
-    private static byte[] bytes(@Nullable Tally tally) {
-        return tally == null ? new byte[0] : tally.kept();
+    private static byte[] bytes(@Nullable StreamTally tally) {
+        return tally == null ? new byte[0] : tally.keptBytes();
     }
 }

@@ -3,8 +3,7 @@ package io.quiesce.ssh;
 import com.hierynomus.sshj.userauth.certificate.Certificate;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
-import io.quiesce.ssh.KnownHosts.HostKey;
-import io.quiesce.ssh.KnownHosts.Verdict;
+import io.quiesce.ssh.KnownHosts.HostKeyVerdict;
 import java.nio.file.Path;
 import java.security.PublicKey;
 import java.util.List;
@@ -36,12 +35,12 @@ final class HostKeyCheck implements HostKeyVerifier {
     @Override
     public boolean verify(String hostname, int port, PublicKey key) {
         HostKey shown = hostKey(key);
-        Verdict verdict = known.check(endpoint.host(), endpoint.port(), shown);
-        if (verdict instanceof Verdict.Known) {
+        HostKeyVerdict verdict = known.check(endpoint.host(), endpoint.port(), shown);
+        if (verdict instanceof HostKeyVerdict.KeyTrusted) {
             return true;
         }
         String key256 = shown.type() + " key " + shown.fingerprint();
-        if (verdict instanceof Verdict.Changed changed) {
+        if (verdict instanceof HostKeyVerdict.KeyChanged changed) {
             String expected = changed.revoked()
                     ? "which %s says is revoked".formatted(file)
                     : "but %s knows it by %s".formatted(file, String.join(", ", changed.expected()));
@@ -49,7 +48,7 @@ final class HostKeyCheck implements HostKeyVerifier {
                     Reason.HOST_KEY_CHANGED,
                     "the host key of %s has changed: it shows the %s, %s; nothing was sent"
                             .formatted(endpoint, key256, expected));
-        } else if (verdict instanceof Verdict.Unknown unknown) {
+        } else if (verdict instanceof HostKeyVerdict.KeyUnknown unknown) {
             String authorities = unknown.authorities().isEmpty()
                     ? ""
                     : " (certificates are not supported, so its @cert-authority in line %d does not help)"

@@ -1,6 +1,5 @@
 package io.quiesce.ssh;
 
-import io.quiesce.basics.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -30,32 +29,18 @@ import javax.crypto.spec.SecretKeySpec;
 final class KnownHosts {
 
     /** The result of checking a server's key against the file. */
-    sealed interface Verdict {
-        record Known() implements Verdict {}
+    sealed interface HostKeyVerdict {
+        record KeyTrusted() implements HostKeyVerdict {}
 
         /** @param authorities the numbers of the unsupported {@code @cert-authority} lines that match the host */
-        record Unknown(List<Integer> authorities) implements Verdict {}
+        record KeyUnknown(List<Integer> authorities) implements HostKeyVerdict {}
 
         /** The host is known by other keys, each as {@code type fingerprint (line n)}; or this key is revoked. */
-        record Changed(List<String> expected, boolean revoked) implements Verdict {}
-    }
-
-    /** A key by its type and its encoded form. */
-    record HostKey(String type, byte[] blob) {
-
-        /** {@code SHA256:…}, as OpenSSH prints it. */
-        String fingerprint() {
-            byte[] hash = Sha256.newDigest().digest(blob);
-            return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(hash);
-        }
-
-        boolean same(HostKey other) {
-            return Arrays.equals(blob, other.blob);
-        }
+        record KeyChanged(List<String> expected, boolean revoked) implements HostKeyVerdict {}
     }
 
     /** A line that cannot be read, by its number from 1. */
-    record Fault(int line, String what) {}
+    record UnreadableKeyLine(int line, String what) {}
 
     private enum Marker {
         NONE,
@@ -71,23 +56,23 @@ final class KnownHosts {
         }
     }
 
-    private record Entry(HostKey key, int line, Marker marker) {}
+    private record HostKeyLine(HostKey key, int line, Marker marker) {}
 
-    private record Hashed(byte[] salt, byte[] hash, Entry entry) {}
+    private record Hashed(byte[] salt, byte[] hash, HostKeyLine entry) {}
 
-    private record Patterns(List<Pattern> wanted, List<Pattern> unwanted, Entry entry) {
+    private record Patterns(List<Pattern> wanted, List<Pattern> unwanted, HostKeyLine entry) {
         boolean match(String name) {
             return wanted.stream().anyMatch(p -> p.matcher(name).matches())
                     && unwanted.stream().noneMatch(p -> p.matcher(name).matches());
         }
     }
 
-    private final Map<String, List<Entry>> byName = new HashMap<>();
+    private final Map<String, List<HostKeyLine>> byName = new HashMap<>();
     private final List<Hashed> hashed = new ArrayList<>();
     private final List<Patterns> patterns = new ArrayList<>();
-    private final List<Fault> faults = new ArrayList<>();
+    private final List<UnreadableKeyLine> faults = new ArrayList<>();
     // cached per host, because trying every salt of a large file takes tens of milliseconds
-    private final Map<String, List<Entry>> entriesByHost = new ConcurrentHashMap<>();
+    private final Map<String, List<HostKeyLine>> entriesByHost = new ConcurrentHashMap<>();
 
     private KnownHosts() {}
 
@@ -99,36 +84,37 @@ final class KnownHosts {
                 try {
                     hosts.add(line, i + 1);
                 } catch (IllegalArgumentException e) {
-                    hosts.faults.add(new Fault(i + 1, String.valueOf(e.getMessage())));
+                    hosts.faults.add(new UnreadableKeyLine(i + 1, String.valueOf(e.getMessage())));
                 }
             }
         }
         return hosts;
     }
 
-    List<Fault> faults() {
+    List<UnreadableKeyLine> faults() {
         return List.copyOf(faults);
     }
 
-    Verdict check(String host, int port, HostKey shown) {
-        List<Entry> entries = entries(host, port);
-        List<Entry> proofs = entries.stream().filter(e -> e.key().same(shown)).toList();
+    HostKeyVerdict check(String host, int port, HostKey shown) {
+        List<HostKeyLine> entries = entries(host, port);
+        List<HostKeyLine> proofs =
+                entries.stream().filter(e -> e.key().same(shown)).toList();
         if (has(proofs, Marker.REVOKED)) {
-            return new Verdict.Changed(List.of(), true);
+            return new HostKeyVerdict.KeyChanged(List.of(), true);
         }
         if (has(proofs, Marker.NONE)) {
-            return new Verdict.Known();
+            return new HostKeyVerdict.KeyTrusted();
         }
-        List<Entry> valid = entries(name(host, port)).stream()
+        List<HostKeyLine> valid = entries(name(host, port)).stream()
                 .filter(e -> e.marker() == Marker.NONE)
                 .toList();
         if (valid.isEmpty()) {
-            return new Verdict.Unknown(entries.stream()
+            return new HostKeyVerdict.KeyUnknown(entries.stream()
                     .filter(e -> e.marker() == Marker.AUTHORITY)
-                    .map(Entry::line)
+                    .map(HostKeyLine::line)
                     .toList());
         }
-        return new Verdict.Changed(
+        return new HostKeyVerdict.KeyChanged(
                 valid.stream()
                         .map(e -> "%s %s (line %d)"
                                 .formatted(e.key().type(), e.key().fingerprint(), e.line()))
@@ -139,7 +125,7 @@ final class KnownHosts {
     /** The signature algorithms by which the host can prove a key that is known; empty for an unknown host. */
     List<String> algorithms(String host, int port) {
         LinkedHashSet<String> algorithms = new LinkedHashSet<>();
-        for (Entry entry : entries(host, port)) {
+        for (HostKeyLine entry : entries(host, port)) {
             if (entry.marker() != Marker.NONE) {
                 continue;
             }
@@ -153,7 +139,7 @@ final class KnownHosts {
         return List.copyOf(algorithms);
     }
 
-    private static boolean has(List<Entry> entries, Marker marker) {
+    private static boolean has(List<HostKeyLine> entries, Marker marker) {
         return entries.stream().anyMatch(e -> e.marker() == marker);
     }
 
@@ -162,22 +148,22 @@ final class KnownHosts {
     }
 
     /** Returns the lines for the server's port, or else for its bare name. Revocations under either name apply. */
-    private List<Entry> entries(String host, int port) {
-        List<Entry> own = entries(name(host, port));
+    private List<HostKeyLine> entries(String host, int port) {
+        List<HostKeyLine> own = entries(name(host, port));
         if (port == 22) {
             return own;
         }
         boolean decides = has(own, Marker.NONE);
-        Stream<Entry> bare = entries(host).stream().filter(e -> !decides || e.marker() == Marker.REVOKED);
+        Stream<HostKeyLine> bare = entries(host).stream().filter(e -> !decides || e.marker() == Marker.REVOKED);
         return Stream.concat(own.stream(), bare).toList();
     }
 
-    private List<Entry> entries(String name) {
+    private List<HostKeyLine> entries(String name) {
         return entriesByHost.computeIfAbsent(name.toLowerCase(Locale.ROOT), this::search);
     }
 
-    private List<Entry> search(String name) {
-        List<Entry> entries = new ArrayList<>(byName.getOrDefault(name, List.of()));
+    private List<HostKeyLine> search(String name) {
+        List<HostKeyLine> entries = new ArrayList<>(byName.getOrDefault(name, List.of()));
         hashed.stream()
                 .filter(h -> MessageDigest.isEqual(h.hash(), hmac(h.salt(), name)))
                 .map(Hashed::entry)
@@ -192,7 +178,7 @@ final class KnownHosts {
         if (fields.size() < 3) {
             throw new IllegalArgumentException("%d fields, expected hosts, key type and key".formatted(fields.size()));
         }
-        Entry entry = new Entry(key(fields.get(1), fields.get(2)), number, marker);
+        HostKeyLine entry = new HostKeyLine(key(fields.get(1), fields.get(2)), number, marker);
         if (fields.get(0).startsWith("|")) {
             addHashed(fields.get(0), entry);
         } else {
@@ -213,7 +199,7 @@ final class KnownHosts {
         return new HostKey(type, blob);
     }
 
-    private void addHashed(String field, Entry entry) {
+    private void addHashed(String field, HostKeyLine entry) {
         String[] parts = field.split("\\|", -1);
         if (parts.length != 4 || !parts[1].equals("1")) {
             throw new IllegalArgumentException("the hashed host is not of the form |1|salt|hash");
@@ -221,7 +207,7 @@ final class KnownHosts {
         hashed.add(new Hashed(decoded("salt", parts[2]), decoded("hash", parts[3]), entry));
     }
 
-    private void addNames(String[] names, Entry entry) {
+    private void addNames(String[] names, HostKeyLine entry) {
         if (Arrays.stream(names).noneMatch(n -> n.startsWith("!") || n.contains("*") || n.contains("?"))) {
             for (String name : names) {
                 byName.computeIfAbsent(name, n -> new ArrayList<>()).add(entry);

@@ -45,7 +45,7 @@ final class KnownHostsFiles {
         }
         // comments may be in any encoding; keys and names are ASCII
         KnownHosts hosts = KnownHosts.parse(Files.readAllLines(file, StandardCharsets.ISO_8859_1));
-        for (KnownHosts.Fault fault : hosts.faults()) {
+        for (KnownHosts.UnreadableKeyLine fault : hosts.faults()) {
             log.warn("{} line {} is left out: {}", file, fault.line(), fault.what());
         }
         loaded.put(file, new Loaded(version, hosts));

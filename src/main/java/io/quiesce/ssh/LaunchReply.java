@@ -11,19 +11,19 @@ import java.util.regex.Pattern;
 sealed interface LaunchReply {
 
     /** The act ended with this code and left these streams. */
-    record Ended(int code, Output out, Output err) implements LaunchReply {}
+    record ActExited(int code, Output out, Output err) implements LaunchReply {}
 
     /** The act was started, by this call or an earlier one, and its end was not seen. */
-    record Started() implements LaunchReply {}
+    record ActLaunched() implements LaunchReply {}
 
     /** The act exited with 0 and removed its own directory. */
-    record Gone() implements LaunchReply {}
+    record ActRemovedItself() implements LaunchReply {}
 
     /** The act was started earlier, but has left neither a process nor an exit code. */
     record Lost() implements LaunchReply {}
 
     /** The act was not started, because the node could not store its state. */
-    record Refused(String why) implements LaunchReply {}
+    record LaunchRefused(String why) implements LaunchReply {}
 
     /** The script printed no status. The act may or may not have been started. */
     record Silent() implements LaunchReply {}
@@ -45,7 +45,7 @@ sealed interface LaunchReply {
             if (!status.group(1).equals("started") && !status.group(1).equals("attached")) {
                 return ofLastStatus(status, out, err);
             }
-            reply = new Started();
+            reply = new ActLaunched();
         }
         return reply;
     }
@@ -54,21 +54,21 @@ sealed interface LaunchReply {
         String rest = status.group(2) == null ? "" : status.group(2);
         return switch (status.group(1)) {
             case "refused" ->
-                new Refused(new String(rest.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
+                new LaunchRefused(new String(rest.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
             case "lost" -> new Lost();
-            case "gone" -> new Gone();
+            case "gone" -> new ActRemovedItself();
             case "exited" -> ended(rest, out, status.end() + 1, err);
-            default -> new Started();
+            default -> new ActLaunched();
         };
     }
 
     private static LaunchReply ended(String words, byte[] out, int from, byte[] err) {
         Matcher end = END.matcher(words);
         if (!end.matches()) {
-            return new Started();
+            return new ActLaunched();
         }
         int start = Math.min(from, out.length);
-        return new Ended(
+        return new ActExited(
                 Integer.parseInt(end.group(1)),
                 output(out, start, Long.parseLong(end.group(2)), end.group(3)),
                 output(err, begin(err), Long.parseLong(end.group(4)), end.group(5)));
@@ -82,7 +82,7 @@ sealed interface LaunchReply {
     private static Output output(byte[] bytes, int from, long length, String sha256) {
         byte[] kept = Arrays.copyOfRange(bytes, from, bytes.length);
         boolean cut = kept.length < length;
-        String text = Tally.text(kept, kept.length, cut);
+        String text = StreamTally.text(kept, kept.length, cut);
         return new Output(text, length, cut ? sha256.replace("-", "") : Sha256.of(kept), cut);
     }
 }

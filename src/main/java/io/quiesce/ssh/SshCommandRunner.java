@@ -8,6 +8,7 @@ import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
 import java.time.Duration;
@@ -50,7 +51,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     private final Function<Target, Optional<Node>> nodes;
     private final SshSettings settings;
     private final Connections connections;
-    private final Forgotten forgotten = new Forgotten();
+    private final ForgottenActs forgotten = new ForgottenActs();
     private final Consumer<Set<String>> removed;
     private final BooleanSupplier mayAct;
 
@@ -117,7 +118,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
      * @param like a node's access, whose identity, known hosts, timeout and jump host are used
      * @throws IllegalArgumentException if the command is not a read; an act's directory would never be removed there
      */
-    public CommandResult runOn(SshAccess.Jump host, SshAccess like, Command command) {
+    public CommandResult runOn(JumpHost host, SshAccess like, Command command) {
         if (command.kind() != Command.Kind.READ) {
             throw new IllegalArgumentException(
                     "%s is %s, expected a read on a host that is no node".formatted(command.id(), command.kind()));
@@ -200,14 +201,14 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
 
     /** Launches an act, or attaches to one launched earlier. An act that misses its deadline goes on. */
     private CommandResult act(Endpoint endpoint, boolean sudo, Command command) {
-        Forgotten.Batch batch;
+        ForgottenActs.Batch batch;
         try {
             batch = forgotten.take(endpoint, command.id());
         } catch (InterruptedException e) {
             return cancelled(endpoint);
         }
         ActLaunch launch = new ActLaunch(command, sudo);
-        Request request = launch.request(settings.outputCapBytes(), batch.ids());
+        ExecRequest request = launch.request(settings.outputCapBytes(), batch.ids());
         Sender sender = () -> {
             Exec exec = connections.send(endpoint, request, command.deadline(), mayAct);
             // Never resend this removal, since the ids may be running again. Any leftovers are for stop().
@@ -221,7 +222,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         }
     }
 
-    private CommandResult finishLaunch(ActLaunch launch, Forgotten.Batch batch, ExecReply reply) {
+    private CommandResult finishLaunch(ActLaunch launch, ForgottenActs.Batch batch, ExecReply reply) {
         if (reply.interrupted()) {
             return ActLaunch.stillRunning(reply);
         }
@@ -237,8 +238,8 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
 
     /** Runs a read, and kills it if it misses its deadline. */
     private CommandResult read(Endpoint endpoint, boolean sudo, Command command) {
-        Request request =
-                new Request(Scripts.read(command, sudo), command.input(), settings.outputCapBytes(), Scripts.BEGUN);
+        ExecRequest request =
+                new ExecRequest(Scripts.read(command, sudo), command.input(), settings.outputCapBytes(), Scripts.BEGUN);
         Duration deadline = command.deadline();
         return sendAndWait(endpoint, () -> connections.send(endpoint, request, deadline), deadline, reply -> {
             if (!reply.isRunning()) {
@@ -279,7 +280,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     /** Runs one of the runner's own scripts. A script that misses the deadline is not killed. */
     private CommandResult runScript(Endpoint endpoint, String script, Duration deadline) {
         long begin = System.nanoTime();
-        Request request = new Request(script, "", settings.outputCapBytes());
+        ExecRequest request = new ExecRequest(script, "", settings.outputCapBytes());
         return sendAndWait(endpoint, () -> connections.send(endpoint, request, deadline), deadline, reply -> {
             if (reply.interrupted()) {
                 return reply.timedOut(Duration.ofNanos(System.nanoTime() - begin), -1);
@@ -313,7 +314,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     }
 
     private void removeForgotten(Endpoint endpoint) {
-        Forgotten.Batch batch = forgotten.take(endpoint);
+        ForgottenActs.Batch batch = forgotten.take(endpoint);
         if (batch.ids().isEmpty()) {
             forgotten.removed(batch);
             return;

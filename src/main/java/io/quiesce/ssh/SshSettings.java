@@ -11,7 +11,7 @@ import java.util.List;
  * <p>A silent peer must be detected within 30 s, in any phase. The constructor rejects settings that take longer.
  *
  * @param outputCapBytes how many bytes of each stream are kept, 1 KiB to 64 MiB; length and hash cover the whole
- *     stream. The default holds a list of 100,000 volumes. Beyond 1 MiB, all streams share one {@link Room}
+ *     stream. The default holds a list of 100,000 volumes. Beyond 1 MiB, all streams share one {@link OutputBudget}
  * @param connectsAtOnce how many connections may be opened at the same time, 1 to 1000; about 8 per core
  * @param idleClose how long an unused connection is kept
  * @param timeouts how long a server may take in each phase

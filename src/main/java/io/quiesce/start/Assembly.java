@@ -85,7 +85,7 @@ class Assembly {
                 database.require();
             }
             flyway.migrate();
-            database.keep(settings.lab());
+            database.recordOwner(settings.lab());
         });
     }
 
@@ -112,7 +112,7 @@ class Assembly {
     /** The bare SSH runner. It is not injected by default, because other beans must send through {@link #wire}. */
     @Bean(destroyMethod = "close", defaultCandidate = false)
     SshCommandRunner shells(Inventory inventory, Transcript transcript, Presence presence) {
-        return new SshCommandRunner(inventory, SshSettings.DEFAULTS, transcript::removed, presence::mayAct);
+        return new SshCommandRunner(inventory, SshSettings.DEFAULTS, transcript::markRemoved, presence::mayAct);
     }
 
     /** Removes the last job directories when a run ends. During a run, each act removes those of earlier acts. */

@@ -50,16 +50,16 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
     @Override
     public void initialize(ConfigurableApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
-        Map<String, Object> added = added(environment.getProperty(URL, ""));
+        Map<String, Object> added = addedProperties(environment.getProperty(URL, ""));
         added.keySet().removeIf(name -> !name.equals(URL) && environment.containsProperty(name));
         environment.getPropertySources().addFirst(new MapPropertySource("reliable database", added));
     }
 
     /** Returns the Spring properties to set for this JDBC URL. */
-    static Map<String, Object> added(String url) {
+    static Map<String, Object> addedProperties(String url) {
         Map<String, Object> added = new TreeMap<>();
-        if (!url.equals(reliable(url))) {
-            added.put(URL, reliable(url));
+        if (!url.equals(reliableUrl(url))) {
+            added.put(URL, reliableUrl(url));
         }
         if (url.toLowerCase(Locale.ROOT).startsWith("jdbc:postgresql:")) {
             added.put(INIT_SQL, DROP_DEAD_SESSIONS);
@@ -71,7 +71,7 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
         return added;
     }
 
-    static String reliable(String url) {
+    static String reliableUrl(String url) {
         String lowerCase = url.toLowerCase(Locale.ROOT);
         if (lowerCase.startsWith("jdbc:postgresql:")) {
             return postgresUrl(url, LONGEST_STATEMENT);

@@ -1,7 +1,7 @@
 package io.quiesce.steps;
 
 import io.quiesce.lease.PlannedActs;
-import io.quiesce.lease.Plans;
+import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.PlannedAct;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ final class ActsOfPlan implements PlannedActs {
     }
 
     @Override
-    public List<PlannedAct> of(Plans.Kept plan) {
+    public List<PlannedAct> of(StoredPlan plan) {
         PlanSurvey survey = plan.survey() == null ? null : surveys.get(plan.survey());
         return survey == null
                 ? List.of()

@@ -2,7 +2,7 @@ package io.quiesce.steps;
 
 import io.quiesce.lease.Plans;
 import io.quiesce.transcript.Transcript;
-import io.quiesce.transcript.Transcript.Told;
+import io.quiesce.transcript.Transcript.ActLine;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,16 +23,16 @@ final class ActsThatStay {
 
     /** Returns empty if the run carried out none of these acts. */
     Optional<String> sentence(String rootId) {
-        List<DrawnPlan.Row> rows = plans.of(rootId)
+        List<DrawnRow> rows = plans.of(rootId)
                 .flatMap(kept -> PlanBody.drawnRows(kept.body()))
                 .orElse(List.of());
-        return sentence(rows, transcript.told(rootId));
+        return sentence(rows, transcript.actLines(rootId));
     }
 
-    static Optional<String> sentence(List<DrawnPlan.Row> rows, Set<Told> told) {
+    static Optional<String> sentence(List<DrawnRow> rows, Set<ActLine> told) {
         String steps = rows.stream()
                 .filter(row -> told.stream().anyMatch(one -> isOf(row, rows, one)))
-                .map(DrawnPlan.Row::step)
+                .map(DrawnRow::step)
                 .distinct()
                 .collect(Collectors.joining(", "));
         return steps.isEmpty()
@@ -41,7 +41,7 @@ final class ActsThatStay {
     }
 
     /** Calls of one phase share a task. They are told apart by the command line, up to its first unknown value. */
-    private static boolean isOf(DrawnPlan.Row row, List<DrawnPlan.Row> rows, Told told) {
+    private static boolean isOf(DrawnRow row, List<DrawnRow> rows, ActLine told) {
         boolean isAlone =
                 rows.stream().filter(other -> other.task().equals(row.task())).count() == 1;
         String knownStart = row.what().split(DrawnPlan.GAP, 2)[0];

@@ -29,16 +29,16 @@ record AnswerForm(String how) {
      * @param isList whether it may be any number of values
      * @param values none if the answer is empty
      */
-    record Answer(boolean isList, List<String> values) {
-        Answer {
+    record CommandAnswer(boolean isList, List<String> values) {
+        CommandAnswer {
             values = List.copyOf(values);
         }
     }
 
     /** @throws IllegalArgumentException if the output has no such answer, with the reason as the end of a sentence */
-    Answer of(Exited exited) {
+    CommandAnswer of(Exited exited) {
         if (how.equals(CODE)) {
-            return new Answer(false, List.of(String.valueOf(exited.code())));
+            return new CommandAnswer(false, List.of(String.valueOf(exited.code())));
         }
         String output = exited.out().text();
         if (exited.out().truncated()) {
@@ -47,13 +47,13 @@ record AnswerForm(String how) {
         }
         return switch (how) {
             case "lines" ->
-                new Answer(
+                new CommandAnswer(
                         true,
                         output.lines()
                                 .map(String::strip)
                                 .filter(line -> !line.isEmpty())
                                 .toList());
-            case TEXT -> new Answer(false, output.isBlank() ? List.of() : List.of(output.strip()));
+            case TEXT -> new CommandAnswer(false, output.isBlank() ? List.of() : List.of(output.strip()));
             default -> of(field(output));
         };
     }
@@ -73,7 +73,7 @@ record AnswerForm(String how) {
         return field;
     }
 
-    private Answer of(JsonNode field) {
+    private CommandAnswer of(JsonNode field) {
         Iterable<JsonNode> all = field.isArray() ? field : List.of(field);
         List<String> values = new ArrayList<>();
         for (JsonNode one : all) {
@@ -82,6 +82,6 @@ record AnswerForm(String how) {
             }
             values.add(one.isValueNode() ? one.asText() : one.toString());
         }
-        return new Answer(field.isArray(), values);
+        return new CommandAnswer(field.isArray(), values);
     }
 }

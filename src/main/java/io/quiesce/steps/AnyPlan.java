@@ -1,7 +1,7 @@
 package io.quiesce.steps;
 
 import io.quiesce.lease.Plans;
-import io.quiesce.steps.DrawnPlan.Row;
+import io.quiesce.lease.StoredPlan;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.StepRefused;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class AnyPlan {
     /** @throws StepRefused if nobody has approved the plan of the run, or if it is not the one that was approved */
     public Surveyed of(String rootId) {
         return plans.of(rootId)
-                .map(Plans.Kept::survey)
+                .map(StoredPlan::survey)
                 .map(surveys::get)
                 .<Surveyed>map(survey -> approved.of(rootId, survey.plan()))
                 .orElseThrow(() -> ApprovedPlan.refusal("This run has no plan that a person could have approved."));
@@ -44,12 +44,13 @@ public final class AnyPlan {
      * @throws StepRefused if the plan lacks the act or is not approved
      */
     void require(Assignment assignment, String bean) {
-        Optional<List<Row>> agreed = plans.of(assignment.rootId()).flatMap(kept -> PlanBody.drawnRows(kept.body()));
+        Optional<List<DrawnRow>> agreed =
+                plans.of(assignment.rootId()).flatMap(kept -> PlanBody.drawnRows(kept.body()));
         if (agreed.isEmpty()) {
             return;
         }
         of(assignment.rootId());
-        List<Row> intended = intendedRows(assignment, bean);
+        List<DrawnRow> intended = intendedRows(assignment, bean);
         if (intended.stream().noneMatch(row -> agreed.get().stream().anyMatch(row::doesTheSameAs))) {
             String detail = intended.isEmpty()
                     ? ""
@@ -62,7 +63,7 @@ public final class AnyPlan {
     }
 
     /** Plans the step again, with the inputs that it has now. */
-    private List<Row> intendedRows(Assignment assignment, String bean) {
+    private List<DrawnRow> intendedRows(Assignment assignment, String bean) {
         Set<String> elements = new TreeSet<>();
         DrawnPlan all = drawn.of(assignment.rootId(), act -> {
             if (!act.bean().equals(bean) || !act.element().equals(assignment.step())) {

@@ -1,8 +1,9 @@
 package io.quiesce.steps;
 
 import io.quiesce.lease.Plans;
+import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Finding.Severity;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.runbooks.DecisionRefused;
 import io.quiesce.runbooks.DecisionRule;
 import java.util.List;
@@ -35,7 +36,7 @@ final class ApprovePlanRule implements DecisionRule {
         if (!choice.equals(APPROVE)) {
             return Optional.empty();
         }
-        Optional<Plans.Kept> plan = plans.of(rootId);
+        Optional<StoredPlan> plan = plans.of(rootId);
         if (plan.isEmpty()) {
             return Optional.of(NO_PLAN);
         }
@@ -44,9 +45,9 @@ final class ApprovePlanRule implements DecisionRule {
                 : Optional.of("Something blocks this plan. Reject it, mend that, and start again.");
     }
 
-    private static List<Finding> blocking(Plans.Kept kept) {
+    private static List<Finding> blocking(StoredPlan kept) {
         return PlanBody.findings(kept.body()).stream()
-                .filter(finding -> finding.severity() == Severity.BLOCKS)
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
                 .toList();
     }
 
@@ -71,6 +72,6 @@ final class ApprovePlanRule implements DecisionRule {
                             .formatted(Finding.sentences(blocking, NAMED)));
         }
         plans.approve(rootId, person);
-        machines.agreed(rootId);
+        machines.approve(rootId);
     }
 }

@@ -1,14 +1,14 @@
 package io.quiesce.steps;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.json.Json;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
+import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Canonical;
-import io.quiesce.plan.Finding.Severity;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.work.Failure;
 import io.quiesce.work.StepRefused;
 import java.beans.Introspector;
@@ -47,7 +47,7 @@ public final class ApprovedPlan {
      */
     public <T extends Surveyed> T of(String rootId, Class<T> type) {
         Lease lease = leases.ofRun(rootId);
-        Plans.Kept kept = plans.of(rootId)
+        StoredPlan kept = plans.of(rootId)
                 .filter(plan -> plan.approvedBy() != null)
                 .orElseThrow(() -> refusal("Nobody has approved a plan of this run."));
         T surveyed = PlanBody.plan(kept.body(), type);
@@ -67,17 +67,9 @@ public final class ApprovedPlan {
     }
 
     /** The plan that a run made last, whether or not a person agreed to it; empty if it made none. */
-    public <T extends Surveyed> Optional<T> made(String rootId, Class<T> type) {
+    public <T extends Surveyed> Optional<T> latest(String rootId, Class<T> type) {
         return plans.of(rootId).map(kept -> PlanBody.plan(kept.body(), type));
     }
-
-    /**
-     * A stored plan.
-     *
-     * @param hash its fingerprint
-     * @param view the plan as its form shows it, including the fingerprint
-     */
-    public record Shown(String hash, JsonNode view) {}
 
     /**
      * Stores the plan of a run with the diagram's own acts, replacing any earlier plan. The fingerprint covers the acts
@@ -86,7 +78,7 @@ public final class ApprovedPlan {
      * @param survey the step that made the plan, recorded so that the survey can be repeated
      * @param view the plan as its form shows it
      */
-    public Shown keep(String rootId, Surveyed plan, PlanSurvey survey, Object view) {
+    public ShownPlan keep(String rootId, Surveyed plan, PlanSurvey survey, Object view) {
         DrawnPlan own = drawn.of(rootId, act -> act);
         ObjectNode form = (ObjectNode) Json.treeOf(view);
         addToForm(own, form);
@@ -95,7 +87,7 @@ public final class ApprovedPlan {
         // a step's bean is named after its class
         String bean = Introspector.decapitalize(survey.getClass().getSimpleName());
         plans.keep(rootId, plan.cluster(), hash, PlanBody.write(plan, own, viewDigest), bean);
-        return new Shown(hash, form.put("hash", hash));
+        return new ShownPlan(hash, form.put("hash", hash));
     }
 
     /**
@@ -106,7 +98,7 @@ public final class ApprovedPlan {
         own.findings().forEach(finding -> {
             // the most severe findings come first
             ArrayNode findings = form.withArray("findings");
-            int place = finding.severity() == Severity.INFORMS ? findings.size() : 0;
+            int place = finding.severity() == FindingSeverity.INFORMS ? findings.size() : 0;
             findings.insert(place, Json.treeOf(ShownFinding.of(finding)));
         });
         ArrayNode steps = form.withArray("steps");

@@ -57,7 +57,7 @@ final class ChosenNodes {
     }
 
     /** Like {@link #of}, but also omits the nodes that a person skipped at the given steps. */
-    List<Target> left(Assignment assignment, Set<String> steps) {
+    List<Target> withoutSkipped(Assignment assignment, Set<String> steps) {
         Set<String> without = skipped.of(assignment.rootId(), steps);
         return of(assignment).stream()
                 .filter(target -> !without.contains(target.node()))

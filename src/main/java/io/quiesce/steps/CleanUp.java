@@ -66,8 +66,8 @@ final class CleanUp {
         if (targets.isEmpty()) {
             return List.of();
         }
-        Map<String, Instant> askedToGoOff = transcript.askedToGoOff(rootId);
-        Set<Target> unended = transcript.unended(rootId);
+        Map<String, Instant> askedToGoOff = transcript.powerOffRequests(rootId);
+        Set<Target> unended = transcript.nodesWithOpenActs(rootId);
         Map<Target, CommandResult> results =
                 everywhere.over(targets, target -> assignment.runner().stop(target, Origin.runPrefix(rootId)));
         Map<Target, Sighting> sightings = probeSilentNodes(results, assignment.runner());

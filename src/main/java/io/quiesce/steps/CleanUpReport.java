@@ -18,7 +18,7 @@ record CleanUpReport(List<String> done, List<String> left, List<String> unknown,
         this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
 
-    void add(StackSupport.Remains remains) {
+    void add(StackRemains remains) {
         done.addAll(remains.done());
         left.addAll(remains.left());
     }
@@ -53,6 +53,6 @@ record CleanUpReport(List<String> done, List<String> left, List<String> unknown,
     private static String remainder(ProcessStop stop) {
         return stop.processCount()
                 .map(count -> count + " processes left")
-                .orElseGet(() -> "could not be asked what still runs there: " + Reading.why(stop.result()));
+                .orElseGet(() -> "could not be asked what still runs there: " + Reading.endingText(stop.result()));
     }
 }

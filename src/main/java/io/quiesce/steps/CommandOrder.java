@@ -128,7 +128,7 @@ record CommandOrder(
     }
 
     /** Returns the nodes where the command did not end as expected, each with the reason. */
-    Map<Target, String> bad(Map<Target, CommandResult> results) {
+    Map<Target, String> problems(Map<Target, CommandResult> results) {
         Map<Target, String> problems = new TreeMap<>();
         results.forEach((target, result) -> {
             if (!(result instanceof Exited exited) || !success.contains(exited.code())) {
@@ -141,7 +141,7 @@ record CommandOrder(
     private String problem(CommandResult result) {
         return acts && result instanceof TimedOut
                 ? "it has not ended within %s, and may go on".formatted(Durations.text(within))
-                : Reading.why(result);
+                : Reading.endingText(result);
     }
 
     /** Whether mode {@code any} stops at this node: an act may have begun, or a read got an answer, even a no. */
@@ -156,7 +156,7 @@ record CommandOrder(
      *
      * @throws IllegalArgumentException if the answer is unreadable or too long; the message ends a sentence
      */
-    List<String> kept(Exited exited) {
+    List<String> valuesToKeep(Exited exited) {
         if (keepAs.isEmpty()) {
             return List.of();
         }
@@ -188,7 +188,7 @@ record CommandOrder(
 
     /** Returns the failure for these results, with an excerpt of each failed node's output. */
     Failure failure(Map<Target, CommandResult> results) {
-        Map<Target, String> problems = bad(results);
+        Map<Target, String> problems = problems(results);
         int longest = Math.max(LEAST_OUTPUT, MOST_OUTPUT / problems.size());
         Map<Target, String> excerpts = new TreeMap<>();
         results.forEach((target, result) -> {

@@ -29,7 +29,7 @@ record CommandPace(String atOnce, Optional<String> before, Optional<String> afte
     }
 
     /** The nodes whose turn it is; none when all had theirs. */
-    List<Target> turn(List<Target> targets, Visit visit) {
+    List<Target> turn(List<Target> targets, CommandProgress visit) {
         if (isAny()) {
             return visit.done().isEmpty() ? candidates(targets, visit) : List.of();
         }
@@ -40,7 +40,7 @@ record CommandPace(String atOnce, Optional<String> before, Optional<String> afte
     }
 
     /** An act that may have begun on one node never moves to another, even if the first has left the inventory. */
-    private static List<Target> candidates(List<Target> targets, Visit visit) {
+    private static List<Target> candidates(List<Target> targets, CommandProgress visit) {
         return visit.begun().isEmpty()
                 ? targets
                 : visit.begun().stream()

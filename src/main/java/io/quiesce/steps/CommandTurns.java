@@ -62,7 +62,7 @@ final class CommandTurns {
             return new Round(Optional.empty(), Optional.of(failure), Map.of());
         }
 
-        private static Round over(Visit visit) {
+        private static Round over(CommandProgress visit) {
             return new Round(Optional.empty(), Optional.empty(), visit.answers());
         }
     }
@@ -76,9 +76,9 @@ final class CommandTurns {
 
         private final Assignment assignment;
         private final CommandOrder order;
-        private final Visit visit;
+        private final CommandProgress visit;
 
-        CurrentTurn(Assignment assignment, CommandOrder order, Visit visit) {
+        CurrentTurn(Assignment assignment, CommandOrder order, CommandProgress visit) {
             this.assignment = assignment;
             this.order = order;
             this.visit = visit;
@@ -107,7 +107,7 @@ final class CommandTurns {
             if (order.isOpen(results, waited)) {
                 return Round.again(CommandOrder.pause(waited));
             }
-            return order.raises() && !order.bad(results).isEmpty()
+            return order.raises() && !order.problems(results).isEmpty()
                     ? failed(results.keySet(), order.failure(results))
                     : checkAndEndTurn(results, waited);
         }
@@ -126,7 +126,7 @@ final class CommandTurns {
         }
 
         private Round checkAndEndTurn(Map<Target, CommandResult> results, Duration waited) {
-            Map<Target, String> bad = order.bad(results);
+            Map<Target, String> bad = order.problems(results);
             Map<Target, CommandResult> good = new LinkedHashMap<>(results);
             good.keySet().removeAll(bad.keySet());
             Map<Target, String> unclear = reasons(check("after", order.pace().after(), good.keySet()));
@@ -137,7 +137,7 @@ final class CommandTurns {
             Map<String, List<String>> answers = new HashMap<>();
             good.forEach((target, result) -> {
                 try {
-                    answers.put(target.node(), order.kept((Exited) result));
+                    answers.put(target.node(), order.valuesToKeep((Exited) result));
                 } catch (IllegalArgumentException unread) {
                     unclear.put(target, String.valueOf(unread.getMessage()));
                 }
@@ -152,7 +152,7 @@ final class CommandTurns {
 
         /** Warns that skipping this failure also skips the nodes whose turn has not come. */
         private Round failed(Collection<Target> turn, Failure failure) {
-            Visit after = visit.ended(visit.since(), names(turn), Map.of());
+            CommandProgress after = visit.ended(visit.since(), names(turn), Map.of());
             boolean isLast = order.pace().turn(order.targets(), after).isEmpty();
             return Round.failed(isLast ? failure : failure.skippedBy(failure.whatSkipMeans() + NOT_SENT_TO_OTHERS));
         }
@@ -165,7 +165,7 @@ final class CommandTurns {
 
         /** Ends the turn of these nodes and moves on to the next turn, if there is one. */
         private Round endTurn(Collection<Target> nodes, Map<String, List<String>> answers) {
-            Visit after = visit.ended(Instant.now(clock), names(nodes), answers);
+            CommandProgress after = visit.ended(Instant.now(clock), names(nodes), answers);
             if (order.pace().turn(order.targets(), after).isEmpty()) {
                 return Round.over(after);
             }
@@ -228,10 +228,10 @@ final class CommandTurns {
                 Command command = order.check(when, line, about);
                 CommandResult result = assignment.runner().run(place, command);
                 if (result instanceof Exited exited && exited.isAnswer()) {
-                    String no = "'%s' says no (%s)".formatted(command.line(), Reading.why(result));
+                    String no = "'%s' says no (%s)".formatted(command.line(), Reading.endingText(result));
                     return exited.ok() ? Optional.empty() : Optional.of(new FailedCheck(no, false));
                 }
-                silence = place.node() + ": " + Reading.why(result);
+                silence = place.node() + ": " + Reading.endingText(result);
             }
             return Optional.of(
                     new FailedCheck("nobody could say whether '%s' holds (%s)".formatted(line, silence), true));

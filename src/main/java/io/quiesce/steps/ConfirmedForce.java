@@ -2,6 +2,7 @@ package io.quiesce.steps;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.json.Json;
+import io.quiesce.transcript.RecordedDecision;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
@@ -75,7 +76,7 @@ public final class ConfirmedForce {
     }
 
     /** @param decisions the latest first */
-    static boolean wasConfirmed(List<Transcript.Decision> decisions, String choice, Instant since) {
+    static boolean wasConfirmed(List<RecordedDecision> decisions, String choice, Instant since) {
         for (int i = 1; i < decisions.size(); i++) {
             if (!decisions.get(i).at().isBefore(since) && isConfirmed(decisions.get(i - 1), decisions.get(i), choice)) {
                 return true;
@@ -84,7 +85,7 @@ public final class ConfirmedForce {
         return false;
     }
 
-    private static boolean isConfirmed(Transcript.Decision confirmation, Transcript.Decision chosen, String choice) {
+    private static boolean isConfirmed(RecordedDecision confirmation, RecordedDecision chosen, String choice) {
         return confirmation.task().equals("Task_ConfirmForce")
                 && confirmation.choice().equals("confirm")
                 && chosen.choice().equals(choice)
@@ -97,7 +98,7 @@ public final class ConfirmedForce {
      * @throws StepRefused if they are not
      */
     public void mustBeConfirmed(Assignment assignment, String choice) {
-        List<Transcript.Decision> last = transcript.lastDecisions(assignment.rootId(), 2);
+        List<RecordedDecision> last = transcript.lastDecisions(assignment.rootId(), 2);
         if (last.size() < 2 || !isConfirmed(last.get(0), last.get(1), choice)) {
             String text = "Nobody chose '%s' and had it confirmed by a second person.".formatted(choice);
             throw new StepRefused(Failure.of(assignment.step(), text).skippedBy("Nothing is forced."));

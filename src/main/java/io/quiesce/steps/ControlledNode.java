@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param system the UUID that the node itself reported when it last answered
  * @param controller the address that identifies the controller; empty if the node has none
  * @param power the power state that the controller reported; empty if it was not asked
- * @param shown the UUID that the controller reported; empty if it reported none or was not asked
+ * @param controllerUuid the UUID that the controller reported; empty if it reported none or was not asked
  * @param changed whether the power at this controller was seen to change with this node
  */
 record ControlledNode(
@@ -24,7 +24,7 @@ record ControlledNode(
         Optional<SystemUuid> system,
         String controller,
         Optional<PowerState> power,
-        Optional<SystemUuid> shown,
+        Optional<SystemUuid> controllerUuid,
         boolean changed) {
 
     boolean hasController() {

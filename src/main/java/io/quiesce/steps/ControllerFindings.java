@@ -57,8 +57,8 @@ record ControllerFindings(
                     cluster,
                     "Nothing proves yet that the controllers of %s are their own. A person has to cut the power there. Proved: %s."
                             .formatted(
-                                    Naming.some(unproved, NAMED),
-                                    proved.isEmpty() ? "none" : Naming.some(proved, NAMED))));
+                                    Naming.firstFew(unproved, NAMED),
+                                    proved.isEmpty() ? "none" : Naming.firstFew(proved, NAMED))));
         } else if (!proved.isEmpty()) {
             findings.add(informs(cluster, "Every controller is proved to be that of its node."));
         }

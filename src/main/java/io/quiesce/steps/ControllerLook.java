@@ -13,8 +13,8 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.lease.Controllers;
-import io.quiesce.lease.Controllers.Changed;
-import io.quiesce.lease.Controllers.Known;
+import io.quiesce.lease.Controllers.StoredNodeIdentity;
+import io.quiesce.lease.ProvedController;
 import io.quiesce.power.Power;
 import io.quiesce.power.PowerState;
 import io.quiesce.power.SystemUuid;
@@ -70,13 +70,13 @@ final class ControllerLook {
     List<ControlledNode> look(Collection<Target> asked, CommandRunner runner) {
         Map<Target, NodeAndController> answers = fanOut.over(asked, target -> ask(target, runner));
         answers.forEach((target, each) -> keepIdentity(target, each.host()));
-        Map<Target, Known> known = new HashMap<>();
+        Map<Target, StoredNodeIdentity> known = new HashMap<>();
         controllers.all().forEach(each -> known.put(new Target(each.cluster(), each.node()), each));
         List<ControlledNode> nodes = new ArrayList<>();
         for (Cluster cluster : inventory.clusters()) {
             for (Node node : cluster.nodes()) {
                 Target target = new Target(cluster.name(), node.name());
-                Known stored = known.get(target);
+                StoredNodeIdentity stored = known.get(target);
                 boolean isSameAddress = stored != null && stored.address().equals(machine(node));
                 nodes.add(controlledNode(target, node, answers.get(target), isSameAddress ? stored : null));
             }
@@ -99,7 +99,7 @@ final class ControllerLook {
         }
         Power control = new Power(runner);
         PowerState power = control.read(target);
-        Optional<SystemUuid> shown = power instanceof PowerState.Unknown ? Optional.empty() : control.uuid(target);
+        Optional<SystemUuid> shown = power instanceof PowerState.PowerUnknown ? Optional.empty() : control.uuid(target);
         CommandResult host = askIdentity(target, runner);
         if (host instanceof Exited && power instanceof PowerState.Off) {
             // the node may have come up between the two queries
@@ -127,9 +127,10 @@ final class ControllerLook {
     }
 
     private static ControlledNode controlledNode(
-            Target target, Node node, @Nullable NodeAndController answers, @Nullable Known stored) {
+            Target target, Node node, @Nullable NodeAndController answers, @Nullable StoredNodeIdentity stored) {
         Optional<SystemUuid> shown = answers == null ? Optional.empty() : answers.shown();
-        Changed now = new Changed(node.controller(), shown.map(SystemUuid::text).orElse(""));
+        ProvedController now = new ProvedController(
+                node.controller(), shown.map(SystemUuid::text).orElse(""));
         return new ControlledNode(
                 target,
                 machine(node),

@@ -29,7 +29,7 @@ record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter)
         }
     }
 
-    enum Verdict {
+    enum DrainVerdict {
         DRAINED,
         MOVING,
         STUCK
@@ -39,11 +39,11 @@ record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter)
         return samples.get(samples.size() - 1);
     }
 
-    Verdict verdict() {
+    DrainVerdict verdict() {
         if (latest().left() == 0) {
-            return Verdict.DRAINED;
+            return DrainVerdict.DRAINED;
         }
-        return quietFor().compareTo(stuckAfter) >= 0 ? Verdict.STUCK : Verdict.MOVING;
+        return quietFor().compareTo(stuckAfter) >= 0 ? DrainVerdict.STUCK : DrainVerdict.MOVING;
     }
 
     /** Returns the time without progress up to the latest sample. A "wait" decision restarts the count. */

@@ -4,9 +4,10 @@ import io.quiesce.basics.Durations;
 import io.quiesce.plan.Moments;
 import io.quiesce.plan.Naming;
 import io.quiesce.plan.Remainder;
-import io.quiesce.steps.DrainProgress.Verdict;
+import io.quiesce.plan.RemainingCount;
+import io.quiesce.plan.RemainingItem;
+import io.quiesce.steps.DrainProgress.DrainVerdict;
 import io.quiesce.steps.Drains.Outlook;
-import io.quiesce.steps.Drains.Row;
 import io.quiesce.transcript.Sample;
 import java.util.List;
 
@@ -26,11 +27,11 @@ record DrainView(
         String forecast,
         String since,
         String updated,
-        List<Row> rows) {
+        List<DrainRow> rows) {
 
-    static DrainView of(DrainProgress progress, Outlook outlook, List<Row> rows) {
+    static DrainView of(DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
         Sample latest = progress.latest();
-        boolean stuck = progress.verdict() == Verdict.STUCK;
+        boolean stuck = progress.verdict() == DrainVerdict.STUCK;
         String pace = outlook.moving() ? "moving" : "slow";
         return new DrainView(
                 Naming.unit(latest.total(), latest.unit()),
@@ -52,13 +53,13 @@ record DrainView(
                 .orElse("");
     }
 
-    private static String trend(DrainProgress progress, List<Row> rows) {
+    private static String trend(DrainProgress progress, List<DrainRow> rows) {
         Sample latest = progress.latest();
-        List<Remainder.Look> counts = progress.samples().stream()
-                .map(sample -> new Remainder.Look(sample.at(), sample.left()))
+        List<RemainingCount> counts = progress.samples().stream()
+                .map(sample -> new RemainingCount(sample.at(), sample.left()))
                 .toList();
-        List<Remainder.Thing> items = rows.stream()
-                .map(row -> new Remainder.Thing(row.what(), row.disk(), row.usedBy(), row.bytes()))
+        List<RemainingItem> items = rows.stream()
+                .map(row -> new RemainingItem(row.what(), row.disk(), row.usedBy(), row.bytes()))
                 .toList();
         return new Remainder(latest.unit(), latest.total(), counts, items).sentence(latest.at());
     }

@@ -1,12 +1,7 @@
 package io.quiesce.steps;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quiesce.json.Json;
-import io.quiesce.plan.Naming;
-import io.quiesce.plan.Remainder;
-import io.quiesce.steps.DrainProgress.Verdict;
-import io.quiesce.steps.PercentForecast.Look;
+import io.quiesce.steps.DrainProgress.DrainVerdict;
 import io.quiesce.transcript.Sample;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
@@ -21,12 +16,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.camunda.bpm.engine.runtime.VariableInstance;
-import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
@@ -68,56 +61,6 @@ public final class Drains {
     }
 
     /**
-     * One thing that is left.
-     *
-     * @param percent how much of it is done; null if unknown
-     * @param disk the disk name that people know, as in {@link Remainder.Thing}
-     * @param usedBy the kind of thing that uses the disk; null if the drain waits for the disk itself
-     * @param bytes an upper bound of the size; null if the storage reports none
-     */
-    public record Row(
-            String what,
-            String node,
-            String state,
-            String left,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double percent,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String disk,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String usedBy,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long bytes) {
-
-        public Row(String what, String node, String state) {
-            this(what, node, state, "");
-        }
-
-        public Row(String what, String node, String state, String left) {
-            this(what, node, state, left, null);
-        }
-
-        public Row(String what, String node, String state, String left, @Nullable Double percent) {
-            this(what, node, state, left, percent, null, null, null);
-        }
-
-        /** Returns {@code bytes} in human-readable form. */
-        @JsonProperty(access = JsonProperty.Access.READ_ONLY)
-        @JsonInclude(JsonInclude.Include.NON_NULL)
-        public @Nullable String size() {
-            return bytes == null ? null : Naming.size(bytes);
-        }
-
-        /** A volume that people know as a disk. */
-        public static Row ofDisk(String what, String node, String state, String disk, OptionalLong bytes) {
-            return bytes.isEmpty()
-                    ? new Row(what, node, state, "", null, disk, null, null)
-                    : new Row(what, node, state, Naming.size(bytes.getAsLong()), null, disk, null, bytes.getAsLong());
-        }
-
-        /** Something that still uses a disk. */
-        public static Row ofUser(String what, String node, String disk, String kind, String usedBy) {
-            return new Row(what, node, disk, kind, null, disk, usedBy, null);
-        }
-    }
-
-    /**
      * The expected course of a drain.
      *
      * @param moving whether the recent samples show progress
@@ -130,12 +73,12 @@ public final class Drains {
      * @param drain the name of the drain within the run
      * @param rows one row for each thing that is left; empty when the drain is finished
      */
-    public Outcome sampled(Assignment assignment, String drain, String unit, List<Row> rows) {
+    public Outcome sampled(Assignment assignment, String drain, String unit, List<DrainRow> rows) {
         return sampled(assignment, drain, unit, rows.size(), rows);
     }
 
     /** As {@link #sampled(Assignment, String, String, List)}, for things that are counted and not all named. */
-    Outcome sampled(Assignment assignment, String drain, String unit, long left, List<Row> rows) {
+    Outcome sampled(Assignment assignment, String drain, String unit, long left, List<DrainRow> rows) {
         DrainProgress progress = progress(assignment, keep(assignment, drain, unit, left, rows));
         return outcome(progress, byAmount(progress), rows);
     }
@@ -144,11 +87,11 @@ public final class Drains {
      * Like {@link #sampled}, for slow items whose rows show their own progress. A changed row counts as progress too,
      * and the forecast comes from the percentages.
      */
-    public Outcome sampledWithProgress(Assignment assignment, String drain, String unit, List<Row> rows) {
+    public Outcome sampledWithProgress(Assignment assignment, String drain, String unit, List<DrainRow> rows) {
         DrainProgress progress = progress(assignment, keep(assignment, drain, unit, rows));
         Instant changed = lastChange(progress.samples());
-        List<Look> looks = progress.recent().stream()
-                .map(sample -> new Look(sample.at(), read(sample)))
+        List<SampledRows> looks = progress.recent().stream()
+                .map(sample -> new SampledRows(sample.at(), read(sample)))
                 .toList();
         return outcome(progress.rebasedAt(changed), byPercent(progress, looks), rows);
     }
@@ -168,7 +111,7 @@ public final class Drains {
     }
 
     /** @param looks the rows of the recent samples */
-    static Outlook byPercent(DrainProgress progress, List<Look> looks) {
+    static Outlook byPercent(DrainProgress progress, List<SampledRows> looks) {
         List<Sample> recent = progress.recent();
         return new Outlook(
                 PercentForecast.of(looks),
@@ -176,30 +119,30 @@ public final class Drains {
     }
 
     /** Returns the rows stored with a sample, at most {@link #MOST_ROWS}. */
-    public List<Row> read(Sample sample) {
-        return List.of(Json.read("a sample of a drain", sample.rest(), Row[].class));
+    public List<DrainRow> read(Sample sample) {
+        return List.of(Json.read("a sample of a drain", sample.rest(), DrainRow[].class));
     }
 
-    private static Outcome outcome(DrainProgress progress, Outlook outlook, List<Row> rows) {
-        Verdict verdict = progress.verdict();
+    private static Outcome outcome(DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
+        DrainVerdict verdict = progress.verdict();
         return Outcome.done(
                 Map.of(
-                        "drained", verdict == Verdict.DRAINED,
-                        "drainStuck", verdict == Verdict.STUCK,
+                        "drained", verdict == DrainVerdict.DRAINED,
+                        "drainStuck", verdict == DrainVerdict.STUCK,
                         "nextSample", progress.pause(outlook.forecast()).toString()),
                 Map.of("drain", DrainView.of(progress, outlook, bounded(rows))));
     }
 
     /** Stores a sample and returns all samples of the drain, oldest first. */
-    public List<Sample> keep(Assignment assignment, String drain, String unit, List<Row> rows) {
+    public List<Sample> keep(Assignment assignment, String drain, String unit, List<DrainRow> rows) {
         return keep(assignment, drain, unit, rows.size(), rows);
     }
 
-    private List<Sample> keep(Assignment assignment, String drain, String unit, long left, List<Row> rows) {
+    private List<Sample> keep(Assignment assignment, String drain, String unit, long left, List<DrainRow> rows) {
         List<Sample> before = transcript.samples(assignment.rootId(), drain);
         long total = before.stream().mapToLong(Sample::total).max().orElse(0);
         Sample sample = new Sample(Instant.now(clock), left, Math.max(total, left), unit, Json.write(bounded(rows)));
-        transcript.sampled(assignment.rootId(), drain, sample);
+        transcript.recordSample(assignment.rootId(), drain, sample);
         List<Sample> samples = new ArrayList<>(before);
         samples.add(sample);
         return samples;
@@ -235,7 +178,7 @@ public final class Drains {
                 .map(String.class::cast);
     }
 
-    private static List<Row> bounded(List<Row> rows) {
+    private static List<DrainRow> bounded(List<DrainRow> rows) {
         return List.copyOf(rows.subList(0, Math.min(rows.size(), MOST_ROWS)));
     }
 }

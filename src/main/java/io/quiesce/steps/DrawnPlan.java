@@ -1,8 +1,6 @@
 package io.quiesce.steps;
 
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Naming;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -11,7 +9,7 @@ import java.util.List;
  * @param rows one for each command that changes something, in the order of the flows
  * @param findings findings about these acts, such as why one cannot be carried out
  */
-record DrawnPlan(List<Row> rows, List<Finding> findings) {
+record DrawnPlan(List<DrawnRow> rows, List<Finding> findings) {
 
     /** Marks the start of a value that is not known yet. */
     static final String GAP = "‹";
@@ -19,82 +17,5 @@ record DrawnPlan(List<Row> rows, List<Finding> findings) {
     DrawnPlan {
         rows = List.copyOf(rows);
         findings = List.copyOf(findings);
-    }
-
-    /**
-     * One command.
-     *
-     * @param element the process id and the task id, joined by a slash
-     * @param step the name of its task
-     * @param nodes where it runs
-     * @param atOnce on how many of them at a time, see {@link CommandPace}
-     * @param what the line and the start of its checks; unknown values appear with their source in {@code ‹…›}
-     * @param when the condition under which it runs; empty if it always runs
-     * @param forceful whether it is reached only through a choice that a second person must confirm
-     * @param after the preceding step; empty if there is none
-     */
-    record Row(
-            String element,
-            String step,
-            List<String> nodes,
-            String atOnce,
-            String what,
-            String when,
-            boolean forceful,
-            String after) {
-
-        private static final int NAMED = 10;
-
-        Row {
-            nodes = List.copyOf(nodes);
-        }
-
-        /** The id of its task alone. */
-        String task() {
-            return element.substring(element.indexOf('/') + 1);
-        }
-
-        /** Whether both rows describe the same act, regardless of the path that leads to it. */
-        boolean doesTheSameAs(Row other) {
-            return element.equals(other.element)
-                    && nodes.equals(other.nodes)
-                    && atOnce.equals(other.atOnce)
-                    && what.equals(other.what);
-        }
-
-        /** The nodes, and how many of them at a time. */
-        String where() {
-            String all = Naming.some(nodes, NAMED);
-            return switch (nodes.size() == 1 ? CommandPace.ALL : atOnce) {
-                case CommandPace.ALL -> all;
-                case CommandPace.ANY -> "one of " + all;
-                case "1" -> all + ", one after the other";
-                default -> all + ", " + atOnce + " at a time";
-            };
-        }
-
-        /** Describes the command for a list that follows the order of the diagram. */
-        String description() {
-            return description(false);
-        }
-
-        /** Describes the command and names its predecessor, for a list in another order. */
-        String descriptionWithPlace() {
-            return description(true);
-        }
-
-        private String description(boolean withPlace) {
-            List<String> more = new ArrayList<>();
-            if (withPlace && !after.isEmpty()) {
-                more.add("after: " + after);
-            }
-            if (forceful) {
-                more.add("forceful");
-            }
-            if (!when.isEmpty()) {
-                more.add("only if: " + when);
-            }
-            return "%s: %s%s".formatted(step, what, more.isEmpty() ? "" : " (%s)".formatted(String.join("; ", more)));
-        }
     }
 }

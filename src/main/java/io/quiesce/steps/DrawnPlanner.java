@@ -4,7 +4,6 @@ import io.quiesce.command.FilledLine;
 import io.quiesce.inventory.Application;
 import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.rules.DrawnAct;
-import io.quiesce.steps.DrawnPlan.Row;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +24,7 @@ final class DrawnPlanner {
     /** Maps each value that a host will supply to the step that asks for it. */
     private final Map<String, String> askingSteps = new TreeMap<>();
 
-    private final List<Row> rows = new ArrayList<>();
+    private final List<DrawnRow> rows = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
 
     private DrawnPlanner(RunScope scope, Map<String, List<String>> values) {
@@ -71,7 +70,7 @@ final class DrawnPlanner {
             String atOnce = act.inputs().getOrDefault("atOnce", CommandPace.ALL);
             String when = String.join("; ", act.when());
             String after = String.join(" or ", act.after());
-            rows.add(new Row(element(act), act.name(), nodes, atOnce, description, when, act.forceful(), after));
+            rows.add(new DrawnRow(element(act), act.name(), nodes, atOnce, description, when, act.forceful(), after));
         }
     }
 
@@ -114,7 +113,7 @@ final class DrawnPlanner {
             return Optional.empty();
         }
         try {
-            return Optional.of(FilledLine.of(line).shown(knownValues, this::gap));
+            return Optional.of(FilledLine.of(line).preview(knownValues, this::gap));
         } catch (IllegalArgumentException unusable) {
             findings.add(Finding.blocks(act.name(), CommandInputs.lineFault(line, unusable)));
             return Optional.empty();

@@ -19,15 +19,12 @@ import java.util.TreeSet;
  */
 record DrawnRecord(
         Map<String, List<String>> values,
-        Map<String, Visit> visits,
+        Map<String, CommandProgress> visits,
         Set<String> off,
-        List<Halted> halted,
-        List<Halted> started) {
+        List<HaltedApplication> halted,
+        List<HaltedApplication> started) {
 
     static final DrawnRecord EMPTY = new DrawnRecord(Map.of(), Map.of(), Set.of(), List.of(), List.of());
-
-    /** An application by its name, and the node on which it ran. */
-    record Halted(String node, String application) {}
 
     DrawnRecord {
         values = Map.copyOf(values);
@@ -43,8 +40,8 @@ record DrawnRecord(
         return new DrawnRecord(all, visits, off, halted, started);
     }
 
-    DrawnRecord at(String workId, Visit visit) {
-        Map<String, Visit> all = new HashMap<>(visits);
+    DrawnRecord at(String workId, CommandProgress visit) {
+        Map<String, CommandProgress> all = new HashMap<>(visits);
         all.put(workId, visit);
         return new DrawnRecord(values, all, off, halted, started);
     }
@@ -61,16 +58,16 @@ record DrawnRecord(
         return new DrawnRecord(values, visits, all, halted, started);
     }
 
-    DrawnRecord withHalted(Halted application) {
-        Set<Halted> all = new LinkedHashSet<>(halted);
+    DrawnRecord withHalted(HaltedApplication application) {
+        Set<HaltedApplication> all = new LinkedHashSet<>(halted);
         all.add(application);
-        List<Halted> stillStarted = new ArrayList<>(started);
+        List<HaltedApplication> stillStarted = new ArrayList<>(started);
         stillStarted.removeIf(application::equals);
         return new DrawnRecord(values, visits, off, List.copyOf(all), stillStarted);
     }
 
-    DrawnRecord withStarted(List<Halted> applications) {
-        List<Halted> all = new ArrayList<>(started);
+    DrawnRecord withStarted(List<HaltedApplication> applications) {
+        List<HaltedApplication> all = new ArrayList<>(started);
         all.addAll(applications);
         return new DrawnRecord(values, visits, off, halted, all);
     }

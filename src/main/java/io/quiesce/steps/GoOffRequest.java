@@ -6,7 +6,7 @@ import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.hosts.PowerOff;
-import io.quiesce.hosts.PowerOff.Answer;
+import io.quiesce.hosts.PowerOff.PowerOffAnswer;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
@@ -48,12 +48,13 @@ public final class GoOffRequest {
      */
     public Optional<Failure> send(Assignment assignment, String step, Map<Target, String> machineIds, String skipping) {
         PowerOff powerOff = new PowerOff(assignment.runner());
-        Set<String> askedBefore = transcript.askedToGoOff(assignment.rootId()).keySet();
+        Set<String> askedBefore =
+                transcript.powerOffRequests(assignment.rootId()).keySet();
         Map<Target, String> refused = new TreeMap<>();
         Set<Target> silent = new TreeSet<>();
         fanOut.over(machineIds.keySet(), target -> ask(powerOff, target, machineIds.getOrDefault(target, "")))
                 .forEach((target, reading) -> {
-                    if (reading instanceof Reading.NotRead<Answer> lost && Sighting.mayBeOff(lost.result())) {
+                    if (reading instanceof Reading.NotRead<PowerOffAnswer> lost && Sighting.mayBeOff(lost.result())) {
                         silent.add(target);
                     } else {
                         problem(reading).ifPresent(text -> refused.put(target, text));
@@ -61,13 +62,13 @@ public final class GoOffRequest {
                 });
         silent.removeIf(target -> askedBefore.contains(target.node()));
         Unheard unheard = unheard(silent, assignment, step);
-        refused.putAll(unheard.why());
+        refused.putAll(unheard.reasons());
         return refused.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Failures.onNodes(step, refused, skipping).withUnclear(unheard.told()));
+                : Optional.of(Failures.onNodes(step, refused, skipping).withUnclear(unheard.unclearNodes()));
     }
 
-    private Reading<Answer> ask(PowerOff powerOff, Target target, String machineId) {
+    private Reading<PowerOffAnswer> ask(PowerOff powerOff, Target target, String machineId) {
         if (machineId.isEmpty()) {
             return notAsked("the plan does not say which machine it is, so it is not asked to go off");
         }
@@ -76,7 +77,7 @@ public final class GoOffRequest {
                 : powerOff.request(target, machineId);
     }
 
-    private static Reading<Answer> notAsked(String why) {
+    private static Reading<PowerOffAnswer> notAsked(String why) {
         return new Reading.NotRead<>(why, new NotStarted(Reason.WRONG_MACHINE, why));
     }
 
@@ -87,13 +88,14 @@ public final class GoOffRequest {
     }
 
     /** A lost answer is no failure, since the request may have arrived. A later probe checks the node. */
-    private static Optional<String> problem(Reading<Answer> reading) {
-        if (reading instanceof Reading.NotRead<Answer> lost) {
+    private static Optional<String> problem(Reading<PowerOffAnswer> reading) {
+        if (reading instanceof Reading.NotRead<PowerOffAnswer> lost) {
             return PowerOff.mayHaveBeenHeard(lost.result()) ? Optional.empty() : Optional.of(lost.why());
         }
-        if (reading instanceof Reading.Read<Answer> read && read.value() instanceof Answer.WrongNode wrong) {
-            return Optional.of(
-                    "another machine answers at this address: '%s'; nothing was done to it".formatted(wrong.found()));
+        if (reading instanceof Reading.Read<PowerOffAnswer> read
+                && read.value() instanceof PowerOffAnswer.WrongNode wrong) {
+            return Optional.of("another machine answers at this address: '%s'; nothing was done to it"
+                    .formatted(wrong.machineId()));
         }
         return Optional.empty();
     }

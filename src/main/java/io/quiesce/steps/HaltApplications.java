@@ -3,10 +3,9 @@ package io.quiesce.steps;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
+import io.quiesce.hosts.ActReceipt;
 import io.quiesce.hosts.Applications;
-import io.quiesce.hosts.Asked;
 import io.quiesce.inventory.Application;
-import io.quiesce.steps.DrawnRecord.Halted;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -94,14 +93,16 @@ final class HaltApplications implements Step {
     private Outcome halt(
             Assignment assignment, Applications applications, Application application, List<Target> running) {
         plans.require(assignment, BEAN);
-        running.forEach(target -> records.halted(assignment.rootId(), new Halted(target.node(), application.name())));
+        running.forEach(target ->
+                records.halted(assignment.rootId(), new HaltedApplication(target.node(), application.name())));
         Map<Target, String> refused = new TreeMap<>();
         fanOut.over(running, target -> applications.halt(target, application)).forEach((target, reading) -> {
-            if (reading instanceof Reading.Read<Asked> read && !read.value().accepted()) {
+            if (reading instanceof Reading.Read<ActReceipt> read
+                    && !read.value().accepted()) {
                 refused.put(
                         target,
                         application.name() + " could not be halted: "
-                                + read.value().said());
+                                + read.value().lastLine());
             }
         });
         if (!refused.isEmpty()) {

@@ -7,10 +7,10 @@ import io.quiesce.command.Target;
 import io.quiesce.hosts.Identity;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
-import io.quiesce.lease.Machines.Machine;
+import io.quiesce.lease.NodeMachine;
 import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.rules.DrawnAct;
-import io.quiesce.steps.HostLook.Seen;
+import io.quiesce.steps.HostLook.InspectedHost;
 import io.quiesce.work.Assignment;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class HostInspection {
         List<Target> targets = scope.leaveOut()
                 .remainingTargets(
                         scope.targets(cluster.nodes().stream().map(Node::name).toList()));
-        Map<Target, Machine> up = new TreeMap<>();
+        Map<Target, NodeMachine> up = new TreeMap<>();
         List<Finding> findings = new ArrayList<>();
         look.at(targets, programs(acts, scope), assignment.runner()).forEach((target, reading) -> {
             findings.addAll(findingsOf(target.node(), reading, mayBeOff));
@@ -64,7 +64,7 @@ final class HostInspection {
     }
 
     private List<Finding> beforeOff(
-            Cluster cluster, Set<String> going, Collection<Machine> seen, CommandRunner runner) {
+            Cluster cluster, Set<String> going, Collection<NodeMachine> seen, CommandRunner runner) {
         List<Finding> findings = new ArrayList<>(Identity.beforeOff(identities(seen), going, engineHost.ids()));
         controllers.beforeShutdown(cluster.name(), runner).stream()
                 .filter(finding -> going.contains(finding.subject()))
@@ -72,7 +72,7 @@ final class HostInspection {
         return findings;
     }
 
-    private static List<Identity> identities(Collection<Machine> seen) {
+    private static List<Identity> identities(Collection<NodeMachine> seen) {
         return seen.stream()
                 .map(machine -> new Identity(
                         machine.node(), machine.name(), machine.id().isEmpty() ? List.of() : List.of(machine.id())))
@@ -112,12 +112,12 @@ final class HostInspection {
         return going;
     }
 
-    static List<Finding> findingsOf(String node, Reading<Seen> reading, boolean mayBeOff) {
-        if (reading instanceof Reading.NotRead<Seen> silent) {
+    static List<Finding> findingsOf(String node, Reading<InspectedHost> reading, boolean mayBeOff) {
+        if (reading instanceof Reading.NotRead<InspectedHost> silent) {
             String text = "The node does not answer: %s.".formatted(silent.why());
             return List.of(mayBeOff ? Finding.informs(node, text) : Finding.blocks(node, text));
         }
-        Seen seen = reading.asOptional().orElseThrow();
+        InspectedHost seen = reading.asOptional().orElseThrow();
         List<Finding> findings = new ArrayList<>();
         if (seen.skew().compareTo(CLOCK_LIMIT) > 0) {
             String text =

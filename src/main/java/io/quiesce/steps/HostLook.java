@@ -10,7 +10,7 @@ import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
 import io.quiesce.hosts.Identity;
-import io.quiesce.lease.Machines.Machine;
+import io.quiesce.lease.NodeMachine;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,25 +50,26 @@ final class HostLook {
      * @param skew how far its clock is off at the least
      * @param lacks programs that it does not have
      */
-    record Seen(Machine machine, Duration skew, List<String> lacks) {
-        Seen {
+    record InspectedHost(NodeMachine machine, Duration skew, List<String> lacks) {
+        InspectedHost {
             lacks = List.copyOf(lacks);
         }
     }
 
     /** @param programs the required programs, by node name */
-    Map<Target, Reading<Seen>> at(Collection<Target> targets, Map<String, Set<String>> programs, CommandRunner runner) {
+    Map<Target, Reading<InspectedHost>> at(
+            Collection<Target> targets, Map<String, Set<String>> programs, CommandRunner runner) {
         return fanOut.over(
                 targets,
                 target -> Reading.readable(() -> at(target, programs.getOrDefault(target.node(), Set.of()), runner)));
     }
 
-    private Reading<Seen> at(Target target, Set<String> programs, CommandRunner runner) {
+    private Reading<InspectedHost> at(Target target, Set<String> programs, CommandRunner runner) {
         Instant before = Instant.now(clock);
         return Reading.of(
                 runner.run(target, Command.read("look-at-host", script(programs), DEADLINE)),
                 exited -> new Reading.Read<>(
-                        seen(target.node(), Sections.read(WHAT, exited), before, Instant.now(clock))));
+                        parse(target.node(), Sections.read(WHAT, exited), before, Instant.now(clock))));
     }
 
     static String script(Set<String> programs) {
@@ -77,7 +78,7 @@ final class HostLook {
         return Sections.PRELUDE + LOOK + lacks + Sections.END;
     }
 
-    static Seen seen(String node, Sections sections, Instant before, Instant after) {
+    static InspectedHost parse(String node, Sections sections, Instant before, Instant after) {
         Sections.Section clock = sections.get(WHAT, "clock");
         if (!clock.firstLine().matches("[0-9]{1,12}")) {
             throw new Unreadable(WHAT, clock.text(), "seconds since 1970");
@@ -89,7 +90,7 @@ final class HostLook {
                 .filter(section -> section.name().equals("lacks"))
                 .flatMap(section -> section.lines().stream())
                 .toList();
-        return new Seen(new Machine(node, id, name), skew(hostTime, before, after), lacks);
+        return new InspectedHost(new NodeMachine(node, id, name), skew(hostTime, before, after), lacks);
     }
 
     /** Returns a lower bound. The host reports whole seconds, read at some time between request and response. */

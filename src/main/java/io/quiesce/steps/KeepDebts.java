@@ -1,10 +1,11 @@
 package io.quiesce.steps;
 
 import io.quiesce.plan.Debt;
+import io.quiesce.plan.DebtKind;
 import io.quiesce.runbooks.RunOver;
 import io.quiesce.transcript.Debts;
+import io.quiesce.transcript.RecordedDecision;
 import io.quiesce.transcript.Transcript;
-import io.quiesce.transcript.Transcript.Decision;
 import io.quiesce.work.Step;
 import java.util.List;
 import java.util.Set;
@@ -40,11 +41,11 @@ final class KeepDebts implements RunOver {
                 debts.keep(rootId, debt);
             }
         }
-        Debt.of(Debt.Kind.NODES_ON, stayOn(rootId)).ifPresent(debt -> debts.keep(rootId, debt));
+        Debt.of(DebtKind.NODES_ON, stayOn(rootId)).ifPresent(debt -> debts.keep(rootId, debt));
         int leftOut = skipped.times(rootId, TOLD_BY_DIAGRAM)
                 + waitsLeftOut(transcript.lastDecisions(rootId, ConfirmedForce.ALL));
         if (leftOut > 0) {
-            debts.keep(rootId, new Debt(Debt.Kind.STEPS, leftOut, List.of()));
+            debts.keep(rootId, new Debt(DebtKind.STEPS, leftOut, List.of()));
         }
     }
 
@@ -53,10 +54,10 @@ final class KeepDebts implements RunOver {
      *
      * @param decisions the latest first
      */
-    static int waitsLeftOut(List<Decision> decisions) {
+    static int waitsLeftOut(List<RecordedDecision> decisions) {
         int waits = 0;
         for (int i = 1; i < decisions.size(); i++) {
-            Decision asked = decisions.get(i);
+            RecordedDecision asked = decisions.get(i);
             boolean isWait =
                     asked.task().equals("Task_DecideLongWait") && asked.choice().equals("proceed")
                             || asked.task().equals("Task_ResolveFailure")

@@ -4,6 +4,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
 import io.quiesce.runbooks.rules.Originals;
+import io.quiesce.runbooks.rules.RunbookStartVariables;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,21 +53,21 @@ final class KnownRunbooks implements Originals {
     }
 
     @Override
-    public Optional<Start> startOf(String runbook) {
+    public Optional<RunbookStartVariables> startOf(String runbook) {
         return settingsOf(runbook).map(KnownRunbooks::start);
     }
 
     @Override
-    public Map<String, Start> starts() {
+    public Map<String, RunbookStartVariables> starts() {
         return settings.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, runbook -> start(runbook.getValue())));
     }
 
-    private static Start start(Map<String, StartSetting> settings) {
+    private static RunbookStartVariables start(Map<String, StartSetting> settings) {
         Set<String> required = new TreeSet<>(ALWAYS);
         Set<String> optional = new TreeSet<>();
-        settings.forEach((name, setting) -> (setting.missing() == null ? required : optional).add(name));
-        return new Start(required, optional);
+        settings.forEach((name, setting) -> (setting.defaultValue() == null ? required : optional).add(name));
+        return new RunbookStartVariables(required, optional);
     }
 
     /** The variables that some runbook takes beside cluster and reason. */
@@ -102,7 +103,7 @@ final class KnownRunbooks implements Originals {
      *
      * @throws StartRefused if one is missing, unknown or wrong
      */
-    StartVariables started(String runbook, Map<String, @Nullable Object> given) {
+    StartVariables checkStart(String runbook, Map<String, @Nullable Object> given) {
         Optional<Map<String, StartSetting>> known = settingsOf(runbook);
         if (known.isEmpty()) {
             Set<String> originals = settings.keySet();

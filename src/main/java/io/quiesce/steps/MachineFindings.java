@@ -3,7 +3,7 @@ package io.quiesce.steps;
 import static io.quiesce.plan.Finding.blocks;
 import static io.quiesce.plan.Finding.needsConsent;
 
-import io.quiesce.lease.Machines.Machine;
+import io.quiesce.lease.NodeMachine;
 import io.quiesce.plan.Finding;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,11 +27,11 @@ final class MachineFindings {
      * @param names the names of all nodes of the inventory
      * @param known the machine behind each node at the last approval
      */
-    static List<Finding> of(Collection<Machine> seen, Collection<String> names, Map<String, Machine> known) {
+    static List<Finding> of(Collection<NodeMachine> seen, Collection<String> names, Map<String, NodeMachine> known) {
         List<Finding> findings = new ArrayList<>();
-        for (Machine machine : seen) {
+        for (NodeMachine machine : seen) {
             Optional<String> other = otherNode(machine, names);
-            Machine before = known.get(machine.node());
+            NodeMachine before = known.get(machine.node());
             if (other.isPresent()) {
                 findings.add(blocks(
                         machine.node(),
@@ -41,26 +41,26 @@ final class MachineFindings {
                 findings.add(needsConsent(
                         machine.node(),
                         "Another machine than in the last plan answers at this address: %s, and before %s."
-                                .formatted(words(machine), words(before))));
+                                .formatted(description(machine), description(before))));
             }
         }
         return findings;
     }
 
     /** Returns the other node whose name this machine bears, if any. */
-    static Optional<String> otherNode(Machine machine, Collection<String> names) {
+    static Optional<String> otherNode(NodeMachine machine, Collection<String> names) {
         return isCalled(machine.node(), machine.name())
                 ? Optional.empty()
                 : names.stream().filter(name -> isCalled(name, machine.name())).findFirst();
     }
 
     /** Whether two probes saw the same machine. An id or a name counts only if both probes have it. */
-    static boolean isSame(Machine one, Machine other) {
+    static boolean isSame(NodeMachine one, NodeMachine other) {
         return (one.id().isEmpty() || other.id().isEmpty() || one.id().equals(other.id()))
                 && (one.name().isEmpty() || other.name().isEmpty() || isCalled(one.name(), other.name()));
     }
 
-    static String words(Machine machine) {
+    static String description(NodeMachine machine) {
         String name = machine.name().isEmpty() ? "a machine without a name" : machine.name();
         return machine.id().isEmpty() ? name : name + " (" + machine.id() + ")";
     }

@@ -8,8 +8,8 @@ import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.InputKind;
 import io.quiesce.work.Messenger;
-import io.quiesce.work.Messenger.Message;
 import io.quiesce.work.Outcome;
+import io.quiesce.work.RunbookMessage;
 import io.quiesce.work.Step;
 import java.util.List;
 import org.springframework.stereotype.Component;
@@ -66,7 +66,7 @@ final class NotifyPeople implements Step {
         List<String> groups = List.of(assignment.input("groups").strip().split(" *, *"));
         String text =
                 FilledLine.of(assignment.input("text")).asText(values.of(lease, inventory.require(lease.cluster())));
-        messenger.take(new Message(
+        messenger.take(new RunbookMessage(
                 "message-" + assignment.workId(),
                 assignment.rootId(),
                 lease.cluster(),

@@ -5,8 +5,8 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.lease.Controllers;
-import io.quiesce.lease.Controllers.Changed;
 import io.quiesce.lease.Leases;
+import io.quiesce.lease.ProvedController;
 import io.quiesce.plan.Finding;
 import io.quiesce.power.PowerState;
 import io.quiesce.power.SystemUuid;
@@ -107,17 +107,17 @@ public final class OwnControllers {
 
     /** Probes again after a node has gone off. Records the proof if the change proves its controller. */
     public void wentOff(String rootId, Target target, CommandRunner runner) {
-        proveByChange(rootId, target, PowerChange.Power.ON, runner);
+        proveByChange(rootId, target, PowerChange.ObservedPower.ON, runner);
     }
 
     /** Probes again after a node has come up. Records the proof if the change proves its controller. */
     public void cameUp(String rootId, Target target, CommandRunner runner) {
-        proveByChange(rootId, target, PowerChange.Power.OFF, runner);
+        proveByChange(rootId, target, PowerChange.ObservedPower.OFF, runner);
     }
 
-    private void proveByChange(String rootId, Target target, PowerChange.Power was, CommandRunner runner) {
-        Map<String, PowerChange.Power> before = new TreeMap<>();
-        controllers.before(rootId).forEach((node, state) -> before.put(node, PowerChange.Power.valueOf(state)));
+    private void proveByChange(String rootId, Target target, PowerChange.ObservedPower was, CommandRunner runner) {
+        Map<String, PowerChange.ObservedPower> before = new TreeMap<>();
+        controllers.before(rootId).forEach((node, state) -> before.put(node, PowerChange.ObservedPower.valueOf(state)));
         if (before.get(target.node()) != was) {
             return;
         }
@@ -131,8 +131,8 @@ public final class OwnControllers {
 
     private void keepProof(String rootId, ControlledNode node) {
         Target target = node.node();
-        String uuid = node.shown().map(SystemUuid::text).orElse("");
-        controllers.changed(target.cluster(), target.node(), new Changed(node.controller(), uuid));
+        String uuid = node.controllerUuid().map(SystemUuid::text).orElse("");
+        controllers.changed(target.cluster(), target.node(), new ProvedController(node.controller(), uuid));
         transcript.note(
                 rootId,
                 "%s: the controller at %s is proved to be its own, since the power there changed with the node alone"
@@ -151,13 +151,13 @@ public final class OwnControllers {
         Map<Target, String> silent = new TreeMap<>();
         seen.forEach(node -> {
             places.put(node.node(), node.controller());
-            if (node.power().orElse(null) instanceof PowerState.Unknown unknown) {
+            if (node.power().orElse(null) instanceof PowerState.PowerUnknown unknown) {
                 silent.put(node.node(), unknown.why());
             }
         });
         ownerships.forEach((target, ownership) -> {
             if (ownership instanceof Ownership.Contradicted) {
-                controllers.changed(target.cluster(), target.node(), Changed.NONE);
+                controllers.changed(target.cluster(), target.node(), ProvedController.NONE);
             }
         });
         return new ControllerFindings(cluster, ownerships, places, silent);

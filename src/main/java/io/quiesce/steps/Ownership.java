@@ -45,7 +45,7 @@ sealed interface Ownership {
 
     private static Ownership of(ControlledNode node, Collection<ControlledNode> all) {
         List<ControlledNode> owners =
-                node.shown().map(uuid -> owners(uuid, all)).orElseGet(List::of);
+                node.controllerUuid().map(uuid -> owners(uuid, all)).orElseGet(List::of);
         boolean isAmongOwners =
                 owners.stream().anyMatch(owner -> owner.machine().equals(node.machine()));
         Optional<Target> another = isAmongOwners || owners.isEmpty()
@@ -67,7 +67,7 @@ sealed interface Ownership {
                 .toList();
         long machines = owners.stream().map(ControlledNode::machine).distinct().count();
         long controllers = all.stream()
-                .filter(node -> node.shown().filter(uuid::equals).isPresent())
+                .filter(node -> node.controllerUuid().filter(uuid::equals).isPresent())
                 .map(ControlledNode::controller)
                 .distinct()
                 .count();

@@ -1,11 +1,8 @@
 package io.quiesce.steps;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Extrapolates the end of a drain from percentages. Items progress in parallel, so the slowest decides. Pure. */
 final class PercentForecast {
@@ -14,33 +11,15 @@ final class PercentForecast {
 
     private PercentForecast() {}
 
-    /** The rows of one sample. */
-    record Look(Instant at, List<Drains.Row> rows) {
-
-        Look {
-            rows = List.copyOf(rows);
-        }
-
-        @Nullable
-        Double percent(String what) {
-            return rows.stream()
-                    .filter(row -> row.what().equals(what))
-                    .map(Drains.Row::percent)
-                    .filter(Objects::nonNull)
-                    .findFirst()
-                    .orElse(null);
-        }
-    }
-
     /**
      * Returns the time remaining after the last sample.
      *
      * @param looks the samples, oldest first; at least one
      * @return empty if a remaining item has no percentage or has made no progress
      */
-    static Optional<Duration> of(List<Look> looks) {
+    static Optional<Duration> of(List<SampledRows> looks) {
         Duration longest = Duration.ZERO;
-        for (Drains.Row row : looks.get(looks.size() - 1).rows()) {
+        for (DrainRow row : looks.get(looks.size() - 1).rows()) {
             Optional<Duration> left = timeLeft(row.what(), looks);
             if (left.isEmpty()) {
                 return Optional.empty();
@@ -50,13 +29,13 @@ final class PercentForecast {
         return Optional.of(longest);
     }
 
-    private static Optional<Duration> timeLeft(String what, List<Look> looks) {
-        Look last = looks.get(looks.size() - 1);
+    private static Optional<Duration> timeLeft(String what, List<SampledRows> looks) {
+        SampledRows last = looks.get(looks.size() - 1);
         Double now = last.percent(what);
         if (now == null) {
             return Optional.empty();
         }
-        Look begin = last;
+        SampledRows begin = last;
         double before = now;
         for (int i = looks.size() - 2; i >= 0; i--) {
             Double then = looks.get(i).percent(what);

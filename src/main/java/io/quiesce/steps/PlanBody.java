@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.json.Json;
 import io.quiesce.plan.Finding;
-import io.quiesce.steps.DrawnPlan.Row;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,9 +31,9 @@ public final class PlanBody {
         return List.of(Json.read(SUBJECT, tree(body).path("findings"), Finding[].class));
     }
 
-    static Optional<List<Row>> drawnRows(String body) {
+    static Optional<List<DrawnRow>> drawnRows(String body) {
         JsonNode rows = tree(body).path(DRAWN);
-        return rows.isArray() ? Optional.of(List.of(Json.read(SUBJECT, rows, Row[].class))) : Optional.empty();
+        return rows.isArray() ? Optional.of(List.of(Json.read(SUBJECT, rows, DrawnRow[].class))) : Optional.empty();
     }
 
     static Optional<String> viewDigest(String body) {

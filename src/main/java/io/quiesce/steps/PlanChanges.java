@@ -1,6 +1,6 @@
 package io.quiesce.steps;
 
-import io.quiesce.plan.Finding.Severity;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.plan.PlannedAct;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -21,7 +21,7 @@ final class PlanChanges {
     static List<PlanChange> between(Surveyed agreed, Surveyed now) {
         List<PlanChange> changes = new ArrayList<>();
         now.findings().stream()
-                .filter(finding -> finding.severity() != Severity.INFORMS)
+                .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
                 .filter(finding -> agreed.findings().stream().noneMatch(before -> before.covers(finding)))
                 .forEach(finding -> changes.add(new PlanChange(PlanChange.FOUND, finding.subject(), finding.text())));
         if (!agreed.hash().equals(now.hash())) {

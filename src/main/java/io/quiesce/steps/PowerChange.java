@@ -17,24 +17,24 @@ final class PowerChange {
     private PowerChange() {}
 
     /** The power of a node, as both the node and its controller say. */
-    enum Power {
+    enum ObservedPower {
         ON,
         OFF,
         /** Node and controller disagree, or the state of one is unknown. */
         UNCLEAR
     }
 
-    static Map<String, Power> look(Collection<ControlledNode> nodes) {
-        Map<String, Power> look = new TreeMap<>();
+    static Map<String, ObservedPower> look(Collection<ControlledNode> nodes) {
+        Map<String, ObservedPower> look = new TreeMap<>();
         nodes.forEach(node -> look.put(node.node().node(), powerOf(node)));
         return look;
     }
 
-    private static Power powerOf(ControlledNode node) {
+    private static ObservedPower powerOf(ControlledNode node) {
         if (node.isOn()) {
-            return Power.ON;
+            return ObservedPower.ON;
         }
-        return node.isOff() ? Power.OFF : Power.UNCLEAR;
+        return node.isOff() ? ObservedPower.OFF : ObservedPower.UNCLEAR;
     }
 
     /**
@@ -43,13 +43,14 @@ final class PowerChange {
      * @param before each node of the cluster, before the node was switched
      * @param after the same nodes, after it had gone off or come up
      */
-    static boolean proves(Target node, Map<String, Power> before, Map<String, Power> after) {
-        Map<String, Power> othersBefore = new TreeMap<>(before);
-        Map<String, Power> othersAfter = new TreeMap<>(after);
-        Power was = othersBefore.remove(node.node());
-        Power is = othersAfter.remove(node.node());
-        return (was == Power.ON && is == Power.OFF || was == Power.OFF && is == Power.ON)
+    static boolean proves(Target node, Map<String, ObservedPower> before, Map<String, ObservedPower> after) {
+        Map<String, ObservedPower> othersBefore = new TreeMap<>(before);
+        Map<String, ObservedPower> othersAfter = new TreeMap<>(after);
+        ObservedPower was = othersBefore.remove(node.node());
+        ObservedPower is = othersAfter.remove(node.node());
+        return (was == ObservedPower.ON && is == ObservedPower.OFF
+                        || was == ObservedPower.OFF && is == ObservedPower.ON)
                 && othersBefore.equals(othersAfter)
-                && !othersBefore.containsValue(Power.UNCLEAR);
+                && !othersBefore.containsValue(ObservedPower.UNCLEAR);
     }
 }

@@ -2,19 +2,20 @@ package io.quiesce.steps;
 
 import io.quiesce.json.Json;
 import io.quiesce.lease.Leases;
-import io.quiesce.transcript.RunRecords;
+import io.quiesce.transcript.MemoKind;
+import io.quiesce.transcript.RunMemos;
 import java.util.function.UnaryOperator;
 
 /** One record per run of one kind, kept as JSON. Thread-safe. */
 public final class RecordPerRun<T> {
 
-    private final RunRecords rows;
-    private final RunRecords.Kind kind;
+    private final RunMemos rows;
+    private final MemoKind kind;
     private final Leases leases;
     private final T empty;
     private final Class<T> type;
 
-    public RecordPerRun(RunRecords rows, RunRecords.Kind kind, Leases leases, T empty, Class<T> type) {
+    public RecordPerRun(RunMemos rows, MemoKind kind, Leases leases, T empty, Class<T> type) {
         this.rows = rows;
         this.kind = kind;
         this.leases = leases;

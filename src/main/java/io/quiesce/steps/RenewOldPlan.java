@@ -3,8 +3,9 @@ package io.quiesce.steps;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.basics.Durations;
 import io.quiesce.json.Json;
+import io.quiesce.lease.AgreedPlan;
 import io.quiesce.lease.Plans;
-import io.quiesce.lease.Plans.Agreed;
+import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Naming;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
@@ -58,12 +59,12 @@ final class RenewOldPlan implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         String rootId = assignment.rootId();
-        Plans.Kept plan = storedPlan(rootId);
+        StoredPlan plan = storedPlan(rootId);
         // the plan is unapproved if the engine was killed between the second survey and the end of this step
         if (plan.approvedBy() != null && isFresh(plan)) {
             return Outcome.done();
         }
-        Optional<Agreed> agreed = plan.lastAgreed();
+        Optional<AgreedPlan> agreed = plan.lastAgreed();
         if (agreed.isEmpty()) {
             return Outcome.failed(failure("Nobody has approved a plan of this run."));
         }
@@ -77,22 +78,22 @@ final class RenewOldPlan implements Step {
                 : Outcome.again(Duration.ZERO);
     }
 
-    private Plans.Kept storedPlan(String rootId) {
+    private StoredPlan storedPlan(String rootId) {
         return plans.of(rootId).orElseThrow(() -> new IllegalStateException("the run " + rootId + " has no plan"));
     }
 
-    private boolean isFresh(Plans.Kept plan) {
+    private boolean isFresh(StoredPlan plan) {
         return Duration.between(plan.madeAt(), Instant.now(clock)).compareTo(settings.freshFor()) < 0;
     }
 
-    private Outcome renew(String rootId, Agreed agreed, PlanSurvey survey, Outcome.Done surveyed) {
+    private Outcome renew(String rootId, AgreedPlan agreed, PlanSurvey survey, Outcome.Done surveyed) {
         List<PlanChange> changes = PlanChanges.between(
                 PlanBody.wholePlan(agreed.body(), survey.plan()),
                 PlanBody.wholePlan(storedPlan(rootId).body(), survey.plan()));
         String verdict = verdict(agreed, changes.size());
         if (changes.isEmpty()) {
             plans.approve(rootId, agreed.by());
-            machines.agreed(rootId);
+            machines.approve(rootId);
             transcript.note(rootId, verdict);
             return surveyed;
         }
@@ -100,7 +101,7 @@ final class RenewOldPlan implements Step {
         return Outcome.failed(failure(verdict), withChanges(surveyed, agreed, changes));
     }
 
-    private String verdict(Agreed agreed, int changes) {
+    private String verdict(AgreedPlan agreed, int changes) {
         String result = changes == 0
                 ? "The plan still holds."
                 : "%s %s, so a person decides again."
@@ -114,7 +115,7 @@ final class RenewOldPlan implements Step {
     }
 
     /** Adds the changes to the view of the new plan. */
-    private static Outcome.Done withChanges(Outcome.Done surveyed, Agreed agreed, List<PlanChange> changes) {
+    private static Outcome.Done withChanges(Outcome.Done surveyed, AgreedPlan agreed, List<PlanChange> changes) {
         Map<String, Object> shown = new HashMap<>(surveyed.shown());
         ObjectNode view = (ObjectNode) Json.treeOf(shown.get("planView"));
         view.put("agreedBy", agreed.by());

@@ -4,7 +4,7 @@ import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Leases;
-import io.quiesce.plan.Debt;
+import io.quiesce.plan.DebtKind;
 import io.quiesce.transcript.Debts;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
@@ -69,18 +69,18 @@ final class ReportNodeStates implements Step {
         keepDebts(assignment, presences);
         stacks.forEach(stack -> stack.notPutBack(assignment.rootId())
                 .ifPresent(sentence -> transcript.note(assignment.rootId(), sentence)));
-        Set<String> asked = transcript.askedToGoOff(assignment.rootId()).keySet();
+        Set<String> asked = transcript.powerOffRequests(assignment.rootId()).keySet();
         boolean mayBeOff = presences.entrySet().stream()
                 .anyMatch(node -> asked.contains(node.getKey()) && node.getValue() != NodePresence.UP);
         return Outcome.done(Map.of("mayBeOff", mayBeOff), Map.of("nodeStates", states));
     }
 
     private void keepDebts(Assignment assignment, Map<String, NodePresence> presences) {
-        debts.keep(assignment.rootId(), Debt.Kind.NODES_OFF, nodesThatAre(NodePresence.DOWN, presences));
-        debts.keep(assignment.rootId(), Debt.Kind.NODES_SILENT, nodesThatAre(NodePresence.UNKNOWN, presences));
+        debts.keep(assignment.rootId(), DebtKind.NODES_OFF, nodesThatAre(NodePresence.DOWN, presences));
+        debts.keep(assignment.rootId(), DebtKind.NODES_SILENT, nodesThatAre(NodePresence.UNKNOWN, presences));
         List<String> machinesOff = new ArrayList<>();
         stacks.forEach(stack -> machinesOff.addAll(stack.machinesOff(assignment, presences)));
-        debts.keep(assignment.rootId(), Debt.Kind.MACHINES_OFF, machinesOff);
+        debts.keep(assignment.rootId(), DebtKind.MACHINES_OFF, machinesOff);
     }
 
     /** Returns an empty map if the run never took a lease, or if its cluster has left the inventory. */

@@ -2,6 +2,7 @@ package io.quiesce.steps;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.json.Json;
+import io.quiesce.transcript.RecordedDecision;
 import io.quiesce.transcript.Transcript;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +28,7 @@ public final class Retried {
      * @param step the step name used in the failure
      */
     public Set<String> unclear(String rootId, String step) {
-        List<Transcript.Decision> last = transcript.lastDecisions(rootId, 1);
+        List<RecordedDecision> last = transcript.lastDecisions(rootId, 1);
         if (last.isEmpty() || !last.get(0).choice().equals("retry")) {
             return Set.of();
         }

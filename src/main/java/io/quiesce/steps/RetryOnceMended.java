@@ -107,7 +107,7 @@ final class RetryOnceMended implements Step {
         if (!isMended(failure, seen)) {
             return Outcome.again(settings.lookEvery());
         }
-        transcript.write(() -> questions.retry(task, change(failure)));
+        transcript.write(() -> questions.retry(task, retryComment(failure)));
         return Outcome.done();
     }
 
@@ -115,7 +115,7 @@ final class RetryOnceMended implements Step {
         return seen.stream().allMatch(failure.notDown().isEmpty() ? Sighting::answers : Sighting::isProvedOff);
     }
 
-    static String change(Failure failure) {
+    static String retryComment(Failure failure) {
         List<String> off = failure.notDown();
         List<String> up = failure.silent();
         return off.isEmpty()

@@ -5,7 +5,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.inventory.NodeSelector.Selection;
+import io.quiesce.inventory.NodeSelector.NodeSelection;
 import io.quiesce.lease.Lease;
 import java.util.List;
 import java.util.Optional;
@@ -24,14 +24,14 @@ record RunScope(Cluster cluster, Optional<String> node, LeaveOut leaveOut) {
 
     /** Returns why the selector selects no node. */
     Optional<String> refusal(String selector) {
-        return NodeSelector.select(selector, cluster, node) instanceof Selection.Refused refused
+        return NodeSelector.select(selector, cluster, node) instanceof NodeSelection.BadSelector refused
                 ? Optional.of(refused.why())
                 : Optional.empty();
     }
 
     /** Returns the selected nodes, even those that are left out; none if there is a {@link #refusal}. */
     List<String> selectedNodes(String selector) {
-        return NodeSelector.select(selector, cluster, node) instanceof Selection.Selected selected
+        return NodeSelector.select(selector, cluster, node) instanceof NodeSelection.Selected selected
                 ? selected.nodes().stream().map(Node::name).toList()
                 : List.of();
     }

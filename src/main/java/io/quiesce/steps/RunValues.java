@@ -5,8 +5,8 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.json.Json;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
-import io.quiesce.steps.DrawnRecord.Halted;
-import io.quiesce.transcript.RunRecords;
+import io.quiesce.transcript.MemoKind;
+import io.quiesce.transcript.RunMemos;
 import io.quiesce.work.Assignment;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,12 +28,12 @@ final class RunValues {
     /** How many runs to look back: more than occur between a shutdown and its restart. */
     private static final int LOOKED_AT = 50;
 
-    private final RunRecords rows;
+    private final RunMemos rows;
     private final RecordPerRun<DrawnRecord> records;
 
-    RunValues(RunRecords rows, Leases leases) {
+    RunValues(RunMemos rows, Leases leases) {
         this.rows = rows;
-        this.records = new RecordPerRun<>(rows, RunRecords.Kind.DRAWN, leases, DrawnRecord.EMPTY, DrawnRecord.class);
+        this.records = new RecordPerRun<>(rows, MemoKind.DRAWN, leases, DrawnRecord.EMPTY, DrawnRecord.class);
     }
 
     /** Returns all values by name. A start input overrides a cluster fact of the same name. */
@@ -53,13 +53,13 @@ final class RunValues {
         records.change(rootId, record -> record.with(Map.of(name, values)));
     }
 
-    Visit visit(Assignment assignment) {
+    CommandProgress visit(Assignment assignment) {
         return records.of(assignment.rootId())
                 .visits()
-                .getOrDefault(assignment.workId(), Visit.from(assignment.since()));
+                .getOrDefault(assignment.workId(), CommandProgress.from(assignment.since()));
     }
 
-    void keep(Assignment assignment, Visit visit) {
+    void keep(Assignment assignment, CommandProgress visit) {
         records.change(assignment.rootId(), record -> record.at(assignment.workId(), visit));
     }
 
@@ -79,18 +79,18 @@ final class RunValues {
         }
     }
 
-    void halted(String rootId, Halted application) {
+    void halted(String rootId, HaltedApplication application) {
         records.change(rootId, record -> record.withHalted(application));
     }
 
     /** The applications that runs on a cluster have halted, and that none has started again since. */
     StillHalted stillHalted(String cluster) {
-        return StillHalted.of(rows.latest(RunRecords.Kind.DRAWN, cluster, LOOKED_AT).stream()
+        return StillHalted.of(rows.latest(MemoKind.DRAWN, cluster, LOOKED_AT).stream()
                 .map(row -> records.read(row.body()))
                 .toList());
     }
 
-    void started(String rootId, List<Halted> applications) {
+    void started(String rootId, List<HaltedApplication> applications) {
         if (!applications.isEmpty()) {
             records.change(rootId, record -> record.withStarted(applications));
         }

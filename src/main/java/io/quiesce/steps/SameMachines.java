@@ -12,8 +12,8 @@ import io.quiesce.command.Target;
 import io.quiesce.hosts.Identity;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
-import io.quiesce.lease.Machines;
-import io.quiesce.lease.Machines.Machine;
+import io.quiesce.lease.NodeMachine;
+import io.quiesce.lease.NodeMachines;
 import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.DiagramFindings;
 import io.quiesce.work.ActGuard;
@@ -35,30 +35,30 @@ public final class SameMachines implements ActGuard {
 
     private static final String WHO = "uname -n\n" + Identity.READ_ID + "printf '%s\\n' \"$id\"\n";
 
-    private final Machines machines;
+    private final NodeMachines machines;
     private final Inventory inventory;
     private final DiagramFindings diagrams;
 
-    SameMachines(Machines machines, Inventory inventory, DiagramFindings diagrams) {
+    SameMachines(NodeMachines machines, Inventory inventory, DiagramFindings diagrams) {
         this.diagrams = diagrams;
         this.machines = machines;
         this.inventory = inventory;
     }
 
     /** Stores the machines that a survey saw. Returns the findings about them and about the run's diagram. */
-    public List<Finding> look(String rootId, String cluster, Collection<Machine> seen) {
+    public List<Finding> look(String rootId, String cluster, Collection<NodeMachine> seen) {
         machines.keep(rootId, cluster, seen);
         List<String> names = inventory.clusters().stream()
                 .flatMap(each -> each.nodes().stream())
                 .map(Node::name)
                 .toList();
-        List<Finding> findings = new ArrayList<>(MachineFindings.of(seen, names, machines.known(cluster)));
+        List<Finding> findings = new ArrayList<>(MachineFindings.of(seen, names, machines.lastApproved(cluster)));
         findings.addAll(diagrams.of(rootId));
         return findings;
     }
 
     /** Marks the surveyed machines as approved along with the plan. */
-    void agreed(String rootId) {
+    void approve(String rootId) {
         machines.approve(rootId);
     }
 
@@ -108,27 +108,30 @@ public final class SameMachines implements ActGuard {
         }
 
         private Optional<CommandResult> obstacle(Target target) {
-            Machine meant = machines.of(rootId).get(target.node());
+            NodeMachine meant = machines.of(rootId).get(target.node());
             if (meant == null) {
                 return Optional.empty();
             }
             CommandResult result = runner.run(target, Command.read("which-machine", WHO, DEADLINE));
             if (!(result instanceof Exited exited)) {
                 return Optional.of(
-                        result instanceof NotStarted ? result : new NotStarted(Reason.BROKEN, Reading.why(result)));
+                        result instanceof NotStarted
+                                ? result
+                                : new NotStarted(Reason.BROKEN, Reading.endingText(result)));
             }
-            Machine found = machine(target.node(), exited.out().lines());
+            NodeMachine found = machine(target.node(), exited.out().lines());
             return MachineFindings.isSame(found, meant)
                     ? Optional.empty()
                     : Optional.of(new NotStarted(
                             Reason.WRONG_MACHINE,
                             "another machine answers at this address: %s, expected %s"
-                                    .formatted(MachineFindings.words(found), MachineFindings.words(meant))));
+                                    .formatted(
+                                            MachineFindings.description(found), MachineFindings.description(meant))));
         }
     }
 
-    private static Machine machine(String node, List<String> lines) {
-        return new Machine(
+    private static NodeMachine machine(String node, List<String> lines) {
+        return new NodeMachine(
                 node,
                 lines.size() > 1 ? lines.get(1).strip() : "",
                 lines.isEmpty() ? "" : lines.get(0).strip());

@@ -10,7 +10,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
-import io.quiesce.steps.AnswerForm.Answer;
+import io.quiesce.steps.AnswerForm.CommandAnswer;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Failure;
@@ -113,10 +113,10 @@ final class SampleCommand implements Step {
             placeholders.put(CommandOrder.EACH, List.of(target.node()));
             CommandResult result =
                     assignment.runner().run(target, Command.read("wait-until", filled(line, placeholders), DEADLINE));
-            if (result instanceof Exited exited && tells(how, exited)) {
+            if (result instanceof Exited exited && isSample(how, exited)) {
                 return sampled(assignment, target, how, exited);
             }
-            silent.put(target, Reading.why(result));
+            silent.put(target, Reading.endingText(result));
         }
         return Outcome.disturbed(Failures.onNodes(PHASE_NAME, silent, SKIPPING).withCommand(line, ""));
     }
@@ -124,7 +124,7 @@ final class SampleCommand implements Step {
     /**
      * Whether the result is a sample. In mode {@code code}, an exit by timeout(1) counts; a failure to run does not.
      */
-    static boolean tells(String how, Exited exited) {
+    static boolean isSample(String how, Exited exited) {
         return exited.ok() || how.equals(AnswerForm.CODE) && exited.hasRun();
     }
 
@@ -132,9 +132,9 @@ final class SampleCommand implements Step {
         String drain = GivenByCall.phaseOf(assignment);
         String unit = assignment.inputs().getOrDefault("unit", "things");
         try {
-            Left left = Left.of(how, exited);
-            List<Drains.Row> rows = new ArrayList<>();
-            left.names().forEach(name -> rows.add(new Drains.Row(name, target.node(), "")));
+            OutstandingWork left = OutstandingWork.of(how, exited);
+            List<DrainRow> rows = new ArrayList<>();
+            left.names().forEach(name -> rows.add(new DrainRow(name, target.node(), "")));
             return drains.sampled(assignment, drain, unit, left.number(), rows);
         } catch (IllegalArgumentException unreadable) {
             return Outcome.failed(
@@ -147,21 +147,23 @@ final class SampleCommand implements Step {
      *
      * @param names those of them that the host has named
      */
-    record Left(long number, List<String> names) {
+    record OutstandingWork(long number, List<String> names) {
 
-        static Left of(String how, Exited exited) {
+        static OutstandingWork of(String how, Exited exited) {
             if (how.equals(AnswerForm.CODE)) {
-                return exited.ok() ? new Left(0, List.of()) : new Left(1, List.of(Reading.why(exited)));
+                return exited.ok()
+                        ? new OutstandingWork(0, List.of())
+                        : new OutstandingWork(1, List.of(Reading.endingText(exited)));
             }
-            Answer answer = new AnswerForm(how).of(exited);
+            CommandAnswer answer = new AnswerForm(how).of(exited);
             if (answer.isList()) {
-                return new Left(answer.values().size(), answer.values());
+                return new OutstandingWork(answer.values().size(), answer.values());
             }
             String number = String.join("", answer.values());
             if (!number.matches("[0-9]{1,15}")) {
                 throw new IllegalArgumentException("it answered '%s', expected a number".formatted(number));
             }
-            return new Left(Long.parseLong(number), List.of());
+            return new OutstandingWork(Long.parseLong(number), List.of());
         }
     }
 

@@ -1,7 +1,7 @@
 package io.quiesce.steps;
 
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Finding.Severity;
+import io.quiesce.plan.FindingSeverity;
 import java.util.Locale;
 
 /**
@@ -20,7 +20,7 @@ public record ShownFinding(String severity, String importance, String subject, S
                 finding.text());
     }
 
-    private static String label(Severity severity) {
+    private static String label(FindingSeverity severity) {
         return switch (severity) {
             case BLOCKS -> "Must be fixed first";
             case NEEDS_CONSENT -> "You accept this";

@@ -1,8 +1,8 @@
 package io.quiesce.steps;
 
 import io.quiesce.command.Target;
-import io.quiesce.lease.Machines;
-import io.quiesce.lease.Machines.Machine;
+import io.quiesce.lease.NodeMachine;
+import io.quiesce.lease.NodeMachines;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Failure;
@@ -35,7 +35,7 @@ final class ShutDownHosts implements Step {
 
     private final AnyPlan plans;
     private final ChosenNodes nodes;
-    private final Machines machines;
+    private final NodeMachines machines;
     private final RunValues records;
     private final List<StackSupport> stacks;
     private final OwnControllers controllers;
@@ -44,7 +44,7 @@ final class ShutDownHosts implements Step {
     ShutDownHosts(
             AnyPlan plans,
             ChosenNodes nodes,
-            Machines machines,
+            NodeMachines machines,
             RunValues records,
             List<StackSupport> stacks,
             OwnControllers controllers,
@@ -62,7 +62,7 @@ final class ShutDownHosts implements Step {
     public Outcome run(Assignment assignment) {
         plans.of(assignment.rootId());
         Set<String> off = records.off(assignment.rootId());
-        List<Target> going = nodes.left(assignment, PHASE).stream()
+        List<Target> going = nodes.withoutSkipped(assignment, PHASE).stream()
                 .filter(target -> !off.contains(target.node()))
                 .toList();
         if (going.isEmpty()) {
@@ -84,10 +84,10 @@ final class ShutDownHosts implements Step {
     }
 
     private Map<Target, String> machineIds(String rootId, List<Target> targets) {
-        Map<String, Machine> approved = machines.of(rootId);
+        Map<String, NodeMachine> approved = machines.of(rootId);
         Map<Target, String> ids = new TreeMap<>();
         for (Target target : targets) {
-            Machine machine = approved.get(target.node());
+            NodeMachine machine = approved.get(target.node());
             ids.put(target, machine == null ? "" : machine.id());
         }
         return ids;

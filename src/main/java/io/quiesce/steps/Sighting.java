@@ -26,7 +26,7 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
         if (power.get() instanceof PowerState.Off) {
             return NodePresence.DOWN;
         }
-        return power.get() instanceof PowerState.Unknown ? NodePresence.UNKNOWN : NodePresence.UP;
+        return power.get() instanceof PowerState.PowerUnknown ? NodePresence.UNKNOWN : NodePresence.UP;
     }
 
     /** Whether to ask the power control: the node was silent, or the connection never got as far as the node. */
@@ -73,7 +73,7 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
 
     /** Whether the power control refused the login. Waiting does not help then. */
     public boolean isLockedOut() {
-        return power.filter(state -> state instanceof PowerState.Unknown unknown && unknown.loginRefused())
+        return power.filter(state -> state instanceof PowerState.PowerUnknown unknown && unknown.loginRefused())
                 .isPresent();
     }
 
@@ -87,7 +87,7 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
         return switch (presence()) {
             case DOWN -> bothSides().map(text -> "down: " + text).orElse("down");
             case UP -> bothSides().map(text -> "up: " + text).orElse("up");
-            case UNKNOWN -> "in an unknown state: " + bothSides().orElseGet(() -> Reading.why(probe));
+            case UNKNOWN -> "in an unknown state: " + bothSides().orElseGet(() -> Reading.endingText(probe));
         };
     }
 
@@ -104,12 +104,12 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
         }
         return presence() == NodePresence.UP
                 ? "it still answers " + since
-                : "it is not known whether it is down " + since + ": " + Reading.why(probe);
+                : "it is not known whether it is down " + since + ": " + Reading.endingText(probe);
     }
 
     /** Describes a node that does not answer, for the operator. */
     public String silence() {
-        return bothSides().orElseGet(() -> "it does not answer: " + Reading.why(probe));
+        return bothSides().orElseGet(() -> "it does not answer: " + Reading.endingText(probe));
     }
 
     private String network() {
@@ -134,6 +134,6 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
                     ? ", but its power is not off yet"
                     : ", but its power is being switched on";
         }
-        return ", but its power state could not be read: " + ((PowerState.Unknown) state).why();
+        return ", but its power state could not be read: " + ((PowerState.PowerUnknown) state).why();
     }
 }

@@ -40,8 +40,8 @@ public interface StackSupport {
     }
 
     /** Removes the run's leftovers from its nodes, other than processes. Safe to repeat. */
-    default Remains cleanUp(Assignment assignment) {
-        return Remains.NONE;
+    default StackRemains cleanUp(Assignment assignment) {
+        return StackRemains.NONE;
     }
 
     /**
@@ -72,16 +72,5 @@ public interface StackSupport {
      */
     default List<String> machinesOff(Assignment assignment, Map<String, NodePresence> nodes) {
         return List.of();
-    }
-
-    /**
-     * The result of a clean-up.
-     *
-     * @param done one sentence for each thing that is clean
-     * @param left one sentence for each thing that is not known to be clean
-     */
-    record Remains(List<String> done, List<String> left) {
-
-        static final Remains NONE = new Remains(List.of(), List.of());
     }
 }

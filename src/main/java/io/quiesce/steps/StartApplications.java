@@ -3,10 +3,9 @@ package io.quiesce.steps;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
+import io.quiesce.hosts.ActReceipt;
 import io.quiesce.hosts.Applications;
-import io.quiesce.hosts.Asked;
 import io.quiesce.inventory.Application;
-import io.quiesce.steps.DrawnRecord.Halted;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -53,13 +52,13 @@ final class StartApplications implements Step {
             return Outcome.done();
         }
         plans.require(assignment, BEAN);
-        List<Halted> halted = records.stillHalted(cluster).last();
+        List<HaltedApplication> halted = records.stillHalted(cluster).last();
         Applications applications = new Applications(assignment.runner());
         List<Application> order = new ArrayList<>(nodes.applications(assignment.rootId()));
         Collections.reverse(order);
         for (Application application : order) {
             List<Target> ran = chosen.stream()
-                    .filter(target -> halted.contains(new Halted(target.node(), application.name())))
+                    .filter(target -> halted.contains(new HaltedApplication(target.node(), application.name())))
                     .toList();
             Map<Target, String> why = startOn(ran, applications, application);
             if (!why.isEmpty()) {
@@ -87,13 +86,13 @@ final class StartApplications implements Step {
             // never start an application that may be running already
             return notRunning(before, application);
         }
-        Reading<Asked> asked = applications.start(target, application);
+        Reading<ActReceipt> asked = applications.start(target, application);
         Optional<String> problem = notRunning(applications.runs(target, application), application);
         if (problem.isPresent()
-                && asked instanceof Reading.Read<Asked> read
+                && asked instanceof Reading.Read<ActReceipt> read
                 && !read.value().accepted()) {
             return Optional.of("%s could not be started: %s"
-                    .formatted(application.name(), read.value().said()));
+                    .formatted(application.name(), read.value().lastLine()));
         }
         return problem;
     }
@@ -107,9 +106,9 @@ final class StartApplications implements Step {
                 : Optional.of(application.name() + " does not run after its start");
     }
 
-    private static List<Halted> placements(Application application, List<Target> targets) {
+    private static List<HaltedApplication> placements(Application application, List<Target> targets) {
         return targets.stream()
-                .map(target -> new Halted(target.node(), application.name()))
+                .map(target -> new HaltedApplication(target.node(), application.name()))
                 .toList();
     }
 }

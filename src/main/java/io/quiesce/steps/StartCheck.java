@@ -34,7 +34,7 @@ final class StartCheck {
         String runbook = definition.getKey();
         StartConditions conditions = deployed.of(definition);
         StartVariables start =
-                runbooks.started(runbook, runbooks.withoutThoseOfTheEditor(runbook, given, conditions.fields()));
+                runbooks.checkStart(runbook, runbooks.withoutThoseOfTheEditor(runbook, given, conditions.fields()));
         Optional<String> refusal = refusal(runbook, start, conditions);
         if (refusal.isPresent()) {
             throw new StartRefused(refusal.get(), definition, start.cluster());

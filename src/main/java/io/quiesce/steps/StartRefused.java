@@ -22,7 +22,7 @@ public final class StartRefused extends ProcessEngineException implements ForWho
     }
 
     @Override
-    public String wanted() {
+    public String requestDescription() {
         return wanted;
     }
 }

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A start variable of a runbook, other than cluster and reason.
  *
- * @param missing the default value, or null if the variable is required
+ * @param defaultValue the default value, or null if the variable is required
  * @param check returns the value to store, or throws {@link StartRefused}
  */
-public record StartSetting(@Nullable String missing, UnaryOperator<String> check) {
+public record StartSetting(@Nullable String defaultValue, UnaryOperator<String> check) {
 
     private static final Duration LONGEST_DRAIN_LIMIT = Duration.ofDays(7);
 

@@ -48,10 +48,10 @@ record StartVariables(String cluster, String reason, Map<String, String> setting
 
     private static String setting(String name, StartSetting setting, Map<String, @Nullable Object> given) {
         String value = text(given.get(name));
-        if (value.isEmpty() && setting.missing() == null) {
+        if (value.isEmpty() && setting.defaultValue() == null) {
             return required(name, given);
         }
-        return setting.check().apply(value.isEmpty() ? String.valueOf(setting.missing()) : value);
+        return setting.check().apply(value.isEmpty() ? String.valueOf(setting.defaultValue()) : value);
     }
 
     private static String required(String name, Map<String, @Nullable Object> given) {

@@ -1,7 +1,6 @@
 package io.quiesce.steps;
 
 import io.quiesce.plan.Finding;
-import io.quiesce.steps.DrawnRecord.Halted;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -16,7 +15,7 @@ import java.util.stream.Collectors;
  * @param last each application with the nodes where it was last halted
  * @param earlier the same applications with the nodes where only earlier runs halted them
  */
-record StillHalted(List<Halted> last, List<Halted> earlier) {
+record StillHalted(List<HaltedApplication> last, List<HaltedApplication> earlier) {
 
     StillHalted {
         last = List.copyOf(last);
@@ -25,13 +24,13 @@ record StillHalted(List<Halted> last, List<Halted> earlier) {
 
     /** @param runs the records of the runs on one cluster, newest first */
     static StillHalted of(List<DrawnRecord> runs) {
-        Set<Halted> started = new HashSet<>();
+        Set<HaltedApplication> started = new HashSet<>();
         Set<String> haltedLater = new HashSet<>();
-        Set<Halted> last = new LinkedHashSet<>();
-        Set<Halted> earlier = new LinkedHashSet<>();
+        Set<HaltedApplication> last = new LinkedHashSet<>();
+        Set<HaltedApplication> earlier = new LinkedHashSet<>();
         for (DrawnRecord run : runs) {
             started.addAll(run.started());
-            List<Halted> halted = new ArrayList<>(run.halted());
+            List<HaltedApplication> halted = new ArrayList<>(run.halted());
             halted.removeAll(started);
             halted.forEach(one -> (haltedLater.contains(one.application()) ? earlier : last).add(one));
             run.halted().forEach(one -> haltedLater.add(one.application()));
@@ -60,7 +59,7 @@ record StillHalted(List<Halted> last, List<Halted> earlier) {
         return findings;
     }
 
-    private static String listing(List<Halted> applications) {
+    private static String listing(List<HaltedApplication> applications) {
         return applications.stream()
                 .map(one -> "%s on %s".formatted(one.application(), one.node()))
                 .collect(Collectors.joining(", "));

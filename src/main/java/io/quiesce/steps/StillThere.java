@@ -48,7 +48,7 @@ public final class StillThere {
     }
 
     /** Returns the nodes that miss two probes, since a live node may miss one. The targets may be empty. */
-    public Map<Target, Sighting> silent(Collection<Target> targets, CommandRunner runner) {
+    public Map<Target, Sighting> silentNodes(Collection<Target> targets, CommandRunner runner) {
         Map<Target, Sighting> silent = Map.of();
         Collection<Target> left = targets;
         for (int look = 1; look <= 2 && !left.isEmpty(); look++) {

@@ -6,7 +6,6 @@ import io.quiesce.lease.Leases;
 import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.DeployedDiagram;
 import io.quiesce.runbooks.DeployedDiagram.Drawn;
-import io.quiesce.steps.ApprovedPlan.Shown;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.InputKind;
@@ -70,7 +69,7 @@ final class SurveyHosts implements PlanSurvey {
         boolean mayBeOff = mayBeOff(assignment);
         List<Finding> findings = inspection.findings(assignment, scope, drawn.acts(), mayBeOff);
         SurveyedDiagram surveyed = new SurveyedDiagram(scope.cluster().name(), mayBeOff, findings);
-        Shown shown = plans.keep(rootId, surveyed, this, DrawnView.of(lease, drawn.name(), surveyed));
+        ShownPlan shown = plans.keep(rootId, surveyed, this, DrawnView.of(lease, drawn.name(), surveyed));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
@@ -80,7 +79,7 @@ final class SurveyHosts implements PlanSurvey {
         if (off != null) {
             return off.equals("yes");
         }
-        return plans.made(assignment.rootId(), SurveyedDiagram.class)
+        return plans.latest(assignment.rootId(), SurveyedDiagram.class)
                 .map(SurveyedDiagram::mayBeOff)
                 .orElse(false);
     }

@@ -46,7 +46,7 @@ final class SwitchOnHosts implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         plans.of(assignment.rootId());
-        List<Target> chosen = nodes.left(assignment, PHASE);
+        List<Target> chosen = nodes.withoutSkipped(assignment, PHASE);
         if (chosen.isEmpty()) {
             return Outcome.done();
         }
@@ -55,11 +55,11 @@ final class SwitchOnHosts implements Step {
         chosen.forEach(target -> records.mayComeUp(assignment.rootId(), target.node()));
         Map<Target, String> byHand = new TreeMap<>();
         request.send(assignment, chosen).forEach((target, asked) -> {
-            if (!asked.said().isEmpty()) {
-                transcript.note(assignment.rootId(), target.node() + ": " + asked.said());
+            if (!asked.remark().isEmpty()) {
+                transcript.note(assignment.rootId(), target.node() + ": " + asked.remark());
             }
             if (!asked.underWay()) {
-                byHand.put(target, asked.said() + ". Switch it on, and retry");
+                byHand.put(target, asked.remark() + ". Switch it on, and retry");
             }
         });
         return byHand.isEmpty()

@@ -36,13 +36,13 @@ public final class SwitchOnRequest {
      * The outcome for one node.
      *
      * @param underWay whether it may come up without anybody's help
-     * @param said what the power control said, as the end of a sentence
+     * @param remark what the power control said, as the end of a sentence
      */
-    public record Progress(boolean underWay, String said) {}
+    public record SwitchOnProgress(boolean underWay, String remark) {}
 
     /** Switches on the nodes that need it and returns an outcome for every target. The targets may be empty. */
-    public Map<Target, Progress> send(Assignment assignment, Collection<Target> targets) {
-        Map<Target, Progress> progress = new TreeMap<>();
+    public Map<Target, SwitchOnProgress> send(Assignment assignment, Collection<Target> targets) {
+        Map<Target, SwitchOnProgress> progress = new TreeMap<>();
         if (targets.isEmpty()) {
             return progress;
         }
@@ -53,7 +53,9 @@ public final class SwitchOnRequest {
                 .map(Map.Entry::getKey)
                 .toList();
         controllers.beforeChange(assignment.rootId(), off, runner);
-        controllers.notToSwitchOn(off, runner).forEach((target, why) -> progress.put(target, new Progress(false, why)));
+        controllers
+                .notToSwitchOn(off, runner)
+                .forEach((target, why) -> progress.put(target, new SwitchOnProgress(false, why)));
         List<Target> allowed =
                 targets.stream().filter(target -> !progress.containsKey(target)).toList();
         if (!allowed.isEmpty()) {
@@ -62,27 +64,28 @@ public final class SwitchOnRequest {
         return progress;
     }
 
-    private Progress switchOn(Target target, @Nullable Sighting sighting, CommandRunner runner) {
+    private SwitchOnProgress switchOn(Target target, @Nullable Sighting sighting, CommandRunner runner) {
         if (sighting != null && sighting.presence() == NodePresence.UP) {
-            return new Progress(true, sighting.bothSides().orElse(""));
+            return new SwitchOnProgress(true, sighting.bothSides().orElse(""));
         }
         Node node = inventory.require(target.cluster()).node(target.node()).orElseThrow();
         if (!node.canBeSwitchedOn()) {
-            return new Progress(false, "no power control switches it on, a person has to");
+            return new SwitchOnProgress(false, "no power control switches it on, a person has to");
         }
         return progressAfter(new Power(runner).on(target));
     }
 
-    private static Progress progressAfter(Switched switched) {
-        if (switched instanceof Switched.Refused refused) {
-            return new Progress(false, "its power control refused to switch it on: " + refused.why());
+    private static SwitchOnProgress progressAfter(Switched switched) {
+        if (switched instanceof Switched.SwitchRefused refused) {
+            return new SwitchOnProgress(false, "its power control refused to switch it on: " + refused.why());
         }
         if (switched instanceof Switched.NotSent notSent) {
-            return new Progress(false, "its power control could not be asked: " + notSent.why());
+            return new SwitchOnProgress(false, "its power control could not be asked: " + notSent.why());
         }
         if (switched instanceof Switched.Unclear unclear) {
-            return new Progress(true, "whether its power control heard the request is not known: " + unclear.why());
+            return new SwitchOnProgress(
+                    true, "whether its power control heard the request is not known: " + unclear.why());
         }
-        return new Progress(true, "its power control was asked to switch it on");
+        return new SwitchOnProgress(true, "its power control was asked to switch it on");
     }
 }

@@ -11,14 +11,14 @@ import java.util.TreeSet;
  * Nodes that could not be asked to shut down. A node with a closed port may be up without its SSH server. An
  * unreachable node counts as off once a person has been told about it and has chosen to retry. Pure.
  *
- * @param why the message for each node that does not count as off
- * @param told all nodes reported as unclear, on this try or before; a retry means that a person has checked them
+ * @param reasons the message for each node that does not count as off
+ * @param unclearNodes all nodes reported as unclear, on this try or before; a retry means that a person has checked them
  */
-record Unheard(Map<Target, String> why, List<String> told) {
+record Unheard(Map<Target, String> reasons, List<String> unclearNodes) {
 
     static final Unheard NONE = new Unheard(Map.of(), List.of());
 
-    /** @param lookedAt the {@link #told} nodes of the previous try */
+    /** @param lookedAt the {@link #unclearNodes} nodes of the previous try */
     static Unheard of(Map<Target, Sighting> nodes, Set<String> lookedAt) {
         Map<Target, String> why = new TreeMap<>();
         Set<String> told = new TreeSet<>();

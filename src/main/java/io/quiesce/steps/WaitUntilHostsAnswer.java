@@ -52,7 +52,7 @@ final class WaitUntilHostsAnswer implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        List<Target> chosen = nodes.left(assignment, SwitchOnHosts.PHASE);
+        List<Target> chosen = nodes.withoutSkipped(assignment, SwitchOnHosts.PHASE);
         Outcome done = Outcome.done(
                 Map.of("hostsLeftOut", chosen.size() < nodes.of(assignment).size()));
         if (chosen.isEmpty()) {

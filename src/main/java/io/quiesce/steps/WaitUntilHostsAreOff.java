@@ -57,7 +57,7 @@ final class WaitUntilHostsAreOff implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        List<Target> left = nodes.left(assignment, ShutDownHosts.PHASE);
+        List<Target> left = nodes.withoutSkipped(assignment, ShutDownHosts.PHASE);
         Outcome done = Outcome.done(
                 Map.of("hostsLeftOut", left.size() < nodes.of(assignment).size()));
         Set<String> off = records.off(assignment.rootId());

@@ -3,7 +3,6 @@ package io.quiesce.steps;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedAct;
-import io.quiesce.steps.DrawnPlan.Row;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,7 +11,7 @@ import java.util.stream.Stream;
  *
  * @param drawn the diagram's own acts; empty if an earlier release made the plan
  */
-record WholePlan(Surveyed plan, List<Row> drawn) implements Surveyed {
+record WholePlan(Surveyed plan, List<DrawnRow> drawn) implements Surveyed {
 
     WholePlan {
         drawn = List.copyOf(drawn);

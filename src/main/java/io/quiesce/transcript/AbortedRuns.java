@@ -21,26 +21,24 @@ public final class AbortedRuns {
         this.jdbc = jdbc;
     }
 
-    public record Abort(String person, String reason) {}
-
-    public void keep(String rootId, Abort abort) {
+    public void keep(String rootId, RecordedAbort abort) {
         jdbc.sql("insert into aborted_run (root_id, person, reason) values (?, ?, ?)")
                 .params(rootId, abort.person(), abort.reason())
                 .update();
     }
 
-    public Optional<Abort> of(String rootId) {
+    public Optional<RecordedAbort> of(String rootId) {
         return Optional.ofNullable(of(List.of(rootId)).get(rootId));
     }
 
     /** Maps each run's id to its abort. Runs without a recorded abort have no entry. */
-    public Map<String, Abort> of(Collection<String> rootIds) {
-        Map<String, Abort> aborts = new HashMap<>();
+    public Map<String, RecordedAbort> of(Collection<String> rootIds) {
+        Map<String, RecordedAbort> aborts = new HashMap<>();
         if (!rootIds.isEmpty()) {
             jdbc.sql("select root_id, person, reason from aborted_run where root_id in (:ids)")
                     .param("ids", rootIds)
                     .query(row -> {
-                        aborts.put(row.getString(1), new Abort(row.getString(2), row.getString(3)));
+                        aborts.put(row.getString(1), new RecordedAbort(row.getString(2), row.getString(3)));
                     });
         }
         return aborts;

@@ -35,20 +35,8 @@ public final class BugReports {
         this.clock = clock;
     }
 
-    /**
-     * One form of a report.
-     *
-     * @param markdown the report
-     * @param logs the texts that go with it, by the path of the file in the archive
-     */
-    public record Form(String title, String markdown, Map<String, String> logs) {
-        public Form {
-            logs = Map.copyOf(logs);
-        }
-    }
-
     /** A stored report without its content. */
-    public record Kept(int number, Instant at, String title) {}
+    public record BugReportSummary(int number, Instant at, String title) {}
 
     /**
      * Stores a report and adds a note to the run. Does nothing if the same piece of work has already stored one, so a
@@ -57,14 +45,19 @@ public final class BugReports {
      * @param begun when the piece of work began
      * @param note builds the note from the report's number
      */
-    public void keep(String rootId, Instant begun, Form asItIs, Form masked, IntFunction<String> note) {
+    public void keep(
+            String rootId, Instant begun, BugReportText asItIs, BugReportText masked, IntFunction<String> note) {
         transaction.executeWithoutResult(status -> {
             int stored = jdbc.sql("select count(*) from bug_report where root_id = ? and begun_at = ?")
                     .params(rootId, begun.atOffset(ZoneOffset.UTC))
                     .query(Integer.class)
                     .single();
             if (stored == 0) {
-                int number = of(rootId).stream().mapToInt(Kept::number).max().orElse(0) + 1;
+                int number = of(rootId).stream()
+                                .mapToInt(BugReportSummary::number)
+                                .max()
+                                .orElse(0)
+                        + 1;
                 insert(rootId, number, false, begun, asItIs);
                 insert(rootId, number, true, begun, masked);
                 transcript.note(rootId, note.apply(number));
@@ -72,7 +65,7 @@ public final class BugReports {
         });
     }
 
-    private void insert(String rootId, int number, boolean masked, Instant begun, Form form) {
+    private void insert(String rootId, int number, boolean masked, Instant begun, BugReportText form) {
         String title = form.title().substring(0, Math.min(form.title().length(), LONGEST_TITLE));
         jdbc.sql(
                         """
@@ -88,13 +81,13 @@ public final class BugReports {
     }
 
     /** The reports of a run, the newest first. */
-    public List<Kept> of(String rootId) {
+    public List<BugReportSummary> of(String rootId) {
         return jdbc.sql(
                         """
                         select no, made_at, title from bug_report
                         where root_id = ? and not masked order by no desc""")
                 .param(rootId)
-                .query((row, index) -> new Kept(
+                .query((row, index) -> new BugReportSummary(
                         row.getInt("no"),
                         row.getObject("made_at", OffsetDateTime.class).toInstant(),
                         row.getString("title")))
@@ -102,11 +95,11 @@ public final class BugReports {
     }
 
     /** A report of a run in one of its forms; empty if there is no such report. */
-    public Optional<Form> find(String rootId, int number, boolean masked) {
+    public Optional<BugReportText> find(String rootId, int number, boolean masked) {
         return jdbc.sql("select title, markdown from bug_report where root_id = ? and no = ? and masked = ?")
                 .params(rootId, number, masked)
-                .query((row, index) ->
-                        new Form(row.getString("title"), row.getString("markdown"), logs(rootId, number, masked)))
+                .query((row, index) -> new BugReportText(
+                        row.getString("title"), row.getString("markdown"), logs(rootId, number, masked)))
                 .optional();
     }
 

@@ -39,7 +39,7 @@ final class CommandOutputRows {
             insert("err", Transcript.storable(withoutFlood(err)), err, null);
         }
         if (out.bytes() + err.bytes() > 0) {
-            CommandWords.unread(jdbc, number);
+            CommandWords.queue(jdbc, number);
         }
     }
 

@@ -55,7 +55,7 @@ final class CommandWords implements SmartLifecycle {
     private record IndexedLine(String rootId, String node, String line) {}
 
     /** Queues a command for indexing, in the caller's transaction. */
-    static void unread(JdbcClient jdbc, long command) {
+    static void queue(JdbcClient jdbc, long command) {
         jdbc.sql("insert into unread_command (command_no) values (?)")
                 .param(command)
                 .update();
@@ -63,7 +63,7 @@ final class CommandWords implements SmartLifecycle {
 
     private void indexAll() {
         try {
-            while (running && readSome()) {
+            while (running && indexBatch()) {
                 // the next portion
             }
             broken = false;
@@ -79,7 +79,7 @@ final class CommandWords implements SmartLifecycle {
     }
 
     /** Indexes one batch of queued commands. Returns whether there may be more. */
-    boolean readSome() {
+    boolean indexBatch() {
         return Boolean.TRUE.equals(transaction.execute(status -> {
             List<QueuedCommand> batch = jdbc.sql(
                             """

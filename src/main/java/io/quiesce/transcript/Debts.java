@@ -1,6 +1,7 @@
 package io.quiesce.transcript;
 
 import io.quiesce.plan.Debt;
+import io.quiesce.plan.DebtKind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,7 +25,7 @@ public final class Debts {
     }
 
     /** Replaces the run's debt of this kind. An empty collection clears the debt. */
-    public void keep(String rootId, Debt.Kind kind, Collection<String> things) {
+    public void keep(String rootId, DebtKind kind, Collection<String> things) {
         Debt.of(kind, things).ifPresentOrElse(debt -> keep(rootId, debt), () -> clear(rootId, kind));
     }
 
@@ -43,7 +44,7 @@ public final class Debts {
         });
     }
 
-    private void clear(String rootId, Debt.Kind kind) {
+    private void clear(String rootId, DebtKind kind) {
         transcript.write(() -> jdbc.sql("delete from debt where root_id = ? and kind = ?")
                 .params(rootId, kind.name())
                 .update());
@@ -58,7 +59,7 @@ public final class Debts {
                     .query(row -> {
                         debts.computeIfAbsent(row.getString("root_id"), run -> new ArrayList<>())
                                 .add(new Debt(
-                                        Debt.Kind.valueOf(row.getString("kind")),
+                                        DebtKind.valueOf(row.getString("kind")),
                                         row.getInt("number"),
                                         List.of(row.getString("things").split("\n", -1))));
                     });

@@ -17,24 +17,16 @@ public final class ForceToConfirm {
         this.jdbc = jdbc;
     }
 
-    /**
-     * A forceful decision.
-     *
-     * @param person who decided
-     * @param text the text shown to the second person, as JSON; empty if an earlier release stored none
-     */
-    public record ForcefulDecision(String person, String text) {}
-
     /** Replaces the run's pending decision, if there is one. */
     public void ask(String rootId, ForcefulDecision asked) {
-        answered(rootId);
+        clear(rootId);
         jdbc.sql("insert into force_to_confirm (root_id, person, text) values (?, ?, ?)")
                 .params(rootId, asked.person(), Transcript.storable(asked.text()))
                 .update();
     }
 
     /** Removes the pending decision after the second person has confirmed or refused it. */
-    public void answered(String rootId) {
+    public void clear(String rootId) {
         jdbc.sql("delete from force_to_confirm where root_id = ?").param(rootId).update();
     }
 

@@ -44,11 +44,11 @@ public final class SeenNodes implements Lookout {
     }
 
     /** A node as it was seen last. */
-    public record Seen(Target target, NodePresence presence, Instant at) {}
+    public record LastSighting(Target target, NodePresence presence, Instant at) {}
 
-    public List<Seen> all() {
+    public List<LastSighting> all() {
         return jdbc.sql("select cluster, node, presence, seen_at from seen_node order by cluster, node")
-                .query((row, index) -> new Seen(
+                .query((row, index) -> new LastSighting(
                         new Target(row.getString(1), row.getString(2)),
                         NodePresence.valueOf(row.getString(3)),
                         row.getObject(4, OffsetDateTime.class).toInstant()))

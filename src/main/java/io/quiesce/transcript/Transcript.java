@@ -42,7 +42,7 @@ public final class Transcript {
 
     /**
      * The start of a stop's transcript line; the id or id prefix to stop follows. It is a stored format, and must not be
-     * reworded: no other column says what a stop covered, so {@link #unended} compares the line.
+     * reworded: no other column says what a stop covered, so {@link #nodesWithOpenActs} compares the line.
      */
     static final String END_ALL = "end all processes of ";
 
@@ -80,8 +80,8 @@ public final class Transcript {
      *
      * @param node the node that the run is about; empty if it is about the whole cluster
      */
-    public void began(String rootId, String node, String reason) {
-        Set<String> searchWords = new LinkedHashSet<>(Words.written(reason));
+    public void indexStart(String rootId, String node, String reason) {
+        Set<String> searchWords = new LinkedHashSet<>(Words.withNumbers(reason));
         if (!node.isEmpty()) {
             searchWords.add(Words.node(node));
         }
@@ -89,12 +89,12 @@ public final class Transcript {
     }
 
     /**
-     * A runner that writes a line before each command is sent and its outcome after it; see {@link Recorded}.
+     * A runner that writes a line before each command is sent and its outcome after it; see {@link TranscribingRunner}.
      *
      * @param maySend asks the database, before each line, whether this piece of work may still send anything
      */
-    public Recorded recorded(CommandRunner wire, Origin origin, BooleanSupplier maySend) {
-        return new Recorded(wire, this, origin, maySend);
+    public TranscribingRunner runner(CommandRunner wire, Origin origin, BooleanSupplier maySend) {
+        return new TranscribingRunner(wire, this, origin, maySend);
     }
 
     /**
@@ -121,13 +121,13 @@ public final class Transcript {
      * Records that a command is about to be sent, and returns the line's number. Returns empty if the piece of work may
      * no longer send. The caller must not send the command then, nor if this method throws.
      */
-    OptionalLong sent(Origin origin, Target target, Command command, String kind, BooleanSupplier maySend) {
+    OptionalLong recordSending(Origin origin, Target target, Command command, String kind, BooleanSupplier maySend) {
         return atOnce(() -> {
             if (!maySend.getAsBoolean()) {
                 return OptionalLong.empty();
             }
             long number = insertLine(origin, target, command, kind);
-            CommandWords.unread(jdbc, number);
+            CommandWords.queue(jdbc, number);
             return OptionalLong.of(number);
         });
     }
@@ -155,24 +155,24 @@ public final class Transcript {
      *
      * @param task the id of its task
      */
-    public record Told(String task, String line) {}
+    public record ActLine(String task, String line) {}
 
     /** Returns the distinct command lines of a run's acts that may have reached a node. */
-    public Set<Told> told(String rootId) {
+    public Set<ActLine> actLines(String rootId) {
         return jdbc.sql(
                         """
                         select distinct step, line from command
                         where root_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started')""")
                 .param(rootId)
-                .query((row, index) -> new Told(row.getString("step"), row.getString("line")))
+                .query((row, index) -> new ActLine(row.getString("step"), row.getString("line")))
                 .set();
     }
 
     /** An act whose files a node may still keep. */
-    public record Act(Target target, String id) {}
+    public record ActOnNode(Target target, String id) {}
 
     /** Returns the distinct acts, from all rounds of a piece of work, that may have reached their nodes. */
-    List<Act> acts(String workId) {
+    List<ActOnNode> acts(String workId) {
         String sql =
                 """
                 select distinct cluster, node, command_id from command
@@ -184,16 +184,16 @@ public final class Transcript {
      * Returns the acts whose files the nodes may remove, because their step had ended by {@code over}. For a cancelled
      * step, only acts that exited are included. The run's clean-up handles the others.
      */
-    public List<Act> forgettable(Instant over) {
-        return forgettable("w.ended_at <= ?", over.atOffset(ZoneOffset.UTC));
+    public List<ActOnNode> forgettableActs(Instant over) {
+        return forgettableActs("w.ended_at <= ?", over.atOffset(ZoneOffset.UTC));
     }
 
-    /** Like {@link #forgettable(Instant)}, but for one run and regardless of when its steps ended. */
-    public List<Act> forgettable(String rootId) {
-        return forgettable("w.root_id = ?", rootId);
+    /** Like {@link #forgettableActs(Instant)}, but for one run and regardless of when its steps ended. */
+    public List<ActOnNode> forgettableActs(String rootId) {
+        return forgettableActs("w.root_id = ?", rootId);
     }
 
-    private List<Act> forgettable(String condition, Object value) {
+    private List<ActOnNode> forgettableActs(String condition, Object value) {
         String sql =
                 """
                 select distinct c.cluster, c.node, c.command_id from command c join work w on w.id = c.work_id
@@ -205,7 +205,7 @@ public final class Transcript {
     }
 
     /** Returns the acts of a run's cancelled steps whose end is unknown. They may still be running. */
-    List<Act> overtaken(String rootId) {
+    List<ActOnNode> overtakenActs(String rootId) {
         String sql =
                 """
                 select distinct c.cluster, c.node, c.command_id from command c join work w on w.id = c.work_id
@@ -216,7 +216,7 @@ public final class Transcript {
     }
 
     /** Records that the nodes no longer keep files of these acts. */
-    public void removed(Collection<String> ids) {
+    public void markRemoved(Collection<String> ids) {
         if (!ids.isEmpty()) {
             atOnce(() -> jdbc.sql("update command set kept = false where kept = true and command_id in (:ids)")
                     .param("ids", ids)
@@ -225,7 +225,7 @@ public final class Transcript {
     }
 
     /** Records that a node no longer keeps files of any act of this run. */
-    void removed(String rootId, Target target) {
+    void markRemoved(String rootId, Target target) {
         atOnce(() -> jdbc.sql(
                         """
                         update command set kept = false
@@ -234,7 +234,7 @@ public final class Transcript {
                 .update());
     }
 
-    void ended(Origin origin, Target target, Command command, long number, CommandResult result) {
+    void recordEnd(Origin origin, Target target, Command command, long number, CommandResult result) {
         CommandOutputRows printed = new CommandOutputRows(jdbc, answers, origin.rootId(), target, command, number);
         atOnce(() -> {
             if (result instanceof Exited exited) {
@@ -266,7 +266,7 @@ public final class Transcript {
     }
 
     /** Adds a measurement to a drain of a run. */
-    public void sampled(String rootId, String drain, Sample sample) {
+    public void recordSample(String rootId, String drain, Sample sample) {
         String sql =
                 """
                 insert into sample (root_id, drain, taken_at, remaining, total, unit, rest)
@@ -298,7 +298,7 @@ public final class Transcript {
      *
      * @param shown the data that the task showed when it was answered, as JSON
      */
-    public void decided(
+    public void recordDecision(
             String rootId, String taskId, String task, String person, String choice, String comment, String shown) {
         jdbc.sql(
                         """
@@ -306,21 +306,18 @@ public final class Transcript {
                         values (?, ?, ?, ?, ?, ?, ?, ?)""")
                 .params(rootId, taskId, task, person, now(), choice, cut(comment), shown)
                 .update();
-        words.keep(rootId, Words.written(comment));
+        words.keep(rootId, Words.withNumbers(comment));
     }
 
-    /** One decision, without what was shown. */
-    public record Decision(Instant at, String task, String person, String choice, String comment) {}
-
     /** The last decisions of a run, the latest first. */
-    public List<Decision> lastDecisions(String rootId, int atMost) {
+    public List<RecordedDecision> lastDecisions(String rootId, int atMost) {
         return jdbc.sql(
                         """
                         select decided_at, task, person, choice, comment_text from decision
                         where root_id = ? order by no desc limit %s"""
                                 .formatted(atMost))
                 .param(rootId)
-                .query((row, index) -> new Decision(
+                .query((row, index) -> new RecordedDecision(
                         row.getObject("decided_at", OffsetDateTime.class).toInstant(),
                         row.getString("task"),
                         row.getString("person"),
@@ -354,7 +351,7 @@ public final class Transcript {
     }
 
     /** Writes down that a sequence flow was taken, in the caller's transaction. */
-    public void took(String rootId, String instanceId, String runbook, String flow) {
+    public void recordFlow(String rootId, String instanceId, String runbook, String flow) {
         jdbc.sql("insert into path (root_id, instance_id, runbook, flow, taken_at) values (?, ?, ?, ?, ?)")
                 .params(rootId, instanceId, runbook, flow, now())
                 .update();
@@ -366,7 +363,7 @@ public final class Transcript {
     /** Records that the run is about to send an irreversible request to a node. */
     public void passesPointOfNoReturn(String rootId, String node) {
         write(() -> {
-            returns(rootId);
+            clearPointOfNoReturn(rootId);
             jdbc.sql("insert into point_of_no_return (root_id, node, since) values (?, ?, ?)")
                     .params(rootId, node, now())
                     .update();
@@ -374,7 +371,7 @@ public final class Transcript {
     }
 
     /** Clears the point of no return, because the node did not accept the request. */
-    public void returns(String rootId) {
+    public void clearPointOfNoReturn(String rootId) {
         write(() -> jdbc.sql("delete from point_of_no_return where root_id = ?")
                 .param(rootId)
                 .update());
@@ -395,7 +392,7 @@ public final class Transcript {
             jdbc.sql("insert into note (root_id, noted_at, text) values (?, ?, ?)")
                     .params(rootId, now(), cut(text))
                     .update();
-            words.keep(rootId, Words.written(text));
+            words.keep(rootId, Words.withNumbers(text));
         });
     }
 
@@ -412,7 +409,7 @@ public final class Transcript {
     }
 
     /** Maps each node to the time of the run's latest power-off request. Ignores unsent and refused requests. */
-    public Map<String, Instant> askedToGoOff(String rootId) {
+    public Map<String, Instant> powerOffRequests(String rootId) {
         Map<String, Instant> asked = new TreeMap<>();
         jdbc.sql(
                         """
@@ -458,7 +455,7 @@ public final class Transcript {
      * Returns the nodes where an act of this run may still be running. The act's end is unknown, and no later stop
      * reported zero processes.
      */
-    public Set<Target> unended(String rootId) {
+    public Set<Target> nodesWithOpenActs(String rootId) {
         return Set.copyOf(jdbc.sql(
                         """
                         select distinct cluster, node from command c
@@ -477,8 +474,8 @@ public final class Transcript {
                 .list());
     }
 
-    private static Act act(ResultSet row, int index) throws SQLException {
-        return new Act(target(row, index), row.getString("command_id"));
+    private static ActOnNode act(ResultSet row, int index) throws SQLException {
+        return new ActOnNode(target(row, index), row.getString("command_id"));
     }
 
     private static Target target(ResultSet row, int index) throws SQLException {

@@ -41,7 +41,7 @@ public final class Words {
     }
 
     /** Returns the words of a text written for people, including numbers such as a ticket's. */
-    static Set<String> written(String text) {
+    static Set<String> withNumbers(String text) {
         return of(text, true);
     }
 
@@ -70,7 +70,7 @@ public final class Words {
     }
 
     /** Splits a search text into prefixes, in the order typed; empty if there is nothing to search for. */
-    public static List<String> asked(String text) {
+    public static List<String> searchPrefixes(String text) {
         Set<String> asked = new LinkedHashSet<>();
         Matcher paths = PATH.matcher(text);
         while (paths.find()) {

@@ -22,7 +22,7 @@ final class WordsOfEarlierRuns implements JavaMigration {
 
     private static final int AT_ONCE = 500;
 
-    private record Said(long number, String rootId, String text) {}
+    private record EarlierText(long number, String rootId, String text) {}
 
     @Override
     public MigrationVersion getVersion() {
@@ -50,13 +50,16 @@ final class WordsOfEarlierRuns implements JavaMigration {
         JdbcClient jdbc = JdbcClient.create(new SingleConnectionDataSource(connection, true));
         RunWords words = new RunWords(jdbc);
         jdbc.sql("select distinct root_id, node from command")
-                .query((row, index) -> new Said(0, row.getString("root_id"), Words.node(row.getString("node"))))
+                .query((row, index) -> new EarlierText(0, row.getString("root_id"), Words.node(row.getString("node"))))
                 .list()
                 .forEach(node -> words.keep(node.rootId(), Set.of(node.text())));
         inPortions(jdbc, words, Words::of, "select no, root_id, line from command where no > ? order by no");
         inPortions(
-                jdbc, words, Words::written, "select no, root_id, comment_text from decision where no > ? order by no");
-        inPortions(jdbc, words, Words::written, "select no, root_id, text from note where no > ? order by no");
+                jdbc,
+                words,
+                Words::withNumbers,
+                "select no, root_id, comment_text from decision where no > ? order by no");
+        inPortions(jdbc, words, Words::withNumbers, "select no, root_id, text from note where no > ? order by no");
         for (String stream : List.of("out", "err")) {
             inPortions(
                     jdbc,
@@ -71,11 +74,11 @@ final class WordsOfEarlierRuns implements JavaMigration {
     }
 
     private static void inPortions(JdbcClient jdbc, RunWords words, Function<String, Set<String>> cut, String select) {
-        List<Said> portion = List.of(new Said(0, "", ""));
+        List<EarlierText> portion = List.of(new EarlierText(0, "", ""));
         while (!portion.isEmpty()) {
             portion = jdbc.sql(select + " fetch first " + AT_ONCE + " rows only")
                     .param(portion.get(portion.size() - 1).number())
-                    .query((row, index) -> new Said(row.getLong(1), row.getString(2), row.getString(3)))
+                    .query((row, index) -> new EarlierText(row.getLong(1), row.getString(2), row.getString(3)))
                     .list();
             portion.forEach(said -> words.keep(said.rootId(), cut.apply(said.text())));
         }
@@ -90,14 +93,14 @@ final class WordsOfEarlierRuns implements JavaMigration {
                 .forEach(said -> words.keep(said.rootId(), said.words()));
     }
 
-    private record Start(String rootId, Set<String> words) {}
+    private record EarlierStart(String rootId, Set<String> words) {}
 
-    private static Start startedWith(ResultSet row) throws SQLException {
-        Set<String> words = new LinkedHashSet<>(Words.written(row.getString(3)));
+    private static EarlierStart startedWith(ResultSet row) throws SQLException {
+        Set<String> words = new LinkedHashSet<>(Words.withNumbers(row.getString(3)));
         if (row.getString(2).equals("node")) {
             words.add(Words.node(row.getString(3)));
         }
-        return new Start(row.getString(1), words);
+        return new EarlierStart(row.getString(1), words);
     }
 
     private static boolean hasTable(Connection connection, String name) throws SQLException {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * The table that {@code hagrp -state}, {@code hagrp -display} and {@code hares -display} print: object, attribute,
  * system and value, which may hold blanks or be empty.
  */
-record AttributeTable(Printed printed, List<Row> rows) {
+record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
 
     private static final Pattern HEADER = Pattern.compile("#?(?:Group|Resource)\\s+Attribute\\s+System\\s+Value\\s*");
     private static final Pattern ROW = Pattern.compile(
@@ -44,11 +44,11 @@ record AttributeTable(Printed printed, List<Row> rows) {
     }
 
     /** One row; {@code system} is {@code global} for an attribute that is the same on all systems. */
-    record Row(String object, String attribute, String system, String value, String line) {}
+    record AttributeRow(String object, String attribute, String system, String value, String line) {}
 
     static AttributeTable read(String program, List<String> lines) {
-        Printed printed = Printed.ascii(program, lines);
-        List<Row> rows = new ArrayList<>();
+        VeritasOutput printed = VeritasOutput.ascii(program, lines);
+        List<AttributeRow> rows = new ArrayList<>();
         Set<String> seen = new TreeSet<>();
         for (String line :
                 printed.linesBelow(HEADER, "'#Group Attribute System Value' or '#Resource Attribute System Value'")) {
@@ -57,12 +57,12 @@ record AttributeTable(Printed printed, List<Row> rows) {
                 throw printed.refuse(line, "an object, an attribute, a system and a value, each once");
             }
             String value = row.group(4) == null ? "" : row.group(4);
-            rows.add(new Row(row.group(1), row.group(2), row.group(3), value, line));
+            rows.add(new AttributeRow(row.group(1), row.group(2), row.group(3), value, line));
         }
         return new AttributeTable(printed, rows);
     }
 
-    List<Row> of(String object, String attribute) {
+    List<AttributeRow> of(String object, String attribute) {
         return rows.stream()
                 .filter(row -> row.object().equals(object) && row.attribute().equals(attribute))
                 .toList();
@@ -70,7 +70,7 @@ record AttributeTable(Printed printed, List<Row> rows) {
 
     /** The value of an attribute that does not differ by system. */
     String value(String object, String attribute) {
-        List<Row> found = of(object, attribute);
+        List<AttributeRow> found = of(object, attribute);
         if (found.size() != 1) {
             throw printed.lacks("the attribute " + attribute + " of " + object + " once");
         }
@@ -81,7 +81,7 @@ record AttributeTable(Printed printed, List<Row> rows) {
      * The flags of a value such as {@code |ONLINE|}, {@code ONLINE|STOPPING} or {@code UNABLE TO OFFLINE}, with an
      * underscore for each blank.
      */
-    Set<String> flags(Row row) {
+    Set<String> flags(AttributeRow row) {
         String value = row.value();
         boolean framed = value.startsWith("|");
         if (framed && (value.length() < 2 || !value.endsWith("|")) || !framed && value.endsWith("|")) {
@@ -103,7 +103,7 @@ record AttributeTable(Printed printed, List<Row> rows) {
     }
 
     /** Adds one flag, or several that only blanks separated. The longest known name decides where a flag ends. */
-    private void addFlags(Set<String> flags, Row row, String words) {
+    private void addFlags(Set<String> flags, AttributeRow row, String words) {
         String left = words;
         do {
             String rest = left;

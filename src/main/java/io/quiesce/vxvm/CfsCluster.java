@@ -1,6 +1,5 @@
 package io.quiesce.vxvm;
 
-import io.quiesce.vxvm.CfsStatus.Entry;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -32,10 +31,10 @@ final class CfsCluster {
             + "|/\\S.*\\s(?:NOT )?MOUNTED)\\s*");
     private static final String RUNNING = "running";
 
-    private final Printed printed;
-    private final List<Entry> entries = new ArrayList<>();
+    private final VeritasOutput printed;
+    private final List<CfsNode> entries = new ArrayList<>();
 
-    private CfsCluster(Printed printed) {
+    private CfsCluster(VeritasOutput printed) {
         this.printed = printed;
     }
 
@@ -45,8 +44,8 @@ final class CfsCluster {
 
     /** @throws io.quiesce.command.Unreadable if the output is empty, incomplete or in an unknown format */
     static CfsStatus read(List<String> lines) {
-        Printed printed = Printed.ascii(PROGRAM, lines);
-        List<String> nodes = new ArrayList<>(printed.filled());
+        VeritasOutput printed = VeritasOutput.ascii(PROGRAM, lines);
+        List<String> nodes = new ArrayList<>(printed.filledLines());
         boolean configured = !nodes.removeIf(CfsCluster::isRefusal);
         if (nodes.isEmpty() && !configured) {
             return new CfsStatus(false, List.of());
@@ -101,6 +100,6 @@ final class CfsCluster {
         if (entries.stream().anyMatch(entry -> entry.host().equals(host))) {
             throw printed.refuse(line, "each node once");
         }
-        entries.add(new Entry(host, manager.equals(RUNNING), cvm.equals(RUNNING)));
+        entries.add(new CfsNode(host, manager.equals(RUNNING), cvm.equals(RUNNING)));
     }
 }

@@ -5,8 +5,6 @@ import static io.quiesce.plan.Finding.informs;
 import static io.quiesce.plan.Finding.needsConsent;
 
 import io.quiesce.plan.Finding;
-import io.quiesce.vxvm.CfsStatus.Entry;
-import io.quiesce.vxvm.Membership.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,13 +60,14 @@ final class CfsFindings {
             notConfigured.add(witness.name());
         }
         Membership membership = witness.view().membership();
-        if (membership.state() == State.OUT && cfs.showsCvmOn(witness.view().host())) {
+        if (membership.state() == MembershipState.OUT
+                && cfs.showsCvmOn(witness.view().host())) {
             findings.add(blocks(witness.name(), CvmSentences.OUT_BUT_CVM_RUNS));
         }
         if (!membership.isMember() || witness.unrest().isPresent()) {
             return;
         }
-        for (Entry entry : cfs.entries()) {
+        for (CfsNode entry : cfs.entries()) {
             String host = entry.host();
             boolean counts = witness.counts(host);
             if (counts && cfs.showsNoCvmOn(host)) {

@@ -11,28 +11,19 @@ import java.util.Optional;
  *     running on a node is ignored
  * @param entries one for each listed node; empty only if the cluster is not configured
  */
-public record CfsStatus(boolean configured, List<Entry> entries) {
+public record CfsStatus(boolean configured, List<CfsNode> entries) {
 
     public CfsStatus {
         entries = List.copyOf(entries);
     }
 
-    /**
-     * One node.
-     *
-     * @param host its name as VCS knows it
-     * @param manager whether its cluster manager, VCS, runs
-     * @param cvm whether CVM runs on it
-     */
-    public record Entry(String host, boolean manager, boolean cvm) {}
-
-    public Optional<Entry> of(String host) {
+    public Optional<CfsNode> of(String host) {
         return entries.stream().filter(entry -> entry.host().equals(host)).findFirst();
     }
 
     /** False does not prove that CVM is stopped on the host. */
     boolean showsCvmOn(String host) {
-        return of(host).filter(Entry::cvm).isPresent();
+        return of(host).filter(CfsNode::cvm).isPresent();
     }
 
     /** Always false if the cluster is not configured for data sharing. */

@@ -9,7 +9,6 @@ import io.quiesce.command.Reading.NotRead;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.plan.Finding;
-import io.quiesce.vxvm.Membership.State;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -179,7 +178,7 @@ final class ClusterFindings {
 
     private void checkQuiet(String name, Member member) {
         Membership membership = member.membership();
-        if (membership.state() != State.OUT && !membership.isMember()) {
+        if (membership.state() != MembershipState.OUT && !membership.isMember()) {
             findings.add(blocks(name, CvmSentences.inTransition(membership.stateText())));
         }
         Witness witness = new Witness(name, member);

@@ -1,7 +1,6 @@
 package io.quiesce.vxvm;
 
 import io.quiesce.command.Sections.Section;
-import io.quiesce.vxvm.Mode.Role;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -30,10 +29,10 @@ final class ClusterMode {
     private ClusterMode() {}
 
     static Mode read(Section section) {
-        Printed printed = Printed.ascii(PROGRAM, section.lines());
-        List<String> filled = printed.filled();
+        VeritasOutput printed = VeritasOutput.ascii(PROGRAM, section.lines());
+        List<String> filled = printed.filledLines();
         if (filled.isEmpty() && section.ok()) {
-            return new Mode(false, Role.OUT, Optional.empty(), Optional.empty());
+            return new Mode(false, CvmRole.OUT, Optional.empty(), Optional.empty());
         }
         Matcher mode = MODE.matcher(filled.isEmpty() ? "" : filled.get(0));
         if (!mode.matches()) {
@@ -45,15 +44,15 @@ final class ClusterMode {
         if (enabled && (omitsCluster || !section.ok())) {
             throw printed.lacks("what an enabled vxconfigd says of the cluster, but it ended with " + section.code());
         }
-        Role role = mode.group(3) == null ? Role.OUT : role(printed, mode.group(3));
-        if (role != Role.OUT && !details.containsKey("master")) {
+        CvmRole role = mode.group(3) == null ? CvmRole.OUT : role(printed, mode.group(3));
+        if (role != CvmRole.OUT && !details.containsKey("master")) {
             throw printed.lacks("'master: …' where the cluster is active");
         }
         return new Mode(
                 enabled, role, Optional.ofNullable(details.get("master")), Optional.ofNullable(details.get("state")));
     }
 
-    private static Map<String, String> details(Printed printed, List<String> lines) {
+    private static Map<String, String> details(VeritasOutput printed, List<String> lines) {
         Map<String, String> details = new HashMap<>();
         for (String line : lines) {
             Matcher matcher = DETAIL.matcher(line);
@@ -65,19 +64,19 @@ final class ClusterMode {
         return details;
     }
 
-    private static Role role(Printed printed, String word) {
+    private static CvmRole role(VeritasOutput printed, String word) {
         return switch (word.toLowerCase(Locale.ROOT)) {
-            case "master", "primary" -> Role.MASTER;
-            case "slave", "secondary" -> Role.SLAVE;
-            case "role not set" -> Role.NOT_SET;
+            case "master", "primary" -> CvmRole.MASTER;
+            case "slave", "secondary" -> CvmRole.SLAVE;
+            case "role not set" -> CvmRole.NOT_SET;
             default -> throw printed.refuse(word, "MASTER, SLAVE, PRIMARY, SECONDARY or 'role not set'");
         };
     }
 
     /** Returns the cluster protocol version; empty if {@code vxdctl} fails or prints nothing. */
     static OptionalInt protocol(Section section) {
-        Printed printed = Printed.ascii(PROTOCOL, section.lines());
-        List<String> filled = printed.filled();
+        VeritasOutput printed = VeritasOutput.ascii(PROTOCOL, section.lines());
+        List<String> filled = printed.filledLines();
         if (!section.ok() || filled.isEmpty()) {
             return OptionalInt.empty();
         }

@@ -7,7 +7,7 @@ import io.quiesce.command.Label;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
-import io.quiesce.hosts.Asked;
+import io.quiesce.hosts.ActReceipt;
 import java.time.Duration;
 
 /**
@@ -75,7 +75,7 @@ public final class Clustering {
     }
 
     /** Runs {@code vxclustadm setmaster HOST}. The target must be the current master. */
-    public Reading<Asked> handMasterTo(Target on, String host) {
+    public Reading<ActReceipt> handMasterTo(Target on, String host) {
         String line = CommandLine.of("vxclustadm", "setmaster", VeritasNames.host(host));
         return act(on, Label.of("set-master", host), line, DEADLINE);
     }
@@ -88,7 +88,7 @@ public final class Clustering {
      *
      * @param group the CVM service group; empty without VCS
      */
-    public Reading<Asked> leave(Target on, Actor actor, String group, String system) {
+    public Reading<ActReceipt> leave(Target on, Actor actor, String group, String system) {
         Command leave =
                 switch (actor) {
                     case VCS -> Command.act(LEAVE, VeritasPath.with(leaveUnderVcs(group, system)), LAUNCH_DEADLINE);
@@ -97,7 +97,7 @@ public final class Clustering {
                                 LEAVE, VeritasPath.with(CommandLine.of("vxclustadm", "stopnode")), LAUNCH_DEADLINE);
                     case SERVICEGUARD, UNCLEAR -> throw wrongActor("leave", on, actor);
                 };
-        return Asked.unlessKilled(runner, on, leave);
+        return ActReceipt.unlessKilled(runner, on, leave);
     }
 
     /**
@@ -108,11 +108,11 @@ public final class Clustering {
      *
      * @param actor the result of {@link Actor#forJoin}
      */
-    public Reading<Asked> join(Target on, Actor actor, String group, String system) {
+    public Reading<ActReceipt> join(Target on, Actor actor, String group, String system) {
         return switch (actor) {
             case VCS -> {
                 String script = joinUnderVcs(VeritasNames.group(group), VeritasNames.system(system));
-                yield Asked.by(runner, on, Command.longAct(JOIN, VeritasPath.with(script), LAUNCH_DEADLINE));
+                yield ActReceipt.by(runner, on, Command.longAct(JOIN, VeritasPath.with(script), LAUNCH_DEADLINE));
             }
             case NONE -> act(on, JOIN, CommandLine.of("vxclustadm", "-m", "vcs", "-t", "gab", "startnode"), DEADLINE);
             case SERVICEGUARD, UNCLEAR -> throw wrongActor("join", on, actor);
@@ -139,8 +139,8 @@ public final class Clustering {
                 CommandLine.of("hagrp", "-online", group, "-sys", system));
     }
 
-    private Reading<Asked> act(Target on, String id, String script, Duration deadline) {
-        return Asked.by(runner, on, Command.act(id, VeritasPath.with(script), deadline));
+    private Reading<ActReceipt> act(Target on, String id, String script, Duration deadline) {
+        return ActReceipt.by(runner, on, Command.act(id, VeritasPath.with(script), deadline));
     }
 
     private static IllegalArgumentException wrongActor(String verb, Target on, Actor actor) {

@@ -62,7 +62,7 @@ final class CvmSentences {
 
     static String groupsDisabled(Collection<String> groups) {
         return "Shared disk groups are disabled here, so vxconfigd has lost its master: %s."
-                .formatted(Naming.some(groups, NAMED));
+                .formatted(Naming.firstFew(groups, NAMED));
     }
 
     static String jeopardy(Collection<String> witnesses) {

@@ -24,7 +24,7 @@ final class FencingState {
 
     /** Whether any member is not {@code running}, for example because it is being fenced out or is still starting. */
     static boolean isUnsettled(List<String> lines) {
-        Printed printed = Printed.ascii(PROGRAM, lines);
+        VeritasOutput printed = VeritasOutput.ascii(PROGRAM, lines);
         Set<String> members = new TreeSet<>();
         Set<String> withState = new TreeSet<>();
         boolean unsettled = false;

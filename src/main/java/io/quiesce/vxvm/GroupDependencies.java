@@ -24,8 +24,8 @@ final class GroupDependencies {
 
     /** Maps each group to its children, the groups that must be online first. */
     static Map<String, Set<String>> read(List<String> lines) {
-        Printed printed = Printed.ascii(PROGRAM, lines);
-        List<String> filled = printed.filled();
+        VeritasOutput printed = VeritasOutput.ascii(PROGRAM, lines);
+        List<String> filled = printed.filledLines();
         if (filled.size() == 1 && filled.get(0).strip().endsWith(NONE)) {
             return Map.of();
         }

@@ -5,7 +5,6 @@ import static io.quiesce.plan.Finding.informs;
 import static io.quiesce.plan.Finding.needsConsent;
 
 import io.quiesce.plan.Finding;
-import io.quiesce.vxvm.LeavePlan.GroupMove;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -21,10 +21,10 @@ final class GroupList {
     private GroupList() {}
 
     static List<DiskGroup> read(List<String> lines) {
-        Printed printed = Printed.ascii(PROGRAM, lines);
+        VeritasOutput printed = VeritasOutput.ascii(PROGRAM, lines);
         List<DiskGroup> groups = new ArrayList<>();
         Set<String> names = new HashSet<>();
-        List<String> filled = printed.filled();
+        List<String> filled = printed.filledLines();
         for (String line : filled) {
             if (HEADER.matcher(line).matches() && line.equals(filled.get(0))) {
                 continue;
@@ -44,7 +44,7 @@ final class GroupList {
     }
 
     /** Returns the enabled shared groups in list order. The shell loop in {@link Probes} visits the same groups. */
-    static List<String> readable(List<DiskGroup> groups) {
+    static List<String> readableNames(List<DiskGroup> groups) {
         return groups.stream()
                 .filter(group -> group.enabled() && group.shared())
                 .map(DiskGroup::name)

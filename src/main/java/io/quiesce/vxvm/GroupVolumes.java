@@ -1,7 +1,6 @@
 package io.quiesce.vxvm;
 
 import io.quiesce.command.Unreadable;
-import io.quiesce.vxvm.SharedVolume.Log;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -30,8 +29,8 @@ final class GroupVolumes {
                     "vxprint -g " + group + " -ht", String.join("\n", table), "a 'v' record for each volume");
         }
         return volumes.stream()
-                .map(volume -> volume.log() == Log.NONE && listed.logged().contains(volume.name())
-                        ? volume.withLog(Log.FAST_RESYNC)
+                .map(volume -> volume.log() == VolumeLog.NONE && listed.logged().contains(volume.name())
+                        ? volume.withLog(VolumeLog.FAST_RESYNC)
                         : volume)
                 .toList();
     }

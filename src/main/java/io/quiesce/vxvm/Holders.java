@@ -1,9 +1,8 @@
 package io.quiesce.vxvm;
 
-import io.quiesce.vxvm.Holder.Kind;
 import io.quiesce.vxvm.HostUses.Export;
 import io.quiesce.vxvm.HostUses.Loop;
-import io.quiesce.vxvm.OpenFiles.Process;
+import io.quiesce.vxvm.OpenFiles.HoldingProcess;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,7 +39,7 @@ final class Holders {
 
     Holders exports(List<Export> exports) {
         for (Export export : exports) {
-            Holder holder = new Holder(Kind.NFS_EXPORT, export.path());
+            Holder holder = new Holder(HolderKind.NFS_EXPORT, export.path());
             add(volumesOf(export.path()), holder);
             if (export.crossing()) {
                 mounts.rows().stream()
@@ -52,35 +51,35 @@ final class Holders {
     }
 
     Holders swaps(List<String> swaps) {
-        swaps.forEach(path -> add(volumesOf(path), new Holder(Kind.SWAP, path)));
+        swaps.forEach(path -> add(volumesOf(path), new Holder(HolderKind.SWAP, path)));
         return this;
     }
 
     Holders loops(List<Loop> loops) {
-        loops.forEach(
-                loop -> add(volumesOf(loop.behind()), new Holder(Kind.LOOP, loop.device() + " on " + loop.behind())));
+        loops.forEach(loop ->
+                add(volumesOf(loop.behind()), new Holder(HolderKind.LOOP, loop.device() + " on " + loop.behind())));
         return this;
     }
 
     /** @param open the keys of the open volumes; lsof was asked about these and about the mounted ones */
-    Holders processes(List<Process> processes, Set<String> open) {
+    Holders processes(List<HoldingProcess> processes, Set<String> open) {
         Set<String> inUse = new TreeSet<>(open);
         inUse.addAll(holdersByVolume.keySet());
-        for (Process process : processes) {
+        for (HoldingProcess process : processes) {
             for (String file : process.files()) {
                 Set<String> held = volumesOf(file);
                 String by = file.startsWith(ODM) ? " by Oracle Disk Manager" : "";
-                add(held.isEmpty() ? inUse : held, new Holder(Kind.PROCESS, process.name() + by));
+                add(held.isEmpty() ? inUse : held, new Holder(HolderKind.PROCESS, process.name() + by));
             }
         }
         return this;
     }
 
-    /** Returns the holders by volume key. An open volume without a known holder gets a {@link Kind#UNKNOWN} one. */
+    /** Returns the holders by volume key. An open volume without a known holder gets a {@link HolderKind#UNKNOWN} one. */
     Map<String, List<Holder>> byVolume(Set<String> open) {
         Map<String, List<Holder>> all = new LinkedHashMap<>();
         holdersByVolume.forEach((key, holders) -> all.put(key, List.copyOf(holders)));
-        open.forEach(key -> all.putIfAbsent(key, List.of(new Holder(Kind.UNKNOWN, "nobody was found"))));
+        open.forEach(key -> all.putIfAbsent(key, List.of(new Holder(HolderKind.UNKNOWN, "nobody was found"))));
         return all;
     }
 

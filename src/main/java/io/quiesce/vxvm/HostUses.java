@@ -28,9 +28,9 @@ final class HostUses {
 
     /** {@code /var/lib/nfs/etab}: the exports in force. */
     static List<Export> exports(List<String> lines) {
-        Printed printed = new Printed("/var/lib/nfs/etab", lines);
+        VeritasOutput printed = new VeritasOutput("/var/lib/nfs/etab", lines);
         List<Export> exports = new ArrayList<>();
-        for (String line : printed.filled()) {
+        for (String line : printed.filledLines()) {
             Matcher row = EXPORT.matcher(line.strip());
             if (!row.matches()) {
                 throw printed.refuse(line, "a path and 'client(options)'");
@@ -43,7 +43,7 @@ final class HostUses {
 
     /** {@code /proc/swaps}: files and devices. */
     static List<String> swaps(List<String> lines) {
-        Printed printed = new Printed("/proc/swaps", lines);
+        VeritasOutput printed = new VeritasOutput("/proc/swaps", lines);
         List<String> swaps = new ArrayList<>();
         for (String line : printed.linesBelow(SWAP_HEADER, "'Filename Type Size Used Priority' first")) {
             Matcher row = printed.match(SWAP, line, "a path, 'partition' or 'file', and three numbers");
@@ -54,9 +54,9 @@ final class HostUses {
 
     /** {@code losetup -a}. */
     static List<Loop> loops(List<String> lines) {
-        Printed printed = new Printed("losetup -a", lines);
+        VeritasOutput printed = new VeritasOutput("losetup -a", lines);
         List<Loop> loops = new ArrayList<>();
-        for (String line : printed.filled()) {
+        for (String line : printed.filledLines()) {
             Matcher row = LOOP.matcher(line.strip());
             if (!row.matches()) {
                 throw printed.refuse(line, "'/dev/loop0: [2049]:12 (/file)'");

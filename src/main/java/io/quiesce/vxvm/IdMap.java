@@ -1,6 +1,5 @@
 package io.quiesce.vxvm;
 
-import io.quiesce.vxvm.NodeIds.Entry;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -24,15 +23,15 @@ final class IdMap {
     private IdMap() {}
 
     static NodeIds read(List<String> lines) {
-        Printed printed = Printed.ascii(PROGRAM, lines);
-        List<String> filled = printed.filled();
+        VeritasOutput printed = VeritasOutput.ascii(PROGRAM, lines);
+        List<String> filled = printed.filledLines();
         if (filled.size() == 1 && filled.get(0).strip().equals(OUT)) {
             return new NodeIds(List.of());
         }
         if (filled.size() < 2 || !HEADER.matcher(filled.get(0)).matches()) {
             throw printed.lacks("'Name CVM Nid CM Nid State' and a row for each node, or '" + OUT + "'");
         }
-        List<Entry> entries = new ArrayList<>();
+        List<MappedNode> entries = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         for (String line : filled.subList(1, filled.size())) {
             Matcher row = printed.match(
@@ -40,7 +39,7 @@ final class IdMap {
             if (!seen.add(row.group(1)) | !seen.add("cvm " + row.group(2)) | !seen.add("cm " + row.group(3))) {
                 throw printed.refuse(line, "each name and each id once");
             }
-            entries.add(new Entry(
+            entries.add(new MappedNode(
                     row.group(1), Integer.parseInt(row.group(2)), Integer.parseInt(row.group(3)), row.group(4)));
         }
         return new NodeIds(entries);

@@ -6,7 +6,6 @@ import static io.quiesce.plan.Finding.informs;
 import io.quiesce.command.Reading;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.plan.Finding;
-import io.quiesce.vxvm.Membership.State;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +66,7 @@ public final class JoinFindings {
                             : blocks(node, JoinSentences.MEMBER_ALREADY));
             return;
         }
-        if (membership.state() == State.OUT && !membership.reason().isEmpty()) {
+        if (membership.state() == MembershipState.OUT && !membership.reason().isEmpty()) {
             findings.add(informs(node, JoinSentences.lastReason(membership.reason())));
         }
         findings.add(actorFinding(member));

@@ -3,7 +3,6 @@ package io.quiesce.vxvm;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.plan.Naming;
-import io.quiesce.vxvm.Membership.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +21,11 @@ public final class JoinProof {
 
     private JoinProof() {}
 
-    public sealed interface Verdict {
+    public sealed interface JoinVerdict {
         /** The node and the other members agree that the node is a member. */
-        record Joined() implements Verdict {}
+        record Joined() implements JoinVerdict {}
 
-        sealed interface NotJoined extends Verdict {
+        sealed interface NotJoined extends JoinVerdict {
             String why();
         }
 
@@ -35,13 +34,13 @@ public final class JoinProof {
          *
          * @param why text for the operator, such as "recovery in progress"
          */
-        record Waiting(String why) implements NotJoined {}
+        record JoinPending(String why) implements NotJoined {}
 
         /** The node reports any other abort reason, or the CVM group is faulted. A person has to decide. */
-        record Refused(String why) implements NotJoined {}
+        record NotAdmitted(String why) implements NotJoined {}
 
         /** A required node could not be read, the nodes disagree, or the join has not begun. */
-        record Unknown(String why) implements NotJoined {}
+        record JoinUnproven(String why) implements NotJoined {}
     }
 
     /**
@@ -53,69 +52,73 @@ public final class JoinProof {
      * @param others the probe results of the other members; two are needed, or one if there is only one
      * @param reasonBefore the reason that nodestate printed before the join request
      */
-    public static Verdict of(
+    public static JoinVerdict of(
             String host, Reading<Member> node, Map<String, Reading<Member>> others, String reasonBefore) {
         if (node instanceof NotRead<Member> failed) {
-            return new Verdict.Unknown("The node could not be read: " + failed.why());
+            return new JoinVerdict.JoinUnproven("The node could not be read: " + failed.why());
         }
         Member view = node.asOptional().orElseThrow();
         return switch (view.membership().state()) {
             case MEMBER -> ofMember(host, view, Witnesses.of(others));
             case JOINING, ABORTING ->
-                new Verdict.Waiting("the node is " + view.membership().stateText() + activitySuffix(view));
+                new JoinVerdict.JoinPending("the node is " + view.membership().stateText() + activitySuffix(view));
             case OUT -> ofOut(host, view, reasonBefore);
         };
     }
 
     /** Whether the members rejected the node for a temporary reason. The caller must then request the join again. */
     public static boolean wasTurnedAway(Membership node) {
-        return node.state() == State.OUT && node.reason().equals(RECOVERY_IN_PROGRESS);
+        return node.state() == MembershipState.OUT && node.reason().equals(RECOVERY_IN_PROGRESS);
     }
 
     private static String activitySuffix(Member view) {
         Optional<String> activity = view.mode().activity();
-        return view.membership().state() == State.JOINING && activity.isPresent() ? " (" + activity.get() + ")" : "";
+        return view.membership().state() == MembershipState.JOINING && activity.isPresent()
+                ? " (" + activity.get() + ")"
+                : "";
     }
 
-    private static Verdict ofOut(String host, Member view, String reasonBefore) {
+    private static JoinVerdict ofOut(String host, Member view, String reasonBefore) {
         String reason = view.membership().reason();
         Optional<ServiceGroup> cvm = view.cvmGroup();
         if (cvm.filter(group -> group.isMoving(host)).isPresent()) {
-            return new Verdict.Waiting("VCS is at the group " + cvm.get().name());
+            return new JoinVerdict.JoinPending(
+                    "VCS is at the group " + cvm.get().name());
         }
         if (cvm.filter(group -> group.flags(host).contains("FAULTED")).isPresent()) {
-            return new Verdict.Refused("%sVCS calls the group %s faulted here until a person clears that"
+            return new JoinVerdict.NotAdmitted("%sVCS calls the group %s faulted here until a person clears that"
                     .formatted(reason.isEmpty() ? "" : reason + "; ", cvm.get().name()));
         }
         return ofReason(reason, reasonBefore);
     }
 
-    private static Verdict ofReason(String reason, String reasonBefore) {
+    private static JoinVerdict ofReason(String reason, String reasonBefore) {
         if (reason.equals(RECOVERY_IN_PROGRESS)) {
-            return new Verdict.Waiting(RECOVERY_IN_PROGRESS);
+            return new JoinVerdict.JoinPending(RECOVERY_IN_PROGRESS);
         }
         if (reason.isEmpty() || reason.equals(reasonBefore)) {
-            return new Verdict.Unknown("The node has not begun to join");
+            return new JoinVerdict.JoinUnproven("The node has not begun to join");
         }
-        return new Verdict.Refused(reason);
+        return new JoinVerdict.NotAdmitted(reason);
     }
 
-    private static Verdict ofMember(String host, Member view, Witnesses others) {
+    private static JoinVerdict ofMember(String host, Member view, Witnesses others) {
         int members = view.membership().members().size() - 1;
         if (!others.suffice(members)) {
-            return new Verdict.Unknown("The node says that it is a member, and " + others.shortfall(members));
+            return new JoinVerdict.JoinUnproven("The node says that it is a member, and " + others.shortfall(members));
         }
         Optional<String> seeJoining =
                 others.subjectAndVerb(witness -> witness.seesJoining(host), "still sees", "still see");
         if (seeJoining.isPresent()) {
-            return new Verdict.Waiting(seeJoining.get() + " the node joining");
+            return new JoinVerdict.JoinPending(seeJoining.get() + " the node joining");
         }
         Optional<String> denying = others.subjectAndVerb(witness -> !witness.counts(host), "does", "do");
         if (denying.isPresent()) {
-            return new Verdict.Unknown("The node says that it is a member; " + denying.get() + " not count it");
+            return new JoinVerdict.JoinUnproven(
+                    "The node says that it is a member; " + denying.get() + " not count it");
         }
         Optional<String> delay = reasonToWait(host, view).or(others::unrest);
-        return delay.isPresent() ? new Verdict.Waiting(delay.get()) : ofSettledMember(host, view, others);
+        return delay.isPresent() ? new JoinVerdict.JoinPending(delay.get()) : ofSettledMember(host, view, others);
     }
 
     private static Optional<String> reasonToWait(String host, Member view) {
@@ -134,23 +137,23 @@ public final class JoinProof {
         List<String> unusable = view.disabledSharedGroups();
         return unusable.isEmpty()
                 ? Optional.empty()
-                : Optional.of("shared disk groups cannot be used on the node yet: " + Naming.some(unusable, NAMED));
+                : Optional.of("shared disk groups cannot be used on the node yet: " + Naming.firstFew(unusable, NAMED));
     }
 
-    private static Verdict ofSettledMember(String host, Member view, Witnesses others) {
+    private static JoinVerdict ofSettledMember(String host, Member view, Witnesses others) {
         List<Witness> all = new ArrayList<>(others.fit());
         all.add(new Witness("the node", view));
         Optional<String> disagreement = Witnesses.disagreement(all);
         if (disagreement.isPresent()) {
-            return new Verdict.Unknown("The members disagree about who is one: " + disagreement.get());
+            return new JoinVerdict.JoinUnproven("The members disagree about who is one: " + disagreement.get());
         }
         List<String> denying = all.stream()
                 .filter(witness -> witness.showsNoCvmOn(host))
                 .map(Witness::name)
                 .toList();
         return denying.isEmpty()
-                ? new Verdict.Joined()
-                : new Verdict.Unknown(
+                ? new JoinVerdict.Joined()
+                : new JoinVerdict.JoinUnproven(
                         "The node says that it is a member; cfscluster on %s says that CVM does not run on it"
                                 .formatted(String.join(", ", denying)));
     }

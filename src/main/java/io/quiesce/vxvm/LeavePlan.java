@@ -40,32 +40,11 @@ public record LeavePlan(
         List<GroupMove> moves,
         List<String> applications,
         List<ClusterMount> mounts,
-        List<Primary> primaries,
+        List<PrimaryMove> primaries,
         String newMaster,
         List<String> survivors,
         String reasonBefore,
         List<String> recovering) {
-
-    /**
-     * A service group that leaves the node.
-     *
-     * @param to the system that takes the group over; empty if the group is only taken offline
-     * @param mounts whether the group is halted after the drain: it only mounts file systems, or such a group requires
-     *     it. Other groups with both mounts and programs are halted earlier, or the drain would wait for them.
-     */
-    public record GroupMove(String group, String to, boolean mounts) {
-
-        public GroupMove withoutSwitch() {
-            return new GroupMove(group, "", mounts);
-        }
-    }
-
-    /**
-     * A CFS primary that moves.
-     *
-     * @param toNode a node that has the file system mounted, as far as VCS can tell, by its name in the inventory
-     */
-    public record Primary(String point, String toNode) {}
 
     /**
      * The least cluster protocol that can hand the master role on. Source: "Changing the CVM master manually" in the
@@ -179,13 +158,13 @@ public record LeavePlan(
                 .findFirst();
     }
 
-    private static List<Primary> primaries(
+    private static List<PrimaryMove> primaries(
             List<ClusterMount> mounts,
             Optional<Vcs> vcs,
             String host,
             Map<String, Member> survivors,
             String newMaster) {
-        List<Primary> primaries = new ArrayList<>();
+        List<PrimaryMove> primaries = new ArrayList<>();
         for (ClusterMount mount : mounts) {
             if (mount.isCheckpoint() || host.isEmpty() || !mount.primary().equals(host)) {
                 continue;
@@ -196,9 +175,11 @@ public record LeavePlan(
                             || group.get().isOnline(entry.getValue().host()))
                     .map(Map.Entry::getKey)
                     .min(Comparator.comparing(name -> !name.equals(newMaster)))
-                    .ifPresent(name -> primaries.add(new Primary(mount.point(), name)));
+                    .ifPresent(name -> primaries.add(new PrimaryMove(mount.point(), name)));
         }
-        return primaries.stream().sorted(Comparator.comparing(Primary::point)).toList();
+        return primaries.stream()
+                .sorted(Comparator.comparing(PrimaryMove::point))
+                .toList();
     }
 
     private static List<String> recovering(LeaveSurvey survey) {

@@ -2,7 +2,6 @@ package io.quiesce.vxvm;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
-import io.quiesce.vxvm.Membership.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +25,11 @@ public final class LeaveProof {
         this.witnesses = Witnesses.of(survivors);
     }
 
-    public sealed interface Verdict {
+    public sealed interface LeaveVerdict {
         /** The node and every survivor that is needed agree, and no resynchronisation began. */
-        record LeftCleanly() implements Verdict {}
+        record LeftCleanly() implements LeaveVerdict {}
 
-        sealed interface LeaveDoubt extends Verdict {
+        sealed interface LeaveDoubt extends LeaveVerdict {
             String why();
         }
 
@@ -41,7 +40,7 @@ public final class LeaveProof {
         record NotLeft(String why) implements LeaveDoubt {}
 
         /** A required node could not be read, or the answers contradict each other. */
-        record Unknown(String why) implements LeaveDoubt {}
+        record LeaveUnproven(String why) implements LeaveDoubt {}
     }
 
     /**
@@ -53,70 +52,72 @@ public final class LeaveProof {
      * @param node the probe result of the node after the leave
      * @param survivors the probe results of the survivors; two are needed, or one if the plan has only one
      */
-    public static Verdict of(LeavePlan plan, Reading<Member> node, Map<String, Reading<Member>> survivors) {
+    public static LeaveVerdict of(LeavePlan plan, Reading<Member> node, Map<String, Reading<Member>> survivors) {
         LeaveProof proof = new LeaveProof(plan, survivors);
         if (node instanceof NotRead<Member> failed) {
             return proof.ofSilentNode(failed.why());
         }
         Member view = node.asOptional().orElseThrow();
-        return view.membership().state() == State.OUT ? proof.ofNodeThatIsOut(view) : proof.ofNodeThatIsIn(view);
+        return view.membership().state() == MembershipState.OUT
+                ? proof.ofNodeThatIsOut(view)
+                : proof.ofNodeThatIsIn(view);
     }
 
-    private Verdict ofSilentNode(String why) {
+    private LeaveVerdict ofSilentNode(String why) {
         String silence = "The node does not answer: " + why;
         Optional<String> stillThere = countingClause().or(this::leavingClause).or(() -> cvmRunsClause(List.of()));
         if (stillThere.isPresent()) {
-            return new Verdict.NotLeft(silence + "; " + stillThere.get());
+            return new LeaveVerdict.NotLeft(silence + "; " + stillThere.get());
         }
         if (!hasEnoughWitnesses()) {
             return ofTooFewWitnesses(silence);
         }
         Optional<String> unrest = witnesses.unrest();
         return unrest.isPresent()
-                ? new Verdict.Unknown(silence + "; " + unrest.get())
-                : new Verdict.LeftUncleanly(LeaveProofSentences.goneForSurvivors(silence, witnesses));
+                ? new LeaveVerdict.LeaveUnproven(silence + "; " + unrest.get())
+                : new LeaveVerdict.LeftUncleanly(LeaveProofSentences.goneForSurvivors(silence, witnesses));
     }
 
-    private Verdict ofNodeThatIsIn(Member view) {
+    private LeaveVerdict ofNodeThatIsIn(Member view) {
         boolean allSayGone = hasEnoughWitnesses()
                 && countingClause().isEmpty()
                 && leavingClause().isEmpty()
                 && witnesses.unrest().isEmpty();
         String ownView = "The node says that it is " + view.membership().stateText();
         return allSayGone && view.membership().isMember()
-                ? new Verdict.Unknown(LeaveProofSentences.goneForSurvivors(ownView, witnesses))
-                : new Verdict.NotLeft(ownView);
+                ? new LeaveVerdict.LeaveUnproven(LeaveProofSentences.goneForSurvivors(ownView, witnesses))
+                : new LeaveVerdict.NotLeft(ownView);
     }
 
-    private Verdict ofNodeThatIsOut(Member view) {
+    private LeaveVerdict ofNodeThatIsOut(Member view) {
         Optional<String> leaving = leavingClause();
         if (leaving.isPresent()) {
-            return new Verdict.NotLeft("The node is leaving just now: " + leaving.get());
+            return new LeaveVerdict.NotLeft("The node is leaving just now: " + leaving.get());
         }
         Optional<String> counting = countingClause();
         if (counting.isPresent()) {
-            return new Verdict.Unknown(SAYS_OUT + "; " + counting.get());
+            return new LeaveVerdict.LeaveUnproven(SAYS_OUT + "; " + counting.get());
         }
         return hasEnoughWitnesses() ? ofConfirmedLeave(view) : ofTooFewWitnesses(SAYS_OUT);
     }
 
     /** Node and survivors both report "out". Checks their other answers for an unfinished reconfiguration. */
-    private Verdict ofConfirmedLeave(Member view) {
+    private LeaveVerdict ofConfirmedLeave(Member view) {
         Optional<String> doubt = doubtAboutNode(view);
         if (doubt.isPresent()) {
-            return new Verdict.Unknown(doubt.get());
+            return new LeaveVerdict.LeaveUnproven(doubt.get());
         }
         Optional<String> remains =
                 openPortsClause(view).or(() -> cvmRunsClause(List.of(new Witness("the node", view))));
         if (remains.isPresent()) {
-            return new Verdict.NotLeft("The node is out of the cluster, but " + remains.get());
+            return new LeaveVerdict.NotLeft("The node is out of the cluster, but " + remains.get());
         }
         Optional<String> unsettled = doubtAboutSurvivors();
-        return unsettled.isPresent() ? new Verdict.Unknown(unsettled.get()) : cleanliness(view);
+        return unsettled.isPresent() ? new LeaveVerdict.LeaveUnproven(unsettled.get()) : cleanliness(view);
     }
 
-    private Verdict ofTooFewWitnesses(String ownView) {
-        return new Verdict.Unknown(
+    private LeaveVerdict ofTooFewWitnesses(String ownView) {
+        return new LeaveVerdict.LeaveUnproven(
                 ownView + ", and " + witnesses.shortfall(plan.survivors().size()));
     }
 
@@ -128,7 +129,7 @@ public final class LeaveProof {
         if (!view.mode().configd()) {
             return Optional.of(LeaveProofSentences.CONFIGD_DISABLED);
         }
-        if (view.mode().role() != Mode.Role.OUT) {
+        if (view.mode().role() != CvmRole.OUT) {
             return Optional.of(LeaveProofSentences.CLUSTER_STILL_ACTIVE);
         }
         if (view.actor() == Actor.VCS && view.ports().members().isEmpty()) {
@@ -177,17 +178,17 @@ public final class LeaveProof {
         return names.isEmpty() ? Optional.empty() : Optional.of(LeaveProofSentences.cvmStillRuns(names));
     }
 
-    private Verdict cleanliness(Member view) {
+    private LeaveVerdict cleanliness(Member view) {
         Map<String, String> began = new TreeMap<>();
         witnesses.fit().forEach(witness -> began.putAll(Resync.of(witness.view())));
         began.keySet().removeAll(plan.recovering());
         if (!began.isEmpty()) {
-            return new Verdict.LeftUncleanly(LeaveProofSentences.recoveryBegan(began));
+            return new LeaveVerdict.LeftUncleanly(LeaveProofSentences.recoveryBegan(began));
         }
         String reason = view.membership().reason();
         return reason.equals(Membership.USER_INITIATED_STOP)
-                ? new Verdict.LeftCleanly()
-                : new Verdict.LeftUncleanly(LeaveProofSentences.unexpectedReason(reason));
+                ? new LeaveVerdict.LeftCleanly()
+                : new LeaveVerdict.LeftUncleanly(LeaveProofSentences.unexpectedReason(reason));
     }
 
     private Optional<String> countingClause() {
@@ -204,6 +205,6 @@ public final class LeaveProof {
 
     /** Whether the node reports that it is out; empty if unreadable. {@link LeaveWait} explains a delay. */
     public static Optional<Boolean> isOut(Reading<Membership> node) {
-        return node.asOptional().map(seen -> seen.state() == Membership.State.OUT);
+        return node.asOptional().map(seen -> seen.state() == MembershipState.OUT);
     }
 }

@@ -20,7 +20,7 @@ final class LeaveProofSentences {
 
     static String stillImported(Collection<String> groups) {
         return "The node is out of the cluster, and still lists shared disk groups: %s"
-                .formatted(Naming.some(groups, NAMED));
+                .formatted(Naming.firstFew(groups, NAMED));
     }
 
     static String notAtRest(String reconfiguration) {
@@ -47,7 +47,7 @@ final class LeaveProofSentences {
         List<String> volumes = stateByVolume.entrySet().stream()
                 .map(entry -> entry.getKey() + " (" + entry.getValue() + ")")
                 .toList();
-        return "The node has left, and a resynchronisation began: " + Naming.some(volumes, NAMED);
+        return "The node has left, and a resynchronisation began: " + Naming.firstFew(volumes, NAMED);
     }
 
     static String unexpectedReason(String reason) {

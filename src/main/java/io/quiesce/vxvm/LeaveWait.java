@@ -53,7 +53,7 @@ public final class LeaveWait {
                 .sorted()
                 .toList();
         if (!open.isEmpty()) {
-            reasons.add(Naming.some(open, NAMED));
+            reasons.add(Naming.firstFew(open, NAMED));
         }
     }
 

@@ -48,7 +48,7 @@ public record Member(
 
     /** Whether nodestate reports a member and vxdctl the master role. A disabled vxconfigd reports no role. */
     public boolean isMaster() {
-        return membership.isMember() && mode.role() == Mode.Role.MASTER;
+        return membership.isMember() && mode.role() == CvmRole.MASTER;
     }
 
     public Optional<ServiceGroup> cvmGroup() {

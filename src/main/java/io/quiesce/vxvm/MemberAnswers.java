@@ -3,7 +3,6 @@ package io.quiesce.vxvm;
 import io.quiesce.command.Sections;
 import io.quiesce.command.Sections.Section;
 import io.quiesce.command.Unreadable;
-import io.quiesce.vxvm.NodeIds.Entry;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -41,8 +40,10 @@ final class MemberAnswers {
 
     /** Member mask and node map come from vxclustadm a moment apart. In a quiet cluster, each bit must have a row. */
     private void requireAllMembersToHaveNames() {
-        Set<Integer> named =
-                ids.entries().stream().filter(Entry::isJoined).map(Entry::cvmId).collect(Collectors.toSet());
+        Set<Integer> named = ids.entries().stream()
+                .filter(MappedNode::isJoined)
+                .map(MappedNode::cvmId)
+                .collect(Collectors.toSet());
         if (membership.isMember() && membership.isQuiet() && !named.containsAll(membership.members())) {
             throw new Unreadable(
                     "vxclustadm nidmap", part("nidmap").text(), "the members " + new TreeSet<>(membership.members()));
@@ -107,7 +108,7 @@ final class MemberAnswers {
     }
 
     private void readGroups(List<DiskGroup> groups, List<SharedVolume> volumes, Map<String, Long> blocks) {
-        for (Probes.Group group : Probes.groups(sections, GroupList.readable(groups))) {
+        for (DiskGroupSections group : Probes.groups(sections, GroupList.readableNames(groups))) {
             volumes.addAll(group.volumes());
             group.every("recovery").forEach(part -> blocks.putAll(RecoveryCount.read(group.name(), part.lines())));
         }
@@ -155,10 +156,12 @@ final class MemberAnswers {
 
     /** Rejects a missing node, which would read as "CVM is not running", and an unknown name, which may be garbled. */
     private void requireItsNodes(CfsStatus status, Vcs vcs) {
-        Set<String> listed =
-                status.entries().stream().map(CfsStatus.Entry::host).collect(Collectors.toSet());
+        Set<String> listed = status.entries().stream().map(CfsNode::host).collect(Collectors.toSet());
         Set<String> needed = new TreeSet<>();
-        ids.entries().stream().filter(Entry::isJoined).map(Entry::host).forEach(needed::add);
+        ids.entries().stream()
+                .filter(MappedNode::isJoined)
+                .map(MappedNode::host)
+                .forEach(needed::add);
         vcs.cvm().ifPresent(cvm -> cvm.systems().stream()
                 .filter(system -> RUN_VCS.contains(vcs.systems().getOrDefault(system, "")))
                 .forEach(needed::add));

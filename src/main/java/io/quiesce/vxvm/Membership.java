@@ -17,7 +17,7 @@ import java.util.Set;
  * @param switchingMaster whether the master role is being handed on
  */
 public record Membership(
-        State state,
+        MembershipState state,
         String reason,
         OptionalInt nodeId,
         OptionalInt masterId,
@@ -30,27 +30,19 @@ public record Membership(
     /** The reason printed after a clean leave. It may be left over from an earlier leave. */
     public static final String USER_INITIATED_STOP = "user initiated stop";
 
-    /** The states of the manual page. */
-    public enum State {
-        MEMBER,
-        JOINING,
-        ABORTING,
-        OUT
-    }
-
     public Membership {
         members = Set.copyOf(members);
         joiners = Set.copyOf(joiners);
         leavers = Set.copyOf(leavers);
     }
 
-    static Membership withoutIds(State state, String reason, boolean switchingMaster) {
+    static Membership withoutIds(MembershipState state, String reason, boolean switchingMaster) {
         OptionalInt noId = OptionalInt.empty();
         return new Membership(state, reason, noId, noId, Set.of(), Set.of(), Set.of(), "", switchingMaster);
     }
 
     public boolean isMember() {
-        return state == State.MEMBER;
+        return state == MembershipState.MEMBER;
     }
 
     /** Whether this one sample shows no join, no leave and no transfer of the master role. */

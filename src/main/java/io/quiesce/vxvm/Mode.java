@@ -9,19 +9,9 @@ import java.util.Optional;
  * @param master the master's host name
  * @param activity the line {@code state:}, such as {@code joining}
  */
-public record Mode(boolean configd, Role role, Optional<String> master, Optional<String> activity) {
+public record Mode(boolean configd, CvmRole role, Optional<String> master, Optional<String> activity) {
 
     boolean hasRole() {
-        return role == Role.MASTER || role == Role.SLAVE;
-    }
-
-    /** Master and slave, or primary and secondary in newer versions. */
-    public enum Role {
-        MASTER,
-        SLAVE,
-        /** The node is in the cluster, but has no role yet. */
-        NOT_SET,
-        /** The cluster is not active on this node. */
-        OUT
+        return role == CvmRole.MASTER || role == CvmRole.SLAVE;
     }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  *
  * @param rows all mounts of the host, in their order: a later one may cover an earlier one
  */
-record MountTable(List<Row> rows) {
+record MountTable(List<MountRow> rows) {
 
     private static final String PROGRAM = "/proc/mounts";
     private static final Pattern ROW = Pattern.compile("(\\S*) (\\S+) (\\S+) (\\S+) \\d+ \\d+");
@@ -33,7 +33,7 @@ record MountTable(List<Row> rows) {
      * @param group the disk group of the volume; empty if it is no volume of VxVM
      * @param checkpoint empty for the file system itself
      */
-    record Row(String group, String volume, String point, String checkpoint, String options) {
+    record MountRow(String group, String volume, String point, String checkpoint, String options) {
 
         boolean isVolume() {
             return !group.isEmpty();
@@ -67,9 +67,9 @@ record MountTable(List<Row> rows) {
     }
 
     static MountTable read(List<String> lines) {
-        Printed printed = new Printed(PROGRAM, lines);
-        List<Row> rows = new ArrayList<>();
-        for (String line : printed.filled()) {
+        VeritasOutput printed = new VeritasOutput(PROGRAM, lines);
+        List<MountRow> rows = new ArrayList<>();
+        for (String line : printed.filledLines()) {
             Matcher row = printed.match(ROW, line, "a device, a mount point, a type, options and two numbers");
             rows.add(row(printed, line, unescaped(row.group(1)), unescaped(row.group(2)), unescaped(row.group(4))));
         }
@@ -79,13 +79,13 @@ record MountTable(List<Row> rows) {
         return new MountTable(rows);
     }
 
-    private static Row row(Printed printed, String line, String device, String point, String options) {
+    private static MountRow row(VeritasOutput printed, String line, String device, String point, String options) {
         Matcher volume = DEVICE.matcher(device);
         if (volume.matches()) {
             String checkpoint = volume.group(3) == null ? "" : volume.group(3);
-            return new Row(volume.group(1), volume.group(2), point, checkpoint, options);
+            return new MountRow(volume.group(1), volume.group(2), point, checkpoint, options);
         }
-        Row other = new Row("", "", point, "", options);
+        MountRow other = new MountRow("", "", point, "", options);
         boolean vxvm = device.startsWith("/dev/vx/") && !device.startsWith("/dev/vx/dmp/");
         if (vxvm || line.contains(" vxfs ") && other.isCluster()) {
             throw printed.refuse(line, "/dev/vx/dsk/GROUP/VOLUME as the device");
@@ -112,9 +112,9 @@ record MountTable(List<Row> rows) {
     }
 
     /** Returns the mount that contains the path. The longest mount point wins; on a tie, the last mount does. */
-    Optional<Row> mountOf(String path) {
-        Row best = null;
-        for (Row row : rows) {
+    Optional<MountRow> mountOf(String path) {
+        MountRow best = null;
+        for (MountRow row : rows) {
             if (isBelow(path, row.point())
                     && (best == null || row.point().length() >= best.point().length())) {
                 best = row;

@@ -7,7 +7,7 @@ import io.quiesce.command.Label;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
-import io.quiesce.hosts.Asked;
+import io.quiesce.hosts.ActReceipt;
 import java.time.Duration;
 
 /**
@@ -31,7 +31,7 @@ public final class Mounts {
     }
 
     /** Makes the target node the CFS primary of a mount point: {@code fsclustadm -v setprimary POINT}. */
-    public Reading<Asked> makePrimary(Target on, String point) {
+    public Reading<ActReceipt> makePrimary(Target on, String point) {
         String line = CommandLine.of("fsclustadm", "-v", "setprimary", VeritasNames.mountPoint(point));
         return act(on, "make-primary", point, line);
     }
@@ -47,7 +47,8 @@ public final class Mounts {
                 exited -> exited.ok()
                         ? new Reading.Read<>(MountTable.read(exited.out().lines()).rows().stream()
                                 .anyMatch(row -> row.isCluster() && row.point().equals(point)))
-                        : new Reading.NotRead<>("its mount table cannot be read: " + Reading.why(exited), exited));
+                        : new Reading.NotRead<>(
+                                "its mount table cannot be read: " + Reading.endingText(exited), exited));
     }
 
     /**
@@ -55,7 +56,7 @@ public final class Mounts {
      *
      * @throws IllegalArgumentException if {@link #canUnmount} returns false
      */
-    public Reading<Asked> unmount(Target on, ClusterMount mount) {
+    public Reading<ActReceipt> unmount(Target on, ClusterMount mount) {
         String point = VeritasNames.mountPoint(mount.point());
         String line = mount.lock()
                 ? CommandLine.of("vxumount", "-o", "mntunlock=" + VeritasNames.lockKey(mount.lockKey()), point)
@@ -67,7 +68,7 @@ public final class Mounts {
      * Reverses {@link #unmount}, using the previous options: {@code mount -t vxfs -o OPTIONS DEVICE POINT}. A previous
      * lock is not restored.
      */
-    public Reading<Asked> mount(Target on, ClusterMount mount) {
+    public Reading<ActReceipt> mount(Target on, ClusterMount mount) {
         String device = "/dev/vx/dsk/" + mount.volume() + (mount.isCheckpoint() ? ":" + mount.checkpoint() : "");
         String usual = mount.isCheckpoint() ? "cluster,ckpt=" + mount.checkpoint() : "cluster";
         String options = mount.options().isEmpty() ? usual : VeritasNames.mountOptions(mount.options());
@@ -82,7 +83,7 @@ public final class Mounts {
         return !mount.lock() || VeritasNames.isLockKey(mount.lockKey());
     }
 
-    private Reading<Asked> act(Target on, String verb, String point, String line) {
-        return Asked.by(runner, on, Command.act(Label.of(verb, point), VeritasPath.with(line), DEADLINE));
+    private Reading<ActReceipt> act(Target on, String verb, String point, String line) {
+        return ActReceipt.by(runner, on, Command.act(Label.of(verb, point), VeritasPath.with(line), DEADLINE));
     }
 }

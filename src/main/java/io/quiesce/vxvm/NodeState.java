@@ -1,6 +1,5 @@
 package io.quiesce.vxvm;
 
-import io.quiesce.vxvm.Membership.State;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,19 +35,19 @@ final class NodeState {
     private static final String SWITCHING = "master switching in progress";
     private static final int NODES_PER_MASK = 32;
 
-    private final Printed printed;
+    private final VeritasOutput printed;
     private final List<String> states = new ArrayList<>();
     private final Map<String, String> statements = new LinkedHashMap<>();
     private final Map<String, String> fields = new LinkedHashMap<>();
 
-    private NodeState(Printed printed) {
+    private NodeState(VeritasOutput printed) {
         this.printed = printed;
     }
 
     /** @throws io.quiesce.command.Unreadable if the output is incomplete or in an unknown format */
     static Membership read(List<String> lines) {
-        NodeState state = new NodeState(Printed.ascii(PROGRAM, lines));
-        state.printed.filled().forEach(state::take);
+        NodeState state = new NodeState(VeritasOutput.ascii(PROGRAM, lines));
+        state.printed.filledLines().forEach(state::take);
         return state.membership();
     }
 
@@ -91,16 +90,17 @@ final class NodeState {
     }
 
     private Membership membership() {
-        State state = state();
+        MembershipState state = state();
         String reason = statements.getOrDefault("reason", "");
-        boolean switchingMaster = states.size() > 1 || state == State.MEMBER && statements.containsKey("reconfig");
-        if (state != State.MEMBER && fields.isEmpty()) {
+        boolean switchingMaster =
+                states.size() > 1 || state == MembershipState.MEMBER && statements.containsKey("reconfig");
+        if (state != MembershipState.MEMBER && fields.isEmpty()) {
             return Membership.withoutIds(state, reason, switchingMaster);
         }
         return detailedMembership(state, reason, switchingMaster);
     }
 
-    private Membership detailedMembership(State state, String reason, boolean switchingMaster) {
+    private Membership detailedMembership(MembershipState state, String reason, boolean switchingMaster) {
         Set<Integer> members = mask("members");
         Set<Integer> joiners = mask("joiners");
         Set<Integer> leavers = mask("leavers");
@@ -109,29 +109,29 @@ final class NodeState {
         if (!fields.keySet().containsAll(LAST_FIELDS)) {
             throw printed.lacks("reconfig_seqnum=… and vxfen=…");
         }
-        if (state == State.OUT && !(members.isEmpty() && joiners.isEmpty() && leavers.isEmpty())) {
+        if (state == MembershipState.OUT && !(members.isEmpty() && joiners.isEmpty() && leavers.isEmpty())) {
             throw printed.lacks("no members from a node that is out of the cluster");
         }
-        if (state == State.MEMBER && (nodeId.isEmpty() || !members.contains(nodeId.getAsInt()))) {
+        if (state == MembershipState.MEMBER && (nodeId.isEmpty() || !members.contains(nodeId.getAsInt()))) {
             throw printed.lacks("the node itself among the members");
         }
         String sequence = fields.getOrDefault("reconfig_seqnum", "");
-        return state == State.OUT
+        return state == MembershipState.OUT
                 ? Membership.withoutIds(state, reason, switchingMaster)
                 : new Membership(state, reason, nodeId, masterId, members, joiners, leavers, sequence, switchingMaster);
     }
 
-    private State state() {
+    private MembershipState state() {
         if (states.isEmpty()
                 || states.size() > 2
                 || states.size() == 2 && !states.get(1).equals(SWITCHING)) {
             throw printed.lacks("'state: …' once, and 'state: " + SWITCHING + "' after it at most");
         }
         return switch (states.get(0)) {
-            case "cluster member" -> State.MEMBER;
-            case "joining" -> State.JOINING;
-            case "cluster aborting" -> State.ABORTING;
-            case "out of cluster" -> State.OUT;
+            case "cluster member" -> MembershipState.MEMBER;
+            case "joining" -> MembershipState.JOINING;
+            case "cluster aborting" -> MembershipState.ABORTING;
+            case "out of cluster" -> MembershipState.OUT;
             default ->
                 throw printed.refuse(
                         "state: " + states.get(0), "cluster member, joining, cluster aborting or out of cluster");

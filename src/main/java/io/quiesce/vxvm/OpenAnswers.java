@@ -3,8 +3,6 @@ package io.quiesce.vxvm;
 import io.quiesce.command.Sections;
 import io.quiesce.command.Sections.Section;
 import io.quiesce.command.Unreadable;
-import io.quiesce.vxvm.Membership.State;
-import io.quiesce.vxvm.Mode.Role;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,10 +43,10 @@ final class OpenAnswers {
     }
 
     private Optional<String> doubtOutsideCluster(List<String> shared) {
-        if (mode.role() != Role.OUT) {
+        if (mode.role() != CvmRole.OUT) {
             return Optional.of("vxclustadm says that the node is out of the cluster, vxdctl that it is in it");
         }
-        return GroupList.readable(groups).isEmpty()
+        return GroupList.readableNames(groups).isEmpty()
                 ? Optional.empty()
                 : Optional.of("the node is out of the cluster, and yet the shared disk groups "
                         + String.join(", ", shared) + " are imported");
@@ -58,7 +56,7 @@ final class OpenAnswers {
         if (!mode.configd()) {
             return Optional.of("vxconfigd is not enabled, so nothing tells which volumes are open");
         }
-        if (mode.role() == Role.OUT) {
+        if (mode.role() == CvmRole.OUT) {
             return Optional.of("vxclustadm says that the node is in the cluster, vxdctl that it is not");
         }
         List<String> disabled = groups.stream()
@@ -77,7 +75,7 @@ final class OpenAnswers {
     /** Returns the sections whose program must be runnable. The query for the CFS primary may still fail. */
     Set<String> runnableSections() {
         Set<String> run = new HashSet<>();
-        if (mounts.rows().stream().anyMatch(MountTable.Row::isCluster)) {
+        if (mounts.rows().stream().anyMatch(MountTable.MountRow::isCluster)) {
             run.add("primary");
         }
         if (!isOut() && sections.find("files").isPresent()) {
@@ -115,7 +113,7 @@ final class OpenAnswers {
         if (isOut()) {
             return new Openness(0, List.of(), mountsOf(possiblySharedMounts(), Map.of()), Map.of());
         }
-        List<Probes.Group> read = Probes.groups(sections, GroupList.readable(groups));
+        List<DiskGroupSections> read = Probes.groups(sections, GroupList.readableNames(groups));
         List<SharedVolume> volumes =
                 read.stream().flatMap(group -> group.volumes().stream()).toList();
         Map<String, String> primaries = new HashMap<>();
@@ -137,7 +135,7 @@ final class OpenAnswers {
     }
 
     /** The volumes behind each device that can be mounted: a volume, or a volume set under the set's own name. */
-    private static Map<String, Set<String>> devices(List<Probes.Group> groups, List<SharedVolume> volumes) {
+    private static Map<String, Set<String>> devices(List<DiskGroupSections> groups, List<SharedVolume> volumes) {
         Map<String, Set<String>> devices = new TreeMap<>();
         volumes.forEach(volume -> devices.put(volume.key(), Set.of(volume.key())));
         groups.forEach(group -> group.sets()
@@ -164,7 +162,7 @@ final class OpenAnswers {
     }
 
     /** Returns the mounts of all groups not known to be private. After an abort, a mount can outlast its group. */
-    private List<MountTable.Row> possiblySharedMounts() {
+    private List<MountTable.MountRow> possiblySharedMounts() {
         Set<String> ofThisHost = groups.stream()
                 .filter(group -> !group.shared())
                 .map(DiskGroup::name)
@@ -174,13 +172,13 @@ final class OpenAnswers {
                 .toList();
     }
 
-    private static List<ClusterMount> mountsOf(List<MountTable.Row> rows, Map<String, String> primaries) {
+    private static List<ClusterMount> mountsOf(List<MountTable.MountRow> rows, Map<String, String> primaries) {
         return rows.stream()
                 .map(row -> row.mount(primaries.getOrDefault(row.point(), "")))
                 .toList();
     }
 
-    private static void addPrimaries(Probes.Group group, Map<String, String> primaries) {
+    private static void addPrimaries(DiskGroupSections group, Map<String, String> primaries) {
         List<String> points = group.every("point").stream()
                 .map(point -> MountTable.unescaped(point.firstLine().replace("%%", "%")))
                 .toList();
@@ -198,7 +196,7 @@ final class OpenAnswers {
         if (!section.ok()) {
             return "";
         }
-        Printed printed = Printed.ascii("fsclustadm -v showprimary", section.lines());
+        VeritasOutput printed = VeritasOutput.ascii("fsclustadm -v showprimary", section.lines());
         return printed.onlyLine(VeritasNames.OF_HOST, "the name of one host");
     }
 
@@ -207,7 +205,7 @@ final class OpenAnswers {
     }
 
     private boolean isOut() {
-        return membership.state() == State.OUT;
+        return membership.state() == MembershipState.OUT;
     }
 
     private Section part(String name) {

@@ -16,14 +16,14 @@ final class OpenFiles {
     private static final Pattern NO_DEVICE =
             Pattern.compile("lsof: status error on /dev/vx/r?dsk/\\S+: No such file or directory");
 
-    private final Printed printed;
-    private final List<Process> processes = new ArrayList<>();
+    private final VeritasOutput printed;
+    private final List<HoldingProcess> processes = new ArrayList<>();
     private final List<String> files = new ArrayList<>();
     private @Nullable String pid;
     private String command = "";
     private String user = "";
 
-    private OpenFiles(Printed printed) {
+    private OpenFiles(VeritasOutput printed) {
         this.printed = printed;
     }
 
@@ -33,8 +33,8 @@ final class OpenFiles {
      * @param user the login name; empty if lsof prints none
      * @param files the names that lsof prints; for a process in a chroot they may not be valid paths on the host
      */
-    record Process(String pid, String command, String user, List<String> files) {
-        Process {
+    record HoldingProcess(String pid, String command, String user, List<String> files) {
+        HoldingProcess {
             files = List.copyOf(files);
         }
 
@@ -45,9 +45,9 @@ final class OpenFiles {
         }
     }
 
-    static List<Process> read(List<String> lines) {
-        OpenFiles open = new OpenFiles(new Printed(PROGRAM, lines));
-        open.printed.filled().stream()
+    static List<HoldingProcess> read(List<String> lines) {
+        OpenFiles open = new OpenFiles(new VeritasOutput(PROGRAM, lines));
+        open.printed.filledLines().stream()
                 .filter(line -> !NO_DEVICE.matcher(line).matches())
                 .forEach(open::take);
         open.endProcess();
@@ -82,7 +82,7 @@ final class OpenFiles {
         if (files.isEmpty()) {
             throw printed.refuse("p" + pid, "at least one file of each process");
         }
-        processes.add(new Process(pid, command, user, files));
+        processes.add(new HoldingProcess(pid, command, user, files));
         files.clear();
         command = "";
         user = "";

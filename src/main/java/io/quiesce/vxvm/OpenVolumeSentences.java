@@ -40,7 +40,7 @@ final class OpenVolumeSentences {
         String whoUses = count == 1 ? "A program uses" : count + " programs use";
         return ("%s the volume: %s. The node does not leave before %s let go. The run stops only the service groups and"
                         + " applications of this plan: stop any other program yourself.")
-                .formatted(whoUses, Naming.some(programs, NAMED), Naming.verb(count, "it has", "they have"));
+                .formatted(whoUses, Naming.firstFew(programs, NAMED), Naming.verb(count, "it has", "they have"));
     }
 
     static String unmountedByRun(ClusterMount mount) {

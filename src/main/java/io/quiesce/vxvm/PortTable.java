@@ -24,7 +24,7 @@ final class PortTable {
     private PortTable() {}
 
     static GabPorts read(List<String> lines) {
-        Printed printed = Printed.ascii(PROGRAM, lines);
+        VeritasOutput printed = VeritasOutput.ascii(PROGRAM, lines);
         Map<String, Set<Integer>> members = new TreeMap<>();
         boolean jeopardy = false;
         for (String line : printed.linesBelow("GAB Port Memberships")) {
@@ -43,7 +43,7 @@ final class PortTable {
         return new GabPorts(members, jeopardy);
     }
 
-    private static Set<Integer> ids(Printed printed, String line, String places) {
+    private static Set<Integer> ids(VeritasOutput printed, String line, String places) {
         Set<Integer> ids = new TreeSet<>();
         for (int place = 0; place < places.length(); place++) {
             char mark = places.charAt(place);

@@ -41,7 +41,7 @@ final class Probes {
             }
             """;
 
-    /** Loops over the groups that {@link GroupList#readable} returns, using the preceding {@code vxdg list}. */
+    /** Loops over the groups that {@link GroupList#readableNames} returns, using the preceding {@code vxdg list}. */
     private static final String EACH_GROUP =
             """
             for g in $(printf '%s\\n' "$out" | awk '$2 ~ /^enabled,/ && $2 ~ /,shared(,|$)/ {print $1}'); do
@@ -159,41 +159,19 @@ final class Probes {
      * @param expected the readable groups according to {@code vxdg list}
      * @throws Unreadable if the script looped over different groups
      */
-    static List<Group> groups(Sections sections, List<String> expected) {
-        List<Group> groups = new ArrayList<>();
+    static List<DiskGroupSections> groups(Sections sections, List<String> expected) {
+        List<DiskGroupSections> groups = new ArrayList<>();
         for (Section section : sections.all()) {
             if (section.name().equals("group")) {
-                groups.add(new Group(section.firstLine(), new ArrayList<>()));
+                groups.add(new DiskGroupSections(section.firstLine(), new ArrayList<>()));
             } else if (!groups.isEmpty()) {
                 groups.get(groups.size() - 1).parts().add(section);
             }
         }
-        List<String> names = groups.stream().map(Group::name).toList();
+        List<String> names = groups.stream().map(DiskGroupSections::name).toList();
         if (!names.equals(expected)) {
             throw new Unreadable("vxdg list", names.toString(), "the shared disk groups " + expected);
         }
         return groups;
-    }
-
-    /** The parts that belong to one disk group. */
-    record Group(String name, List<Section> parts) {
-
-        List<SharedVolume> volumes() {
-            return GroupVolumes.read(
-                    name, only("volumes").lines(), only("records").lines());
-        }
-
-        /** Maps each volume set to its volumes. */
-        Map<String, Set<String>> sets() {
-            return RecordTable.read(name, only("records").lines()).sets();
-        }
-
-        List<Section> every(String part) {
-            return new Sections(parts).every(part);
-        }
-
-        private Section only(String part) {
-            return Probes.only(new Sections(parts), "the look at disk group " + name, part);
-        }
     }
 }

@@ -30,8 +30,8 @@ record RecordTable(boolean named, Set<String> volumes, Set<String> logged, Map<S
     }
 
     static RecordTable read(String group, List<String> lines) {
-        Reader reader = new Reader(group, Printed.ascii("vxprint -g " + group + " -ht", lines));
-        reader.printed.filled().forEach(line -> reader.take(line.strip()));
+        Reader reader = new Reader(group, VeritasOutput.ascii("vxprint -g " + group + " -ht", lines));
+        reader.printed.filledLines().forEach(line -> reader.take(line.strip()));
         return reader.table();
     }
 
@@ -42,7 +42,7 @@ record RecordTable(boolean named, Set<String> volumes, Set<String> logged, Map<S
     private static final class Reader {
 
         private final String group;
-        private final Printed printed;
+        private final VeritasOutput printed;
         private final Set<String> logged = new TreeSet<>();
 
         /** Maps each volume to its owner, if any: a volume set, a replicated group or a cache. */
@@ -51,7 +51,7 @@ record RecordTable(boolean named, Set<String> volumes, Set<String> logged, Map<S
         private final Map<String, Integer> sizesOfSets = new TreeMap<>();
         private boolean named;
 
-        Reader(String group, Printed printed) {
+        Reader(String group, VeritasOutput printed) {
             this.group = group;
             this.printed = printed;
         }

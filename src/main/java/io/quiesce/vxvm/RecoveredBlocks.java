@@ -52,10 +52,10 @@ public final class RecoveredBlocks {
         if (failure.isPresent()) {
             return new Reading.NotRead<>(failure.get(), exited);
         }
-        List<String> groups = GroupList.readable(
+        List<String> groups = GroupList.readableNames(
                 GroupList.read(Probes.only(sections, WHAT, "dgs").lines()));
         Map<String, Long> blocks = new TreeMap<>();
-        for (Probes.Group group : Probes.groups(sections, groups)) {
+        for (DiskGroupSections group : Probes.groups(sections, groups)) {
             for (Section counts : group.every("recovery")) {
                 Map<String, Long> volumes = RecoveryCount.read(group.name(), counts.lines());
                 blocks.put(
@@ -78,7 +78,8 @@ public final class RecoveredBlocks {
      *
      * @param except volumes ({@code group/name}) that already needed recovery; their groups are ignored too
      */
-    public static List<String> grown(Map<String, Long> before, Map<String, Long> after, Collection<String> except) {
+    public static List<String> grownGroups(
+            Map<String, Long> before, Map<String, Long> after, Collection<String> except) {
         return new TreeMap<>(after)
                 .entrySet().stream()
                         .filter(count -> before.getOrDefault(count.getKey(), Long.MAX_VALUE) < count.getValue())

@@ -2,7 +2,6 @@ package io.quiesce.vxvm;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
-import io.quiesce.vxvm.SharedVolume.Log;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -14,14 +13,14 @@ import java.util.TreeMap;
  * The running and pending resynchronisations of a cluster, merged from the reports of its members.
  *
  * @param volumes each volume once, sorted by key
- * @param silent the nodes with a missing or partial report, each with the reason: unreadable, not a member, disabled
+ * @param silentNodes the nodes with a missing or partial report, each with the reason: unreadable, not a member, disabled
  *     vxconfigd or disabled disk group. Recoveries that only these nodes know of may be missing.
  */
-public record Recovery(List<Recovering> volumes, Map<String, String> silent) {
+public record Recovery(List<Recovering> volumes, Map<String, String> silentNodes) {
 
     public Recovery {
         volumes = List.copyOf(volumes);
-        silent = Map.copyOf(silent);
+        silentNodes = Map.copyOf(silentNodes);
     }
 
     /**
@@ -35,7 +34,7 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silent) {
      * @param source the source of the progress: the task list, the recovery I/O, or only the volume's state
      */
     public record Recovering(
-            String key, String state, SharedVolume.Log log, OptionalDouble percent, long blocks, String source) {}
+            String key, String state, VolumeLog log, OptionalDouble percent, long blocks, String source) {}
 
     /** Merges the members' reports. If they differ on a volume's state, SYNC wins, then REPLAY, then NEEDSYNC. */
     public static Recovery of(Map<String, Reading<Member>> members) {
@@ -70,11 +69,11 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silent) {
     }
 
     private static Recovering report(Member member, String key, String state) {
-        Log log = member.volumes().stream()
+        VolumeLog log = member.volumes().stream()
                 .filter(volume -> volume.key().equals(key))
                 .map(SharedVolume::log)
                 .findFirst()
-                .orElse(Log.NONE);
+                .orElse(VolumeLog.NONE);
         OptionalDouble percent = Resync.percent(member, key);
         long blocks = member.recoveryBlocks().getOrDefault(key, 0L);
         return new Recovering(key, state, log, percent, blocks, source(percent, blocks));
@@ -89,7 +88,7 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silent) {
         return new Recovering(
                 one.key(),
                 rank(one.state()) >= rank(other.state()) ? one.state() : other.state(),
-                one.log() == Log.NONE ? other.log() : one.log(),
+                one.log() == VolumeLog.NONE ? other.log() : one.log(),
                 percent,
                 blocks,
                 source(percent, blocks));
@@ -112,6 +111,6 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silent) {
      * @param ofNodes node names from the inventory
      */
     public boolean isWhole(Collection<String> ofNodes) {
-        return volumes.isEmpty() && ofNodes.stream().anyMatch(node -> !silent.containsKey(node));
+        return volumes.isEmpty() && ofNodes.stream().anyMatch(node -> !silentNodes.containsKey(node));
     }
 }

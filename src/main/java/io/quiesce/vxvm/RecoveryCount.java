@@ -25,7 +25,7 @@ final class RecoveryCount {
 
     /** Blocks by {@code group/volume}. */
     static Map<String, Long> read(String group, List<String> lines) {
-        Printed printed = Printed.ascii("vxstat -g " + group + " -f b", lines);
+        VeritasOutput printed = VeritasOutput.ascii("vxstat -g " + group + " -f b", lines);
         Map<String, Long> blocks = new TreeMap<>();
         for (String line : linesBelowHeader(printed)) {
             Matcher row = LONG.matcher(line);
@@ -44,8 +44,8 @@ final class RecoveryCount {
     }
 
     /** Only titles may stand above the header. */
-    private static List<String> linesBelowHeader(Printed printed) {
-        List<String> filled = printed.filled();
+    private static List<String> linesBelowHeader(VeritasOutput printed) {
+        List<String> filled = printed.filledLines();
         for (int i = 0; i < filled.size(); i++) {
             if (HEADER.matcher(filled.get(i)).matches()) {
                 return filled.subList(i + 1, filled.size());

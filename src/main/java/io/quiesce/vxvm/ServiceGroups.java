@@ -7,7 +7,7 @@ import io.quiesce.command.Label;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
-import io.quiesce.hosts.Asked;
+import io.quiesce.hosts.ActReceipt;
 import java.time.Duration;
 
 /**
@@ -28,24 +28,24 @@ public final class ServiceGroups {
     }
 
     /** {@code hagrp -offline GROUP -sys SYSTEM}. */
-    public Reading<Asked> offline(Target via, String group, String system) {
+    public Reading<ActReceipt> offline(Target via, String group, String system) {
         return ask(via, "offline", group, "-sys", system);
     }
 
     /** {@code hagrp -switch GROUP -to SYSTEM}. */
-    public Reading<Asked> switchTo(Target via, String group, String system) {
+    public Reading<ActReceipt> switchTo(Target via, String group, String system) {
         return ask(via, "switch", group, "-to", system);
     }
 
     /** {@code hagrp -online GROUP -sys SYSTEM}. */
-    public Reading<Asked> online(Target via, String group, String system) {
+    public Reading<ActReceipt> online(Target via, String group, String system) {
         return ask(via, "online", group, "-sys", system);
     }
 
-    private Reading<Asked> ask(Target via, String verb, String group, String where, String system) {
+    private Reading<ActReceipt> ask(Target via, String verb, String group, String where, String system) {
         String line =
                 CommandLine.of("hagrp", "-" + verb, VeritasNames.group(group), where, VeritasNames.system(system));
         String id = Label.of("group-" + verb, group + " " + system);
-        return Asked.by(runner, via, Command.act(id, VeritasPath.with(line), DEADLINE));
+        return ActReceipt.by(runner, via, Command.act(id, VeritasPath.with(line), DEADLINE));
     }
 }

@@ -9,20 +9,10 @@ import java.util.Set;
  * @param kernelState {@code ENABLED}, {@code DETACHED} or {@code DISABLED}, as printed
  * @param state {@code ACTIVE}, {@code NEEDSYNC}, {@code DETACH} and so on, as printed
  */
-public record SharedVolume(String group, String name, boolean open, String kernelState, String state, Log log) {
+public record SharedVolume(String group, String name, boolean open, String kernelState, String state, VolumeLog log) {
 
     private static final Set<String> RECOVERING = Set.of("NEEDSYNC", "SYNC", "REPLAY");
     private static final Set<String> WHOLE = Set.of("ACTIVE", "CLEAN", "EMPTY", "INVALID");
-
-    /** The kind of log that shortens a volume's resynchronisation. */
-    public enum Log {
-        /** Dirty region logging: only the regions that were being written are resynchronised. */
-        DRL,
-        /** A data change object: FastResync, and DRL where it is on. */
-        FAST_RESYNC,
-        /** No log: the whole volume is read and written. */
-        NONE
-    }
 
     /** {@code group/name}. */
     public String key() {
@@ -51,7 +41,7 @@ public record SharedVolume(String group, String name, boolean open, String kerne
         return new SharedVolume(group, name, true, kernelState, state, log);
     }
 
-    SharedVolume withLog(Log kind) {
+    SharedVolume withLog(VolumeLog kind) {
         return new SharedVolume(group, name, open, kernelState, state, kind);
     }
 }

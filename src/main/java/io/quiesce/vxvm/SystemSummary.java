@@ -23,10 +23,10 @@ final class SystemSummary {
 
     /** The state by the system's name. */
     static Map<String, String> read(List<String> lines) {
-        Printed printed = Printed.ascii(PROGRAM, lines);
+        VeritasOutput printed = VeritasOutput.ascii(PROGRAM, lines);
         Map<String, String> systems = new TreeMap<>();
         boolean titled = false;
-        for (String line : printed.filled()) {
+        for (String line : printed.filledLines()) {
             Matcher system = SYSTEM.matcher(line);
             titled |= line.strip().equals("-- SYSTEM STATE");
             if (system.matches()) {

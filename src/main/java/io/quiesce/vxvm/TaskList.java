@@ -20,7 +20,7 @@ final class TaskList {
     private TaskList() {}
 
     static List<RecoveryTask> read(List<String> lines) {
-        Printed printed = Printed.ascii(PROGRAM, lines);
+        VeritasOutput printed = VeritasOutput.ascii(PROGRAM, lines);
         List<RecoveryTask> tasks = new ArrayList<>();
         for (String line : printed.linesBelow(HEADER, "'TASKID PTID TYPE/STATE PCT PROGRESS'")) {
             Matcher row = ROW.matcher(line);

@@ -1,9 +1,5 @@
 package io.quiesce.vxvm;
 
-import static io.quiesce.plan.Finding.blocks;
-import static io.quiesce.plan.Finding.needsConsent;
-
-import io.quiesce.plan.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +16,7 @@ import java.util.Optional;
 public record Vcs(
         Map<String, String> systems,
         List<ServiceGroup> groups,
-        List<Trouble> troubles,
+        List<ResourceTrouble> troubles,
         String engineShutdown,
         List<String> deporting) {
 
@@ -29,27 +25,6 @@ public record Vcs(
         groups = List.copyOf(groups);
         troubles = List.copyOf(troubles);
         deporting = List.copyOf(deporting);
-    }
-
-    /**
-     * A resource that VCS has given up on, or that has a flag unknown to Quiesce.
-     *
-     * @param state {@code ADMIN_WAIT}, {@code UNABLE_TO_OFFLINE}, or the unknown flag
-     */
-    public record Trouble(String resource, String system, String state) {
-
-        Finding finding() {
-            return AttributeTable.isKnownFlag(state)
-                    ? blocks(resource, VcsSentences.givenUp(system, state))
-                    : needsConsent(resource, VcsSentences.unknownFlag(system, state));
-        }
-
-        /** Describes the trouble as a clause for a longer sentence. */
-        String clause() {
-            return AttributeTable.isKnownFlag(state)
-                    ? "VCS has given up on %s on %s (%s)".formatted(resource, system, state)
-                    : "VCS says that %s on %s is %s".formatted(resource, system, state);
-        }
     }
 
     public Optional<ServiceGroup> group(String name) {

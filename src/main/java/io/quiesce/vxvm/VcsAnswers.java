@@ -3,8 +3,7 @@ package io.quiesce.vxvm;
 import io.quiesce.command.Sections;
 import io.quiesce.command.Sections.Section;
 import io.quiesce.command.Unreadable;
-import io.quiesce.vxvm.AttributeTable.Row;
-import io.quiesce.vxvm.Vcs.Trouble;
+import io.quiesce.vxvm.AttributeTable.AttributeRow;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -79,7 +78,7 @@ final class VcsAnswers {
         List<ServiceGroup> all = byGroup.entrySet().stream()
                 .map(entry -> group(entry.getKey(), entry.getValue()))
                 .toList();
-        List<Trouble> troubles = new ArrayList<>();
+        List<ResourceTrouble> troubles = new ArrayList<>();
         List<String> deporting = new ArrayList<>();
         for (String resource : objects(resources)) {
             troubles.addAll(troubles(resource));
@@ -138,7 +137,7 @@ final class VcsAnswers {
 
     private Map<String, Set<String>> flagsBySystem(String name, List<String> systems) {
         Map<String, Set<String>> flags = new TreeMap<>();
-        for (Row row : states.of(name, "State")) {
+        for (AttributeRow row : states.of(name, "State")) {
             Set<String> state = states.flags(row);
             if (state.isEmpty()) {
                 throw states.printed().refuse(row.line(), "a state");
@@ -172,19 +171,19 @@ final class VcsAnswers {
         return List.copyOf(systems);
     }
 
-    private List<Trouble> troubles(String resource) {
-        List<Row> stateRows = resources.of(resource, "State");
-        List<Row> flags = resources.of(resource, "Flags");
+    private List<ResourceTrouble> troubles(String resource) {
+        List<AttributeRow> stateRows = resources.of(resource, "State");
+        List<AttributeRow> flags = resources.of(resource, "Flags");
         if (stateRows.isEmpty() || !systemsOf(stateRows).equals(systemsOf(flags))) {
             throw resources.printed().lacks("State and Flags of " + resource + " on the same systems");
         }
         Map<String, Set<String>> bySystem = new TreeMap<>();
         stateRows.forEach(row -> bySystem.put(row.system(), resources.flags(row)));
         flags.forEach(row -> bySystem.merge(row.system(), resources.flags(row), VcsAnswers::union));
-        List<Trouble> troubles = new ArrayList<>();
+        List<ResourceTrouble> troubles = new ArrayList<>();
         bySystem.forEach((system, all) -> all.stream()
                 .filter(state -> TROUBLES.contains(state) || !AttributeTable.isKnownFlag(state))
-                .forEach(state -> troubles.add(new Trouble(resource, system, state))));
+                .forEach(state -> troubles.add(new ResourceTrouble(resource, system, state))));
         return troubles;
     }
 
@@ -194,12 +193,12 @@ final class VcsAnswers {
         return all;
     }
 
-    private static Set<String> systemsOf(List<Row> rows) {
-        return rows.stream().map(Row::system).collect(Collectors.toSet());
+    private static Set<String> systemsOf(List<AttributeRow> rows) {
+        return rows.stream().map(AttributeRow::system).collect(Collectors.toSet());
     }
 
     private static Set<String> objects(AttributeTable table) {
-        return table.rows().stream().map(Row::object).collect(Collectors.toCollection(TreeSet::new));
+        return table.rows().stream().map(AttributeRow::object).collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static String requiredValue(AttributeTable table, String object, String attribute) {
@@ -219,6 +218,6 @@ final class VcsAnswers {
     }
 
     static String engineShutdown(List<String> lines) {
-        return Printed.ascii(ENGINE, lines).onlyLine(SHUTDOWN_WORD, "one word such as Enable");
+        return VeritasOutput.ascii(ENGINE, lines).onlyLine(SHUTDOWN_WORD, "one word such as Enable");
     }
 }

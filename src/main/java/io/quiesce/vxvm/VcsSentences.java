@@ -31,7 +31,7 @@ final class VcsSentences {
     static String deportsOnOffline(Collection<String> resources) {
         return ("CVMDeportOnOffline is 1 for %s: if no other node has a volume open, its disk group is deported "
                         + "with the last mount, on all nodes.")
-                .formatted(Naming.some(resources, NAMED));
+                .formatted(Naming.firstFew(resources, NAMED));
     }
 
     static String cvmNotOnline(String flags) {
@@ -44,7 +44,7 @@ final class VcsSentences {
         return ("The group is CVM and has mounted %s too, as for Oracle RAC: VCS would unmount by force as the "
                         + "node leaves. Take these resources offline on this node one by one (hares -offline), those that "
                         + "depend on them first, and start again.")
-                .formatted(Naming.some(points, NAMED));
+                .formatted(Naming.firstFew(points, NAMED));
     }
 
     static String cvmHasPrograms(Collection<String> types) {

@@ -6,7 +6,6 @@ import static io.quiesce.plan.Finding.needsConsent;
 
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.plan.Finding;
-import io.quiesce.vxvm.LeavePlan.Primary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,13 +49,13 @@ final class VolumeFindings {
 
     private void checkHolders(Openness openness, SharedVolume volume) {
         List<Holder> holders = openness.holders().getOrDefault(volume.key(), List.of());
-        boolean unknown = holders.isEmpty() || holders.stream().anyMatch(it -> it.kind() == Holder.Kind.UNKNOWN);
+        boolean unknown = holders.isEmpty() || holders.stream().anyMatch(it -> it.kind() == HolderKind.UNKNOWN);
         if (unknown) {
             findings.add(blocks(volume.key(), OpenVolumeSentences.KERNEL_OPENER));
             return;
         }
         List<String> programs = holders.stream()
-                .filter(holder -> holder.kind() == Holder.Kind.PROCESS)
+                .filter(holder -> holder.kind() == HolderKind.PROCESS)
                 .map(Holder::name)
                 .toList();
         findings.add(
@@ -117,7 +116,7 @@ final class VolumeFindings {
     private Optional<String> nextPrimary(ClusterMount mount) {
         return plan.primaries().stream()
                 .filter(primary -> primary.point().equals(mount.point()))
-                .map(Primary::toNode)
+                .map(PrimaryMove::toNode)
                 .findFirst();
     }
 }

@@ -1,6 +1,5 @@
 package io.quiesce.vxvm;
 
-import io.quiesce.vxvm.SharedVolume.Log;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,23 +34,23 @@ final class VolumeRecords {
     private static final Set<String> USED_KEYS = Set.of("state", "flags", "logging");
 
     private final String group;
-    private final Printed printed;
+    private final VeritasOutput printed;
     private final List<SharedVolume> volumes = new ArrayList<>();
     private final Set<String> names = new HashSet<>();
     private final Map<String, String> attributes = new HashMap<>();
     private @Nullable String name;
     private @Nullable String lastKey;
 
-    private VolumeRecords(String group, Printed printed) {
+    private VolumeRecords(String group, VeritasOutput printed) {
         this.group = group;
         this.printed = printed;
     }
 
-    /** Returns the group's volumes, possibly none. These records reveal only {@link Log#DRL} or {@link Log#NONE}. */
+    /** Returns the group's volumes, possibly none. These records reveal only {@link VolumeLog#DRL} or {@link VolumeLog#NONE}. */
     static List<SharedVolume> read(String group, List<String> lines) {
         String program = "vxprint -g " + group + " -lv";
-        VolumeRecords records = new VolumeRecords(group, Printed.ascii(program, lines));
-        records.printed.filled().forEach(records::take);
+        VolumeRecords records = new VolumeRecords(group, VeritasOutput.ascii(program, lines));
+        records.printed.filledLines().forEach(records::take);
         records.endVolume();
         return records.volumes;
     }
@@ -113,7 +112,12 @@ final class VolumeRecords {
         }
         boolean drl = DRL.matcher(attributes.getOrDefault("logging", "")).matches();
         volumes.add(new SharedVolume(
-                group, name, flags.group(1).equals("open"), state.group(2), state.group(1), drl ? Log.DRL : Log.NONE));
+                group,
+                name,
+                flags.group(1).equals("open"),
+                state.group(2),
+                state.group(1),
+                drl ? VolumeLog.DRL : VolumeLog.NONE));
     }
 
     private String excerpt(String key) {

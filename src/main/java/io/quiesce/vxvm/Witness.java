@@ -1,6 +1,5 @@
 package io.quiesce.vxvm;
 
-import io.quiesce.vxvm.NodeIds.Entry;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +31,7 @@ record Witness(String name, Member view) {
 
     /** Whether this node sees the host as a member: joined in the node map, or still set in the member mask. */
     boolean counts(String host) {
-        return view.ids().of(host).filter(Entry::isJoined).isPresent() || isIn(strangers(), host);
+        return view.ids().of(host).filter(MappedNode::isJoined).isPresent() || isIn(strangers(), host);
     }
 
     boolean seesLeaving(String host) {
@@ -64,13 +63,13 @@ record Witness(String name, Member view) {
         return ids;
     }
 
-    List<Entry> joined() {
-        return view.ids().entries().stream().filter(Entry::isJoined).toList();
+    List<MappedNode> joined() {
+        return view.ids().entries().stream().filter(MappedNode::isJoined).toList();
     }
 
     /** Returns the cluster monitor ids of the joined nodes. GAB identifies nodes by these ids. */
     Set<Integer> monitorIds() {
-        return joined().stream().map(Entry::monitorId).collect(Collectors.toCollection(TreeSet::new));
+        return joined().stream().map(MappedNode::monitorId).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Lists the host names for the CVM ids. An id that the node map lacks is shown as a number. */
@@ -81,7 +80,7 @@ record Witness(String name, Member view) {
     private String hostOf(int cvmId) {
         return view.ids().entries().stream()
                 .filter(entry -> entry.cvmId() == cvmId)
-                .map(Entry::host)
+                .map(MappedNode::host)
                 .findFirst()
                 .orElse("CVM id " + cvmId);
     }

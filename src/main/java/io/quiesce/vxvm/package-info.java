@@ -14,7 +14,7 @@
  * <tbody>
  * <tr><td>{@code vxclustadm nodestate}</td><td>{@link NodeState}</td><td>{@code vxclustadm.py}</td></tr>
  * <tr><td>{@code vxclustadm nidmap}</td><td>{@link IdMap}</td><td>{@code vxclustadm.py}</td></tr>
- * <tr><td>{@code vxclustadm setmaster}, {@code startnode}, {@code stopnode}</td><td>{@link io.quiesce.hosts.Asked}</td>
+ * <tr><td>{@code vxclustadm setmaster}, {@code startnode}, {@code stopnode}</td><td>{@link io.quiesce.hosts.ActReceipt}</td>
  *     <td>{@code vxclustadm.py}</td></tr>
  * <tr><td>{@code vxdctl}</td><td>{@link ClusterMode}</td><td>{@code vxdctl.py}</td></tr>
  * <tr><td>{@code vxdg list}</td><td>{@link GroupList}</td><td>{@code vxdg.py}</td></tr>
@@ -27,7 +27,7 @@
  * <tr><td>{@code hastatus -sum}</td><td>{@link SystemSummary}</td><td>{@code hacli.py}</td></tr>
  * <tr><td>{@code hagrp -state}, {@code -display}</td><td>{@link AttributeTable}</td><td>{@code hagrp.py}</td></tr>
  * <tr><td>{@code hagrp -dep}</td><td>{@link GroupDependencies}</td><td>{@code hagrp.py}</td></tr>
- * <tr><td>{@code hagrp -offline}, {@code -online}, {@code -switch}</td><td>{@link io.quiesce.hosts.Asked}</td>
+ * <tr><td>{@code hagrp -offline}, {@code -online}, {@code -switch}</td><td>{@link io.quiesce.hosts.ActReceipt}</td>
  *     <td>{@code hagrp.py}</td></tr>
  * <tr><td>{@code hares -display}</td><td>{@link AttributeTable}</td><td>{@code hacli.py}</td></tr>
  * <tr><td>{@code haclus -value}</td><td>{@link VcsAnswers}</td><td>{@code hacli.py}</td></tr>
@@ -37,7 +37,7 @@
  *     <td>{@code hacli.py}</td></tr>
  * <tr><td>{@code cfscluster status}</td><td>{@link CfsCluster}</td><td>{@code cfs.py}</td></tr>
  * <tr><td>{@code fsclustadm showprimary}</td><td>{@link OpenAnswers}</td><td>{@code cfs.py}</td></tr>
- * <tr><td>{@code fsclustadm setprimary}, {@code mount}, {@code umount}, {@code vxumount}</td><td>{@link io.quiesce.hosts.Asked}</td>
+ * <tr><td>{@code fsclustadm setprimary}, {@code mount}, {@code umount}, {@code vxumount}</td><td>{@link io.quiesce.hosts.ActReceipt}</td>
  *     <td>{@code cfs.py}</td></tr>
  * <tr><td>{@code losetup -a}</td><td>{@link HostUses}</td><td>{@code cfs.py}</td></tr>
  * <tr><td>{@code ls /dev/odm}</td><td>the script of {@link OpenVolumes}</td><td>{@code files.py}</td></tr>

@@ -1,8 +1,5 @@
 package io.quiesce.watch;
 
-import io.quiesce.watch.Counts.Left;
-import io.quiesce.watch.Counts.Questions;
-import io.quiesce.watch.Counts.Runs;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,23 +88,23 @@ final class Counting {
                 drains(now));
     }
 
-    private List<Runs> runs() {
+    private List<RunCount> runs() {
         return jdbc.sql(RUNS)
-                .query((row, index) -> new Runs(row.getString(1), row.getString(2), row.getLong(3)))
+                .query((row, index) -> new RunCount(row.getString(1), row.getString(2), row.getLong(3)))
                 .list();
     }
 
-    private List<Questions> questions() {
+    private List<QuestionCount> questions() {
         return jdbc.sql(QUESTIONS)
-                .query((row, index) -> new Questions(
+                .query((row, index) -> new QuestionCount(
                         row.getString(1), row.getLong(2), row.getTimestamp(3).toInstant()))
                 .list();
     }
 
-    private List<Left> drains(Instant now) {
+    private List<DrainCount> drains(Instant now) {
         return jdbc.sql(DRAINS)
                 .param(now.minus(DRAIN_GOES_ON).atOffset(ZoneOffset.UTC))
-                .query((row, index) -> new Left(row.getString(1), row.getString(2), row.getLong(3)))
+                .query((row, index) -> new DrainCount(row.getString(1), row.getString(2), row.getLong(3)))
                 .list();
     }
 }

@@ -13,23 +13,16 @@ import java.util.List;
  * @param drains the remaining work of the drains in progress
  */
 record Counts(
-        Instant at, List<Runs> runs, long workingSteps, long stuckSteps, List<Questions> questions, List<Left> drains) {
+        Instant at,
+        List<RunCount> runs,
+        long workingSteps,
+        long stuckSteps,
+        List<QuestionCount> questions,
+        List<DrainCount> drains) {
 
     Counts {
         runs = List.copyOf(runs);
         questions = List.copyOf(questions);
         drains = List.copyOf(drains);
     }
-
-    record Runs(String runbook, String cluster, long number) {}
-
-    /**
-     * The open questions that one group may answer.
-     *
-     * @param oldest when the oldest question was asked
-     */
-    record Questions(String group, long number, Instant oldest) {}
-
-    /** @param unit such as "volumes" */
-    record Left(String cluster, String unit, long number) {}
 }

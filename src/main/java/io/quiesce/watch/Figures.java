@@ -6,9 +6,6 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapsho
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.watch.Counts.Left;
-import io.quiesce.watch.Counts.Questions;
-import io.quiesce.watch.Counts.Runs;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,22 +82,22 @@ final class Figures implements MultiCollector {
         return counts;
     }
 
-    private GaugeSnapshot runs(List<Runs> runs) {
+    private GaugeSnapshot runs(List<RunCount> runs) {
         Map<Labels, Long> numbers = runs.stream()
                 .collect(Collectors.groupingBy(
                         run -> Labels.of("runbook", run.runbook(), "cluster", clusterLabel(run.cluster())),
-                        Collectors.summingLong(Runs::number)));
+                        Collectors.summingLong(RunCount::number)));
         return gauges("quiesce_runs", "Runs in progress.", numbers);
     }
 
-    private static GaugeSnapshot questions(List<Questions> questions) {
+    private static GaugeSnapshot questions(List<QuestionCount> questions) {
         return gauges(
                 "quiesce_questions",
                 "Questions that wait for a person of this group.",
-                questions.stream().collect(Collectors.toMap(Figures::group, Questions::number)));
+                questions.stream().collect(Collectors.toMap(Figures::group, QuestionCount::number)));
     }
 
-    private GaugeSnapshot oldestQuestions(List<Questions> questions) {
+    private GaugeSnapshot oldestQuestions(List<QuestionCount> questions) {
         Instant now = clock.instant();
         return gauges(
                 "quiesce_oldest_question_seconds",
@@ -112,15 +109,15 @@ final class Figures implements MultiCollector {
                                         0, Duration.between(asked.oldest(), now).toSeconds()))));
     }
 
-    private GaugeSnapshot drains(List<Left> drains) {
+    private GaugeSnapshot drains(List<DrainCount> drains) {
         Map<Labels, Long> numbers = drains.stream()
                 .collect(Collectors.groupingBy(
                         left -> Labels.of("cluster", clusterLabel(left.cluster()), "unit", left.unit()),
-                        Collectors.summingLong(Left::number)));
+                        Collectors.summingLong(DrainCount::number)));
         return gauges("quiesce_drain_left", "What is left of the drains in progress.", numbers);
     }
 
-    private static Labels group(Questions questions) {
+    private static Labels group(QuestionCount questions) {
         return Labels.of("group", questions.group().isEmpty() ? NONE : questions.group());
     }
 

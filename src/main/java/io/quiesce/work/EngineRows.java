@@ -24,12 +24,12 @@ final class EngineRows {
      * @param incarnation an id that changes with every start
      * @param place the host and process, for messages
      */
-    record Sign(String incarnation, String place, Instant heartbeat) {}
+    record SignOfLife(String incarnation, String place, Instant heartbeat) {}
 
-    Optional<Sign> of(String name) {
+    Optional<SignOfLife> of(String name) {
         return jdbc.sql("select incarnation, place, heartbeat from engine where name = ?")
                 .param(name)
-                .query((row, index) -> new Sign(
+                .query((row, index) -> new SignOfLife(
                         row.getString("incarnation"),
                         row.getString("place"),
                         row.getObject("heartbeat", OffsetDateTime.class).toInstant()))

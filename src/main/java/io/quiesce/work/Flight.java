@@ -1,6 +1,6 @@
 package io.quiesce.work;
 
-import io.quiesce.transcript.Recorded;
+import io.quiesce.transcript.TranscribingRunner;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +14,7 @@ final class Flight implements Runnable {
     private final Consumer<Flight> work;
     private boolean cancelled;
     private @Nullable Thread thread;
-    private @Nullable Recorded runner;
+    private @Nullable TranscribingRunner runner;
     private @Nullable String rootId;
 
     Flight(String id, Consumer<Flight> work) {
@@ -43,7 +43,7 @@ final class Flight implements Runnable {
     }
 
     /** Records that this engine has claimed the work and sends its commands through this runner. */
-    synchronized void begun(String rootId, Recorded runner) {
+    synchronized void begun(String rootId, TranscribingRunner runner) {
         this.rootId = rootId;
         this.runner = runner;
         if (cancelled) {
@@ -52,7 +52,7 @@ final class Flight implements Runnable {
     }
 
     /** Whether the work has begun and belongs to this run. */
-    synchronized boolean isAt(String rootId) {
+    synchronized boolean worksFor(String rootId) {
         return rootId.equals(this.rootId);
     }
 

@@ -1,6 +1,6 @@
 package io.quiesce.work;
 
-import io.quiesce.work.WorkRows.Turn;
+import io.quiesce.work.WorkRows.WorkRound;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -69,7 +69,7 @@ final class Flights {
 
     private boolean isBlockedHere(WorkItem item) {
         return flights.values().stream()
-                .anyMatch(other -> other.isAt(item.rootId()) && (!item.movesToken() || other.isCancelled()));
+                .anyMatch(other -> other.worksFor(item.rootId()) && (!item.movesToken() || other.isCancelled()));
     }
 
     /** Cancels the flights whose rows this engine has lost, and requeues the rows at which no engine works. */
@@ -92,12 +92,12 @@ final class Flights {
     int giveBack() {
         int requeued = 0;
         // read the rows before the flights: a flight exists from before its row is claimed until after it ends
-        for (Turn running : rows.runningOf()) {
+        for (WorkRound running : rows.runningHere()) {
             if (!flights.containsKey(running.id()) && rows.takeBack(running)) {
                 requeued++;
             }
         }
-        for (String cancelled : rows.cancelledOf()) {
+        for (String cancelled : rows.cancelledHere()) {
             if (!flights.containsKey(cancelled)) {
                 rows.leave(cancelled);
             }

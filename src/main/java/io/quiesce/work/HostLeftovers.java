@@ -3,7 +3,7 @@ package io.quiesce.work;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
-import io.quiesce.transcript.Recorded;
+import io.quiesce.transcript.TranscribingRunner;
 import io.quiesce.transcript.Transcript;
 import java.time.Clock;
 import java.time.Duration;
@@ -19,7 +19,7 @@ final class HostLeftovers {
     private final Transcript transcript;
     private final CommandRunner wire;
     private final FanOut everywhere;
-    private final KnownRuns runs;
+    private final VisitedRuns runs;
     private final WorkRows rows;
     private final Clock clock;
 
@@ -27,7 +27,7 @@ final class HostLeftovers {
             Transcript transcript,
             CommandRunner wire,
             @Qualifier("everywhere") FanOut everywhere,
-            KnownRuns runs,
+            VisitedRuns runs,
             WorkRows rows,
             Clock clock) {
         this.transcript = transcript;
@@ -41,23 +41,23 @@ final class HostLeftovers {
     /** At the first step of a run in this JVM, removes the files of the steps that another JVM finished. */
     void removeInheritedFiles(String rootId) {
         if (runs.meet(rootId)) {
-            forget(transcript.forgettable(rootId));
+            forget(transcript.forgettableActs(rootId));
             runs.forgetWhatIsOver(rows::goingOn);
         }
     }
 
     /** Removes from hosts the files of steps that ended at least this long ago. Killed engines leave them behind. */
     void removeFilesOlderThan(Duration age) {
-        forget(transcript.forgettable(Instant.now(clock).minus(age)));
+        forget(transcript.forgettableActs(Instant.now(clock).minus(age)));
     }
 
-    private void forget(List<Transcript.Act> acts) {
+    private void forget(List<Transcript.ActOnNode> acts) {
         acts.forEach(act -> wire.forget(act.target(), act.id()));
     }
 
     /** Ends what a cancelled step, such as a drain's last sample, still runs on hosts. It could disturb this step. */
-    void endOvertaken(WorkItem item, Recorded runner) {
-        for (Target node : runner.endOvertaken(runs.tried(item.rootId()), everywhere)) {
+    void endOvertaken(WorkItem item, TranscribingRunner runner) {
+        for (Target node : runner.endOvertaken(runs.stopsTried(item.rootId()), everywhere)) {
             transcript.note(
                     item.rootId(),
                     "%s: what a step that was overtaken began there may go on; it could not be ended before %s."

@@ -45,7 +45,7 @@ public final class LabDatabase {
     }
 
     /** Records whether the database belongs to a lab. Call it after the migrations. */
-    public void keep(boolean lab) {
+    public void recordOwner(boolean lab) {
         jdbc.sql("delete from lab_database where lab <> ?").param(lab).update();
         jdbc.sql(
                         """

@@ -1,6 +1,6 @@
 package io.quiesce.work;
 
-import io.quiesce.work.EngineRows.Sign;
+import io.quiesce.work.EngineRows.SignOfLife;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -106,12 +106,12 @@ public final class Presence implements DisposableBean {
      * alone may belong to a dead machine, and a single heartbeat to a process that was just killed.
      */
     private void takeName(NameGuard guard) {
-        Set<Optional<Sign>> signs = new HashSet<>();
+        Set<Optional<SignOfLife>> signs = new HashSet<>();
         boolean settled = await(
                 () -> guard.tryName() || signs.add(rows.of(name)) && signs.size() == SIGNS_OF_LIFE,
                 takeOver.plus(LATE));
         if (!settled || !guard.tryName()) {
-            throw new EngineNameTaken(name, rows.of(name).map(Sign::place).orElse("it has just begun"));
+            throw new EngineNameTaken(name, rows.of(name).map(SignOfLife::place).orElse("it has just begun"));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.quiesce.work;
 
 import io.quiesce.json.Json;
-import io.quiesce.transcript.Recorded;
+import io.quiesce.transcript.TranscribingRunner;
 import io.quiesce.transcript.Transcript;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,7 +31,7 @@ final class StepEndings {
         this.transcript = transcript;
     }
 
-    Optional<Duration> settle(WorkItem item, Outcome outcome, Recorded runner) {
+    Optional<Duration> settle(WorkItem item, Outcome outcome, TranscribingRunner runner) {
         if (outcome instanceof Outcome.Again again) {
             return putOff(item, again.after(), 0);
         }
@@ -43,14 +43,14 @@ final class StepEndings {
                 : KeptOutcome.of((Outcome.Done) outcome, null);
         if (rows.end(item.id(), Json.write(kept))) {
             tokens.move(item.id());
-            runner.settled();
+            runner.forgetActs();
         }
         return Optional.empty();
     }
 
     Optional<Duration> settleThrown(WorkItem item, Throwable problem) {
         boolean outage = DatabaseTrouble.of(problem).isPresent();
-        if (outage || (Passing.is(problem) && hasTriesLeft(item))) {
+        if (outage || (TransientErrors.isTransient(problem) && hasTriesLeft(item))) {
             log.warn(
                     "step {} of run {} is tried again: {}",
                     item.step(),
@@ -65,7 +65,7 @@ final class StepEndings {
 
     private void markBroken(WorkItem item, Throwable problem) {
         log.error("step {} of run {} is broken", item.step(), item.rootId(), problem);
-        if (tokens.broken(item, problem) && !item.movesToken()) {
+        if (tokens.markBroken(item, problem) && !item.movesToken()) {
             // this work has no task in the diagram that could show an incident
             transcript.note(
                     item.rootId(),

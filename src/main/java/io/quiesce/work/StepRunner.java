@@ -1,8 +1,8 @@
 package io.quiesce.work;
 
 import io.quiesce.command.CommandRunner;
-import io.quiesce.transcript.Recorded;
 import io.quiesce.transcript.Superseded;
+import io.quiesce.transcript.TranscribingRunner;
 import io.quiesce.transcript.Transcript;
 import java.time.Duration;
 import java.util.Optional;
@@ -51,7 +51,7 @@ final class StepRunner {
      */
     Optional<Duration> run(Flight flight, WorkItem item, BooleanSupplier abandoned) {
         leftovers.removeInheritedFiles(item.rootId());
-        Recorded runner = transcript.recorded(wire, item.origin(), () -> rows.isAt(item.id()));
+        TranscribingRunner runner = transcript.runner(wire, item.origin(), () -> rows.isRunningHere(item.id()));
         flight.begun(item.rootId(), runner);
         Assignment assignment = item.assignment(guard.guarded(item.rootId(), runner));
         Outcome outcome;
@@ -68,7 +68,7 @@ final class StepRunner {
         return abandoned.getAsBoolean() ? Optional.empty() : endings.settle(item, outcome, runner);
     }
 
-    private Outcome runFenced(WorkItem item, Recorded runner, Assignment assignment) {
+    private Outcome runFenced(WorkItem item, TranscribingRunner runner, Assignment assignment) {
         Step step = beans.getBean(item.bean(), Step.class);
         return transcript.within(() -> rows.isOurs(item.id()), () -> {
             if (item.movesToken() && !step.endsOvertaken()) {

@@ -1,6 +1,5 @@
 package io.quiesce.work;
 
-import io.quiesce.work.WorkItem.State;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -50,10 +49,10 @@ final class Tokens {
     void move(String id) {
         try {
             commitWithRetries(() -> rows.find(id)
-                    .filter(item -> item.state() == State.ENDED && rows.close(id))
+                    .filter(item -> item.state() == WorkState.ENDED && rows.close(id))
                     .ifPresent(this::signal));
         } catch (RuntimeException e) {
-            if (Passing.is(e)) {
+            if (TransientErrors.isTransient(e)) {
                 // the outcome is stored, and the next poll tries again
                 log.warn(
                         "the token of work {} could not be moved yet: {}",
@@ -62,7 +61,7 @@ final class Tokens {
                 return;
             }
             log.error("the outcome of work {} could not be used", id, e);
-            rows.find(id).ifPresent(item -> markStuck(item, State.ENDED, e));
+            rows.find(id).ifPresent(item -> markStuck(item, WorkState.ENDED, e));
         }
     }
 
@@ -78,7 +77,7 @@ final class Tokens {
                 transaction.executeWithoutResult(status -> action.run());
                 return;
             } catch (RuntimeException e) {
-                if (tried == TRIES || !Passing.is(e) && !Passing.isRace(e)) {
+                if (tried == TRIES || !TransientErrors.isTransient(e) && !TransientErrors.isRace(e)) {
                     throw e;
                 }
                 LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(1_000_000L * tried, 5_000_000L * tried));
@@ -104,16 +103,16 @@ final class Tokens {
     }
 
     /** Marks a step that threw as stuck, without an outcome. Returns false if this engine no longer runs the step. */
-    boolean broken(WorkItem item, Throwable problem) {
-        return markStuck(item, State.RUNNING, problem);
+    boolean markBroken(WorkItem item, Throwable problem) {
+        return markStuck(item, WorkState.RUNNING, problem);
     }
 
-    private boolean markStuck(WorkItem item, State from, Throwable problem) {
+    private boolean markStuck(WorkItem item, WorkState from, Throwable problem) {
         String text = problem.getMessage() == null ? problem.toString() : problem.getMessage();
         AtomicBoolean stuck = new AtomicBoolean();
         commitWithRetries(() -> {
             String waiting = item.activityInstanceId();
-            stuck.set(rows.stuck(item.id(), from, text));
+            stuck.set(rows.markStuck(item.id(), from, text));
             if (stuck.get() && waiting != null) {
                 execution(item.instanceId(), waiting).ifPresent(execution -> runtime.getObject()
                         .createIncident(INCIDENT, execution, item.id(), text));

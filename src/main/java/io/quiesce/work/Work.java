@@ -1,6 +1,5 @@
 package io.quiesce.work;
 
-import io.quiesce.work.WorkItem.State;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,7 +90,7 @@ public final class Work {
                 bean,
                 starterOf(rootId),
                 inputs,
-                State.QUEUED,
+                WorkState.QUEUED,
                 0,
                 0,
                 Instant.now(clock),
@@ -144,7 +143,7 @@ public final class Work {
     }
 
     /** Cancels the unfinished work of a task that the token is leaving. Its thread is interrupted after the commit. */
-    public void left(String activityInstanceId) {
+    public void cancelAt(String activityInstanceId) {
         rows.openOf(activityInstanceId).ifPresent(this::callOff);
     }
 

@@ -26,7 +26,7 @@ record WorkItem(
         String bean,
         String person,
         Map<String, String> inputs,
-        State state,
+        WorkState state,
         int round,
         int tries,
         Instant createdAt,
@@ -36,7 +36,7 @@ record WorkItem(
     static WorkItem beside(String rootId, String runbook, String bean, String person, Instant due) {
         String id = UUID.randomUUID().toString();
         return new WorkItem(
-                id, rootId, rootId, null, runbook, bean, bean, person, Map.of(), State.QUEUED, 0, 0, due, null);
+                id, rootId, rootId, null, runbook, bean, bean, person, Map.of(), WorkState.QUEUED, 0, 0, due, null);
     }
 
     boolean movesToken() {
@@ -49,20 +49,5 @@ record WorkItem(
 
     Assignment assignment(CommandRunner runner) {
         return new Assignment(rootId, id, step, person, inputs, round, createdAt, runner);
-    }
-
-    enum State {
-        /** Waits for a free thread or for its due time. */
-        QUEUED,
-        /** A thread is running the step. */
-        RUNNING,
-        /** Its outcome is kept; the token has not moved yet. */
-        ENDED,
-        /** The token has moved. */
-        CLOSED,
-        /** Its step is gone: aborted, deleted, or overtaken by an event. */
-        CANCELLED,
-        /** The step threw, or its token could not be moved. A person has to intervene. */
-        STUCK
     }
 }

@@ -1,7 +1,6 @@
 package io.quiesce.work;
 
 import io.quiesce.json.Json;
-import io.quiesce.work.WorkItem.State;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -26,7 +25,7 @@ final class WorkRows {
     private static final int LONGEST_PROBLEM = 4000;
 
     /** One round of a piece of work. */
-    record Turn(String id, int round) {}
+    record WorkRound(String id, int round) {}
 
     private final JdbcClient jdbc;
     private final Clock clock;
@@ -64,7 +63,7 @@ final class WorkRows {
     }
 
     /** Whether this engine is still running this work. If not, it must send no more commands. */
-    boolean isAt(String id) {
+    boolean isRunningHere(String id) {
         String sql = "select count(*) from work where id = ? and state = 'RUNNING' and owner = ?";
         return countsAny(unlessReplaced(sql, id, owner));
     }
@@ -107,7 +106,7 @@ final class WorkRows {
     }
 
     /** Marks the work as stuck. Returns false if it has left the given state or another engine runs it. */
-    boolean stuck(String id, State from, String problem) {
+    boolean markStuck(String id, WorkState from, String problem) {
         String sql =
                 """
                 update work set state = 'STUCK', problem = ?
@@ -229,15 +228,15 @@ final class WorkRows {
                 .list();
     }
 
-    List<Turn> runningOf() {
+    List<WorkRound> runningHere() {
         String sql = "select id, round from work where owner = ? and state = 'RUNNING'";
         return statement(sql, owner)
-                .query((row, index) -> new Turn(row.getString("id"), row.getInt("round")))
+                .query((row, index) -> new WorkRound(row.getString("id"), row.getInt("round")))
                 .list();
     }
 
     /** Requeues work that this engine has stopped running. Returns false if the row has changed meanwhile. */
-    boolean takeBack(Turn turn) {
+    boolean takeBack(WorkRound turn) {
         String sql =
                 """
                 update work set state = 'QUEUED', owner = null, due_at = ?
@@ -270,7 +269,7 @@ final class WorkRows {
     }
 
     /** Returns the cancelled work that this engine has not yet released with {@link #leave}. */
-    List<String> cancelledOf() {
+    List<String> cancelledHere() {
         return ids("select id from work where owner = ? and state = 'CANCELLED'", owner);
     }
 
@@ -309,7 +308,7 @@ final class WorkRows {
                 row.getString("bean"),
                 row.getString("person"),
                 Json.readMap("the inputs of a step", row.getString("inputs")),
-                State.valueOf(row.getString("state")),
+                WorkState.valueOf(row.getString("state")),
                 row.getInt("round"),
                 row.getInt("tries"),
                 row.getObject("created_at", OffsetDateTime.class).toInstant(),

@@ -11,14 +11,14 @@ class LoginPageTest {
     @ParameterizedTest
     @ValueSource(strings = {"/", "/runs/7d1f", "/runs/7d1f?step=1#end"})
     void leadsToAPageOfOurs(String to) {
-        assertThat(LoginPage.local(to)).isEqualTo(to);
+        assertThat(LoginPage.localPath(to)).isEqualTo(to);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"", "runs", "//evil.example/", "https://evil.example/", "/\\evil.example", "/\t/evil.example"})
     void leadsNowhereElse(String to) {
-        assertThat(LoginPage.local(to)).isEqualTo("/");
+        assertThat(LoginPage.localPath(to)).isEqualTo("/");
     }
 
     @ParameterizedTest

@@ -8,6 +8,7 @@ import io.quiesce.Runs;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.transcript.RecordedDecision;
 import io.quiesce.transcript.Transcript;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -102,7 +103,7 @@ class OneAloneIT {
             await().atMost(Runs.PATIENCE).until(() -> isAtRest(run));
             assertThat(transcript.lastDecisions(run, 10))
                     .as(door.method() + " " + door.path())
-                    .extracting(Transcript.Decision::choice)
+                    .extracting(RecordedDecision::choice)
                     .containsExactly("destroy");
             if (!runs.isOver(run) && runtime.getActiveActivityIds(run).contains("Task_Refused")) {
                 ledToTheAct.add(door.path());

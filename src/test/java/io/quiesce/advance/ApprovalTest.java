@@ -2,7 +2,7 @@ package io.quiesce.advance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.advance.Approval.State;
+import io.quiesce.advance.Approval.ApprovalState;
 import io.quiesce.plan.Finding;
 import java.time.Instant;
 import java.util.Collections;
@@ -25,10 +25,10 @@ class ApprovalTest {
 
     @Test
     void countsOnceASecondPersonHasAgreedAndUntilItsEnd() {
-        assertThat(asked(false).state(NOW)).isEqualTo(State.ASKED);
-        assertThat(approved(null).state(NOW)).isEqualTo(State.APPROVED);
-        assertThat(approved(null).state(LATER)).isEqualTo(State.OVER);
-        assertThat(approved("olga").state(NOW)).isEqualTo(State.WITHDRAWN);
+        assertThat(asked(false).state(NOW)).isEqualTo(ApprovalState.ASKED);
+        assertThat(approved(null).state(NOW)).isEqualTo(ApprovalState.APPROVED);
+        assertThat(approved(null).state(LATER)).isEqualTo(ApprovalState.OVER);
+        assertThat(approved("olga").state(NOW)).isEqualTo(ApprovalState.WITHDRAWN);
     }
 
     @Test

@@ -39,7 +39,13 @@ class CommandsPageTest {
 
     /** These classes only forward commands from other classes, from editors or from the inventory. */
     private static final Set<String> OF_OTHERS = Set.of(
-            "CommandOrder", "CommandTurns", "SampleCommand", "Applications", "TranscribingRunner", "Guarded", "RemoteIpmitool");
+            "CommandOrder",
+            "CommandTurns",
+            "SampleCommand",
+            "Applications",
+            "TranscribingRunner",
+            "Guarded",
+            "RemoteIpmitool");
 
     private static final JavaClasses PRODUCT = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

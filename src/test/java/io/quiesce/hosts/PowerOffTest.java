@@ -14,7 +14,7 @@ import io.quiesce.command.PretendedHost;
 import io.quiesce.command.Reading;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
-import io.quiesce.hosts.PowerOff.Answer;
+import io.quiesce.hosts.PowerOff.PowerOffAnswer;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,13 +41,13 @@ class PowerOffTest {
                 .program("shutdown", "echo \"shutdown $*\" >> \"$root/effects\"");
     }
 
-    private Answer request(String id) {
+    private PowerOffAnswer request(String id) {
         return new PowerOff(host).request(N1, id).asOptional().orElseThrow();
     }
 
     @Test
     void switchesTheRightNodeOff() {
-        assertThat(request("M1")).isEqualTo(new Answer.Requested());
+        assertThat(request("M1")).isEqualTo(new PowerOffAnswer.Requested());
         await().until(() -> host.read("/effects").equals("shutdown -h now\n"));
     }
 
@@ -55,14 +55,14 @@ class PowerOffTest {
     void goesByTheMachineIdWhereThereIsNoOther() {
         host.without("/etc/openvstorage_id").file("/etc/machine-id", "feed\n");
 
-        assertThat(request("feed")).isEqualTo(new Answer.Requested());
+        assertThat(request("feed")).isEqualTo(new PowerOffAnswer.Requested());
         await().until(() -> !host.read("/effects").isEmpty());
     }
 
     @Test
     void leavesAnotherNodeAlone() {
-        assertThat(request("M2")).isEqualTo(new Answer.WrongNode("M1"));
-        assertThat(request("M1'; shutdown now; '")).isEqualTo(new Answer.WrongNode("M1"));
+        assertThat(request("M2")).isEqualTo(new PowerOffAnswer.WrongNode("M1"));
+        assertThat(request("M1'; shutdown now; '")).isEqualTo(new PowerOffAnswer.WrongNode("M1"));
         assertThat(host.read("/effects")).isEmpty();
     }
 
@@ -70,7 +70,7 @@ class PowerOffTest {
     void leavesANodeAloneThatDoesNotSayWhoItIs() {
         host.without("/etc/openvstorage_id");
 
-        assertThat(request("M1")).isEqualTo(new Answer.WrongNode(""));
+        assertThat(request("M1")).isEqualTo(new PowerOffAnswer.WrongNode(""));
         assertThatThrownBy(() -> request(" ")).isInstanceOf(IllegalArgumentException.class);
         assertThat(host.read("/effects")).isEmpty();
     }
@@ -79,7 +79,8 @@ class PowerOffTest {
     void isAnActAfterWhichTheNodeIsGone() {
         ScriptedCommandRunner runner = new ScriptedCommandRunner().when(".*").prints("");
 
-        assertThat(new PowerOff(runner).request(N1, "M1")).isEqualTo(new Reading.Read<>(new Answer.Requested()));
+        assertThat(new PowerOff(runner).request(N1, "M1"))
+                .isEqualTo(new Reading.Read<>(new PowerOffAnswer.Requested()));
         assertThat(runner.asked().get(0).command().kind()).isEqualTo(Command.Kind.LAST_ACT);
     }
 
@@ -87,10 +88,10 @@ class PowerOffTest {
     void saysWhatTheNodeSaidWhenItRefused() {
         ScriptedCommandRunner runner = new ScriptedCommandRunner().when(".*").exits(1, "", "shutdown: must be root\n");
 
-        Reading<Answer> reading = new PowerOff(runner).request(N1, "M1");
+        Reading<PowerOffAnswer> reading = new PowerOff(runner).request(N1, "M1");
 
         assertThat(reading).isInstanceOf(Reading.NotRead.class);
-        assertThat(((Reading.NotRead<Answer>) reading).why()).contains("must be root");
+        assertThat(((Reading.NotRead<PowerOffAnswer>) reading).why()).contains("must be root");
         assertThat(runner.forgotten())
                 .as("so that it can be asked again")
                 .extracting(ScriptedCommandRunner.Named::id)

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.quiesce.Stacks;
-import io.quiesce.inventory.InventoryFaults.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +64,7 @@ class InventoryFaultsTest extends InventoryFolder {
         "Sudo, sudo"
     })
     void refusesAKeyThatIsASlipOfTheHandSayingWhatWasMeant(String slip, String meant) {
-        Fault fault = onlyFault(ONE_NODE.replace("quiesce:\n", "quiesce:\n  ssh: { " + slip + ": x }\n"));
+        FaultInInventory fault = onlyFault(ONE_NODE.replace("quiesce:\n", "quiesce:\n  ssh: { " + slip + ": x }\n"));
 
         assertThat(fault.path()).isEqualTo("quiesce.ssh." + slip);
         assertThat(fault.value()).isEqualTo("unknown key '" + slip + "'");
@@ -74,7 +73,7 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesAKeyThatMeansNothingListingAllThatDo() {
-        Fault fault = onlyFault(ONE_NODE.replace("address:", "colour: blue, address:"));
+        FaultInInventory fault = onlyFault(ONE_NODE.replace("address:", "colour: blue, address:"));
 
         assertThat(fault.expected()).startsWith("one of name, address, roles, power, ssh");
     }
@@ -93,7 +92,7 @@ class InventoryFaultsTest extends InventoryFolder {
     @ParameterizedTest
     @ValueSource(strings = {"name", "address", "roles"})
     void refusesANodeThatLacksAKey(String key) {
-        Fault fault = onlyFault(ONE_NODE.replaceFirst("(\\{.*)" + key + ": [^,}]+,?", "$1"));
+        FaultInInventory fault = onlyFault(ONE_NODE.replaceFirst("(\\{.*)" + key + ": [^,}]+,?", "$1"));
 
         assertThat(fault.path()).isEqualTo("quiesce.clusters[0].nodes[0]." + key);
         assertThat(fault.value()).isEqualTo("missing");
@@ -103,7 +102,7 @@ class InventoryFaultsTest extends InventoryFolder {
     @ParameterizedTest
     @ValueSource(strings = {"name", "stack"})
     void refusesAClusterThatLacksAKey(String key) {
-        Fault fault = onlyFault(ONE_NODE.replaceFirst(key + ": .*", key + ":"));
+        FaultInInventory fault = onlyFault(ONE_NODE.replaceFirst(key + ": .*", key + ":"));
 
         assertThat(fault.path()).isEqualTo("quiesce.clusters[0]." + key);
         assertThat(fault.value()).isEqualTo("nothing");
@@ -112,7 +111,7 @@ class InventoryFaultsTest extends InventoryFolder {
     @ParameterizedTest
     @ValueSource(strings = {"-x", ".hidden", "a b", "ä", "a/b", "\"\"", "[a]", "{a: b}"})
     void refusesANameOutsideTheGrammar(String name) {
-        Fault fault = onlyFault(ONE_NODE.replace("name: ovs-m1", "name: " + name));
+        FaultInInventory fault = onlyFault(ONE_NODE.replace("name: ovs-m1", "name: " + name));
 
         assertThat(fault.path()).isEqualTo("quiesce.clusters[0].nodes[0].name");
         assertThat(fault.expected()).isEqualTo(Names.EXPECTED);
@@ -127,7 +126,7 @@ class InventoryFaultsTest extends InventoryFolder {
     @ParameterizedTest
     @ValueSource(strings = {"0", "65536", "-1", "22.5", "ssh", "[22]", "99999999999"})
     void refusesAPortOutOfRange(String port) {
-        Fault fault = onlyFault(ONE_NODE.replace("roles:", "port: " + port + ", roles:"));
+        FaultInInventory fault = onlyFault(ONE_NODE.replace("roles:", "port: " + port + ", roles:"));
 
         assertThat(fault.path()).isEqualTo("quiesce.clusters[0].nodes[0].port");
         assertThat(fault.expected()).isEqualTo("a whole number from 1 to 65535");
@@ -136,7 +135,7 @@ class InventoryFaultsTest extends InventoryFolder {
     @ParameterizedTest
     @ValueSource(strings = {"10", "0s", "-5s", "PT0S", "10 days", "P2D", "ten", "[10s]"})
     void refusesATimeoutThatIsNoDuration(String timeout) {
-        Fault fault =
+        FaultInInventory fault =
                 onlyFault(ONE_NODE.replace("quiesce:\n", "quiesce:\n  ssh: { connect-timeout: " + timeout + " }\n"));
 
         assertThat(fault.path()).isEqualTo("quiesce.ssh.connect-timeout");
@@ -146,7 +145,8 @@ class InventoryFaultsTest extends InventoryFolder {
     @ParameterizedTest
     @ValueSource(strings = {"bastion", "ops@", "@bastion", "ops@bastion:0", "ops@bastion:ssh", "ops@-oProxyCommand=x"})
     void refusesAJumpHostThatIsNone(String jump) {
-        Fault fault = onlyFault(ONE_NODE.replace("quiesce:\n", "quiesce:\n  ssh: { jump: \"" + jump + "\" }\n"));
+        FaultInInventory fault =
+                onlyFault(ONE_NODE.replace("quiesce:\n", "quiesce:\n  ssh: { jump: \"" + jump + "\" }\n"));
 
         assertThat(fault.path()).isEqualTo("quiesce.ssh.jump");
     }
@@ -167,7 +167,7 @@ class InventoryFaultsTest extends InventoryFolder {
                 "\"[10.0.0.11]:22\""
             })
     void refusesAnAddressThatIsNone(String address) {
-        Fault fault = onlyFault(ONE_NODE.replace("10.0.0.11", address));
+        FaultInInventory fault = onlyFault(ONE_NODE.replace("10.0.0.11", address));
 
         assertThat(fault.expected()).isEqualTo(Grammar.PLACE);
         assertThat(fault.value()).isEqualTo("'" + address.replace("\"", "") + "'");
@@ -176,7 +176,7 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesAPortInTwoPlaces() {
-        Fault fault = onlyFault(ONE_NODE.replace("10.0.0.11,", "\"10.0.0.11:22\", port: 2222,"));
+        FaultInInventory fault = onlyFault(ONE_NODE.replace("10.0.0.11,", "\"10.0.0.11:22\", port: 2222,"));
 
         assertThat(fault.path()).isEqualTo("quiesce.clusters[0].nodes[0].port");
     }
@@ -184,7 +184,7 @@ class InventoryFaultsTest extends InventoryFolder {
     @Test
     void refusesOneControllerForTwoNodes() {
         String power = "power: { redfish: { url: 'https://%s', user: adm, password-file: a } }";
-        Fault fault = onlyFault(ONE_NODE.replace("roles:", power.formatted("bmc") + ", roles:")
+        FaultInInventory fault = onlyFault(ONE_NODE.replace("roles:", power.formatted("bmc") + ", roles:")
                 + "        - { name: e1, address: 10.0.0.21, roles: [extra], " + power.formatted("BMC/") + " }\n");
 
         assertThat(fault.path()).isEqualTo("quiesce.clusters[0].nodes[1].power");
@@ -194,7 +194,7 @@ class InventoryFaultsTest extends InventoryFolder {
     @ParameterizedTest
     @ValueSource(strings = {"password-file: none", "password-file: a, certificate: none"})
     void refusesASecretOrACertificateThatIsNotThere(String files) {
-        Fault fault = onlyFault(ONE_NODE.replace(
+        FaultInInventory fault = onlyFault(ONE_NODE.replace(
                 "roles:", "power: { redfish: { url: 'https://bmc', user: adm, " + files + " } }, roles:"));
 
         assertThat(fault.value()).isEqualTo("'" + folder.resolve("none") + "'");
@@ -213,14 +213,14 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesATruthValueThatIsNone() {
-        Fault fault = onlyFault(ONE_NODE.replace("roles:", "sudo: maybe, roles:"));
+        FaultInInventory fault = onlyFault(ONE_NODE.replace("roles:", "sudo: maybe, roles:"));
 
         assertThat(fault.expected()).isEqualTo("true or false");
     }
 
     @Test
     void refusesAnUnknownStackSayingWhatWasMeant() {
-        Fault fault = onlyFault(ONE_NODE.replace("stack: open-vstorage", "stack: openvstorage"));
+        FaultInInventory fault = onlyFault(ONE_NODE.replace("stack: open-vstorage", "stack: openvstorage"));
 
         assertThat(fault.value()).isEqualTo("'openvstorage'");
         assertThat(fault.expected())
@@ -238,7 +238,7 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesAStackWhoseRunbooksCouldBeOfAnother() {
-        Fault fault = onlyFault(
+        FaultInInventory fault = onlyFault(
                 """
                 quiesce:
                   clusters:
@@ -261,7 +261,7 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesARoleOfTheOtherStack() {
-        Fault fault = onlyFault(ONE_NODE.replace("[master]", "[master, member]"));
+        FaultInInventory fault = onlyFault(ONE_NODE.replace("[master]", "[master, member]"));
 
         assertThat(fault.path()).isEqualTo("quiesce.clusters[0].nodes[0].roles[1]");
         assertThat(fault.expected()).isEqualTo("one of master, extra, backend");
@@ -274,7 +274,7 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesAnOpenVStorageClusterWithoutMaster() {
-        Fault fault = onlyFault(ONE_NODE.replace("[master]", "[extra]"));
+        FaultInInventory fault = onlyFault(ONE_NODE.replace("[master]", "[extra]"));
 
         assertThat(fault.path()).isEqualTo("quiesce.clusters[0].nodes");
         assertThat(fault.value()).isEqualTo("no node with the role master");
@@ -282,7 +282,7 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesOneEndpointInTwoClusters() {
-        Fault fault = onlyFault(
+        FaultInInventory fault = onlyFault(
                 ONE_NODE
                         + """
                     - name: vx
@@ -306,7 +306,7 @@ class InventoryFaultsTest extends InventoryFolder {
                 """);
 
         assertThat(faults.faults())
-                .extracting(Fault::path)
+                .extracting(FaultInInventory::path)
                 .containsExactlyInAnyOrder(
                         "quiesce.clusters[0].vpools[0].mount",
                         "quiesce.clusters[0].vpools[1].name",
@@ -315,7 +315,7 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesVpoolsOfAVxvmCluster() {
-        Fault fault = onlyFault(
+        FaultInInventory fault = onlyFault(
                 """
                 quiesce:
                   clusters:
@@ -370,7 +370,7 @@ class InventoryFaultsTest extends InventoryFolder {
                         "[1].halt: missing",
                         "[1].start: 'two?lines'");
         assertThat(faults.faults())
-                .extracting(Fault::expected)
+                .extracting(FaultInInventory::expected)
                 .containsOnly("a command line for a shell of the node, on one line");
     }
 
@@ -391,7 +391,7 @@ class InventoryFaultsTest extends InventoryFolder {
     @Test
     void refusesApplicationsThatAreNoList() {
         assertThat(refusedApplications("{ name: a }\n").faults())
-                .extracting(Fault::expected)
+                .extracting(FaultInInventory::expected)
                 .containsExactly("a list of applications");
     }
 
@@ -410,7 +410,7 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesAnIdentityThatCannotBeRead() {
-        Fault fault = onlyFault(ONE_NODE.replace("roles:", "identity: keys/none, roles:"));
+        FaultInInventory fault = onlyFault(ONE_NODE.replace("roles:", "identity: keys/none, roles:"));
 
         assertThat(fault.path()).isEqualTo("quiesce.clusters[0].nodes[0].identity");
         assertThat(fault.value()).isEqualTo("'" + folder.resolve("keys/none") + "'");
@@ -424,13 +424,13 @@ class InventoryFaultsTest extends InventoryFolder {
         InventoryFaults faults = refused(ONE_NODE + "        - { name: e1, address: 10.0.0.21, roles: [extra] }\n");
 
         assertThat(faults.faults())
-                .extracting(Fault::path)
+                .extracting(FaultInInventory::path)
                 .containsExactly("quiesce.ssh.identity", "quiesce.ssh.known-hosts");
     }
 
     @Test
     void refusesASettingThatIsWrittenDirectlyAndUnderSsh() {
-        Fault fault = onlyFault(ONE_NODE.replace("roles:", "port: 22, ssh: { port: 23 }, roles:"));
+        FaultInInventory fault = onlyFault(ONE_NODE.replace("roles:", "port: 22, ssh: { port: 23 }, roles:"));
 
         assertThat(fault.path()).isEqualTo("quiesce.clusters[0].nodes[0].port");
     }
@@ -478,7 +478,9 @@ class InventoryFaultsTest extends InventoryFolder {
     @ParameterizedTest
     @CsvSource({"'', an empty file", "'# only a comment', an empty file", "'---', an empty file"})
     void refusesAnEmptyFile(String text, String value) {
-        assertThat(onlyFault(text)).extracting(Fault::path, Fault::value).containsExactly("the file", value);
+        assertThat(onlyFault(text))
+                .extracting(FaultInInventory::path, FaultInInventory::value)
+                .containsExactly("the file", value);
     }
 
     @Test
@@ -500,7 +502,7 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesAFileThatIsNoYamlWithThePosition() {
-        Fault fault = onlyFault("quiesce:\n  clusters:\n    - name: [a\n");
+        FaultInInventory fault = onlyFault("quiesce:\n  clusters:\n    - name: [a\n");
 
         assertThat(fault.line()).isEqualTo(OptionalInt.of(4));
         assertThat(fault.value()).startsWith("no YAML at column 1: ");
@@ -508,7 +510,7 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesABlankThatLooksLikeAnother() {
-        Fault fault = onlyFault("quiesce:\n  clusters:\u00A0\n    - name: a\n");
+        FaultInInventory fault = onlyFault("quiesce:\n  clusters:\u00A0\n    - name: a\n");
 
         assertThat(fault.line()).isEqualTo(OptionalInt.of(2));
         assertThat(fault.value()).isEqualTo("the blank U+00A0 at column 12");
@@ -525,7 +527,7 @@ class InventoryFaultsTest extends InventoryFolder {
         InventoryFaults faults = catchThrowableOfType(
                 InventoryFaults.class, () -> InventoryFile.read(folder.resolve("none.yml"), Stacks.KNOWN, home));
 
-        assertThat(faults.faults()).extracting(Fault::value).containsExactly("no such file");
+        assertThat(faults.faults()).extracting(FaultInInventory::value).containsExactly("no such file");
     }
 
     @Test
@@ -536,7 +538,7 @@ class InventoryFaultsTest extends InventoryFolder {
         InventoryFaults faults =
                 catchThrowableOfType(InventoryFaults.class, () -> InventoryFile.read(file, Stacks.KNOWN, home));
 
-        assertThat(faults.faults()).extracting(Fault::value).containsExactly("not UTF-8");
+        assertThat(faults.faults()).extracting(FaultInInventory::value).containsExactly("not UTF-8");
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.quiesce.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.Stacks;
-import io.quiesce.inventory.InventoryFaults.Fault;
 import io.quiesce.openvstorage.OpenVStorage;
 import io.quiesce.vxvm.Vxvm;
 import java.io.IOException;
@@ -76,8 +75,8 @@ class InventoryFileTest extends InventoryFolder {
         assertThat(cluster.nodes())
                 .extracting(it -> it.ssh().jump())
                 .containsExactly(
-                        Optional.of(new SshAccess.Jump("gate", "fd00::1", 2022)),
-                        Optional.of(new SshAccess.Jump("gate", "fd00::1", 2022)),
+                        Optional.of(new JumpHost("gate", "fd00::1", 2022)),
+                        Optional.of(new JumpHost("gate", "fd00::1", 2022)),
                         Optional.empty());
     }
 
@@ -211,7 +210,7 @@ class InventoryFileTest extends InventoryFolder {
                                 new SecretSource.SecretFile(folder.resolve("a")),
                                 3,
                                 IpmiPrivilege.OPERATOR,
-                                Optional.of(new SshAccess.Jump("ops", "mgmt", 22)))),
+                                Optional.of(new JumpHost("ops", "mgmt", 22)))),
                         Optional.of(new PowerControl.Ipmi(
                                 "10.1.1.2",
                                 "adm",
@@ -219,8 +218,8 @@ class InventoryFileTest extends InventoryFolder {
                                 17,
                                 Optional.empty())),
                         Optional.of(new PowerControl.WakeOnLan("52:54:00:12:34:5a", "255.255.255.255", 9)),
-                        Optional.of(new PowerControl.ByHand()),
-                        Optional.of(new PowerControl.ByHand()),
+                        Optional.of(new PowerControl.PowerButton()),
+                        Optional.of(new PowerControl.PowerButton()),
                         Optional.empty(),
                         Optional.of(controller("https://bmc-i", RedfishLogin.SESSION)),
                         Optional.of(controller("https://bmc-j", RedfishLogin.BASIC)),
@@ -328,7 +327,7 @@ class InventoryFileTest extends InventoryFolder {
     @ParameterizedTest
     @ValueSource(strings = {"all", "node"})
     void takesNoKeywordOfASelectorForARole(String word) {
-        Fault fault = onlyFault(
+        FaultInInventory fault = onlyFault(
                 """
                 quiesce:
                   clusters:

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.quiesce.Stacks;
-import io.quiesce.inventory.InventoryFaults.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,8 +61,8 @@ abstract class InventoryFolder {
         return faults;
     }
 
-    Fault onlyFault(String yaml) {
-        List<Fault> faults = refused(yaml).faults();
+    FaultInInventory onlyFault(String yaml) {
+        List<FaultInInventory> faults = refused(yaml).faults();
         assertThat(faults).hasSize(1);
         return faults.get(0);
     }

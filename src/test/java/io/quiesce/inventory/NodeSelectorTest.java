@@ -2,7 +2,7 @@ package io.quiesce.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.inventory.NodeSelector.Selection;
+import io.quiesce.inventory.NodeSelector.NodeSelection;
 import io.quiesce.openvstorage.OpenVStorage;
 import io.quiesce.vxvm.Vxvm;
 import java.nio.file.Path;
@@ -169,8 +169,8 @@ class NodeSelectorTest {
     }
 
     private static List<String> selected(String text, Cluster cluster, Optional<String> node) {
-        assertThat(NodeSelector.select(text, cluster, node)).isInstanceOf(Selection.Selected.class);
-        return ((Selection.Selected) NodeSelector.select(text, cluster, node))
+        assertThat(NodeSelector.select(text, cluster, node)).isInstanceOf(NodeSelection.Selected.class);
+        return ((NodeSelection.Selected) NodeSelector.select(text, cluster, node))
                 .nodes().stream().map(Node::name).toList();
     }
 
@@ -179,8 +179,8 @@ class NodeSelectorTest {
     }
 
     private static String refused(String text, Cluster cluster, Optional<String> node) {
-        assertThat(NodeSelector.select(text, cluster, node)).isInstanceOf(Selection.Refused.class);
-        return ((Selection.Refused) NodeSelector.select(text, cluster, node)).why();
+        assertThat(NodeSelector.select(text, cluster, node)).isInstanceOf(NodeSelection.BadSelector.class);
+        return ((NodeSelection.BadSelector) NodeSelector.select(text, cluster, node)).why();
     }
 
     private static Node node(String name, Role... roles) {

@@ -95,7 +95,7 @@ class ControllerTest {
 
     @Test
     void describesTheSystemWithItsPowerAndItsReset() {
-        machine.power = PowerState.POWERING_ON;
+        machine.power = LabPowerState.POWERING_ON;
 
         JsonNode system = read(SYSTEM);
 
@@ -117,7 +117,7 @@ class ControllerTest {
         "POWERING_ON,  ForceOff,         off",
         "ON,           GracefulShutdown, button"
     })
-    void doesWhatAResetAsksForAndAnswersWithoutContent(PowerState power, String type, String done) {
+    void doesWhatAResetAsksForAndAnswersWithoutContent(LabPowerState power, String type, String done) {
         machine.power = power;
 
         ControllerAnswer answer = reset("{\"ResetType\": \"" + type + "\"}");
@@ -135,7 +135,7 @@ class ControllerTest {
         "POWERING_OFF, ForceOff,         OFF",
         "OFF,          GracefulShutdown, OFF"
     })
-    void refusesAResetToWhatIsAlreadySo(PowerState power, String type, String already) {
+    void refusesAResetToWhatIsAlreadySo(LabPowerState power, String type, String already) {
         machine.power = power;
 
         ControllerAnswer answer = reset("{\"ResetType\": \"" + type + "\"}");
@@ -295,7 +295,7 @@ class ControllerTest {
     @Test
     void saysYesAndDoesNothingWithTheFaultForIt() {
         machine.faults().switchOn("power-stuck-off", StateFile.JSON.createObjectNode());
-        machine.power = PowerState.OFF;
+        machine.power = LabPowerState.OFF;
 
         assertThat(reset("{\"ResetType\": \"On\"}").status()).isEqualTo(204);
         assertThat(machine.done).isEmpty();
@@ -328,7 +328,7 @@ class ControllerTest {
     }
 
     private static String inWords(String method, String path, String body) {
-        return Controller.inWords(new ControllerRequest(method, path, Map.of(), body));
+        return Controller.requestSummary(new ControllerRequest(method, path, Map.of(), body));
     }
 
     private ControllerAnswer ask(String method, String path, Map<String, String> headers, String body) {

@@ -23,7 +23,7 @@ class PortsTest {
     void givesEachPortOnceAlthoughNobodyListensYet() {
         Set<Integer> given = new HashSet<>();
         for (int i = 0; i < 200; i++) {
-            given.add(ports.settle(0));
+            given.add(ports.reserve(0));
         }
 
         assertThat(given).hasSize(200).allSatisfy(port -> assertThat(port).isBetween(20_000, 31_999));
@@ -31,31 +31,31 @@ class PortsTest {
 
     @Test
     void twoLabsThatStartAtTheSameTimeDoNotGetTheSame() {
-        int port = ports.settle(0);
+        int port = ports.reserve(0);
         Ports other = new Ports();
 
-        assertThat(other.settle(port)).isNotEqualTo(port);
+        assertThat(other.reserve(port)).isNotEqualTo(port);
         other.releaseAll();
     }
 
     @Test
     void givesTheSamePortAgainAfterARestart() {
-        int port = ports.settle(0);
+        int port = ports.reserve(0);
         ports.releaseAll();
 
         Ports restarted = new Ports();
-        assertThat(restarted.settle(port)).isEqualTo(port);
+        assertThat(restarted.reserve(port)).isEqualTo(port);
         restarted.releaseAll();
     }
 
     @Test
     void givesAnotherPortIfSomebodyHasTakenTheKnownOne() throws IOException {
-        int known = ports.settle(0);
+        int known = ports.reserve(0);
 
-        assertThat(ports.settle(known)).isNotEqualTo(known);
+        assertThat(ports.reserve(known)).isNotEqualTo(known);
         ports.releaseAll();
         try (ServerSocket taken = new ServerSocket(known, 1, InetAddress.getLoopbackAddress())) {
-            assertThat(ports.settle(known)).isNotEqualTo(taken.getLocalPort());
+            assertThat(ports.reserve(known)).isNotEqualTo(taken.getLocalPort());
         }
     }
 }

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A machine that has the power state it is given, and writes down what was done to it. */
-final class PretendedMachine implements Machine {
+final class PretendedMachine implements ControlledMachine {
 
     final List<String> done = new ArrayList<>();
-    PowerState power = PowerState.ON;
+    LabPowerState power = LabPowerState.ON;
     private final Faults faults;
 
     PretendedMachine(Path directory) {
@@ -21,7 +21,7 @@ final class PretendedMachine implements Machine {
     }
 
     @Override
-    public PowerState powerState() {
+    public LabPowerState powerState() {
         return power;
     }
 

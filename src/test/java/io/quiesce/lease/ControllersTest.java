@@ -2,14 +2,13 @@ package io.quiesce.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.lease.Controllers.Changed;
-import io.quiesce.lease.Controllers.Known;
+import io.quiesce.lease.Controllers.StoredNodeIdentity;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ControllersTest {
 
-    private static final Changed WITH_IT = new Changed("https://bmc1", "0011");
+    private static final ProvedController WITH_IT = new ProvedController("https://bmc1", "0011");
 
     private final Controllers controllers = empty();
 
@@ -17,7 +16,7 @@ class ControllersTest {
         return new ControllersInMemory().controllers();
     }
 
-    private Known known() {
+    private StoredNodeIdentity known() {
         assertThat(controllers.all()).hasSize(1);
         return controllers.all().get(0);
     }
@@ -27,7 +26,7 @@ class ControllersTest {
         controllers.answered("ovs", "m1", "m1:22", "id-1", "aa");
         controllers.changed("ovs", "m1", WITH_IT);
 
-        assertThat(known()).isEqualTo(new Known("ovs", "m1", "m1:22", "id-1", "aa", WITH_IT));
+        assertThat(known()).isEqualTo(new StoredNodeIdentity("ovs", "m1", "m1:22", "id-1", "aa", WITH_IT));
     }
 
     @Test
@@ -37,7 +36,7 @@ class ControllersTest {
 
         controllers.answered("ovs", "m1", "m1:22", "id-2", "");
 
-        assertThat(known()).isEqualTo(new Known("ovs", "m1", "m1:22", "id-2", "", Changed.NONE));
+        assertThat(known()).isEqualTo(new StoredNodeIdentity("ovs", "m1", "m1:22", "id-2", "", ProvedController.NONE));
     }
 
     @Test
@@ -47,7 +46,7 @@ class ControllersTest {
 
         controllers.answered("ovs", "m1", "m1:22", "id-1", "");
 
-        assertThat(known()).isEqualTo(new Known("ovs", "m1", "m1:22", "id-1", "aa", WITH_IT));
+        assertThat(known()).isEqualTo(new StoredNodeIdentity("ovs", "m1", "m1:22", "id-1", "aa", WITH_IT));
     }
 
     @Test
@@ -55,9 +54,9 @@ class ControllersTest {
         controllers.answered("ovs", "m1", "m1:22", "id-1", "aa");
         controllers.changed("ovs", "m1", WITH_IT);
 
-        controllers.changed("ovs", "m1", Changed.NONE);
+        controllers.changed("ovs", "m1", ProvedController.NONE);
 
-        assertThat(known().changed()).isEqualTo(Changed.NONE);
+        assertThat(known().changed()).isEqualTo(ProvedController.NONE);
     }
 
     @Test
@@ -81,7 +80,7 @@ class ControllersTest {
 
     @Test
     void anAddressOfAnyLengthIsKept() {
-        Changed far = new Changed("h".repeat(300), "");
+        ProvedController far = new ProvedController("h".repeat(300), "");
         controllers.answered("ovs", "m1", "m1:22", "i".repeat(300), "");
         controllers.changed("ovs", "m1", far);
         controllers.answered("ovs", "m1", "m1:22", "i".repeat(300), "");

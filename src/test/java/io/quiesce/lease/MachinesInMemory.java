@@ -7,7 +7,7 @@ public final class MachinesInMemory {
 
     private MachinesInMemory() {}
 
-    public static Machines at(Clock clock) {
+    public static NodeMachines at(Clock clock) {
         return PlansInMemory.machines(PlansInMemory.database(), clock);
     }
 }

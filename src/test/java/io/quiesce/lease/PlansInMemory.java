@@ -29,8 +29,8 @@ public final class PlansInMemory {
         return new Plans(JdbcClient.create(database), clock, transcript(database, clock));
     }
 
-    public static Machines machines(DataSource database, Clock clock) {
-        return new Machines(JdbcClient.create(database), clock, transcript(database, clock));
+    public static NodeMachines machines(DataSource database, Clock clock) {
+        return new NodeMachines(JdbcClient.create(database), clock, transcript(database, clock));
     }
 
     static Transcript transcript(DataSource database, Clock clock) {

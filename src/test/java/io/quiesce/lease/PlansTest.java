@@ -2,7 +2,6 @@ package io.quiesce.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.lease.Plans.Agreed;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -27,7 +26,7 @@ class PlansTest {
         return new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
     }
 
-    private Plans.Kept kept() {
+    private StoredPlan kept() {
         return plans.of("run").orElseThrow();
     }
 
@@ -41,17 +40,17 @@ class PlansTest {
         assertThat(kept().lastAgreed()).isEmpty();
 
         plans.approve("run", "olga");
-        assertThat(kept().lastAgreed()).contains(new Agreed("first", "olga"));
+        assertThat(kept().lastAgreed()).contains(new AgreedPlan("first", "olga"));
 
         plans.keep("run", "ovs", "2", "second", "look");
         // the engine was killed, and the step looks once more
         plans.keep("run", "ovs", "3", "third", "look");
         assertThat(kept().approvedBy()).isNull();
-        assertThat(kept().lastAgreed()).contains(new Agreed("first", "olga"));
+        assertThat(kept().lastAgreed()).contains(new AgreedPlan("first", "olga"));
 
         plans.approve("run", "bert");
         assertThat(kept().body()).isEqualTo("third");
-        assertThat(kept().lastAgreed()).contains(new Agreed("third", "bert"));
+        assertThat(kept().lastAgreed()).contains(new AgreedPlan("third", "bert"));
     }
 
     @Test
@@ -66,10 +65,10 @@ class PlansTest {
 
         migrations.target("latest").load().migrate();
 
-        assertThat(kept().lastAgreed()).contains(new Agreed("first", "olga"));
+        assertThat(kept().lastAgreed()).contains(new AgreedPlan("first", "olga"));
         assertThat(kept().survey()).isNull();
-        Machines machines = PlansInMemory.machines(database, Clock.systemUTC());
+        NodeMachines machines = PlansInMemory.machines(database, Clock.systemUTC());
         machines.approve("run");
-        assertThat(machines.of("run")).containsEntry("m1", new Machines.Machine("m1", "id-1", "one"));
+        assertThat(machines.of("run")).containsEntry("m1", new NodeMachine("m1", "id-1", "one"));
     }
 }

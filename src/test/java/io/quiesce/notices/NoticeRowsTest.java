@@ -3,11 +3,7 @@ package io.quiesce.notices;
 import static io.quiesce.transcript.TestRows.migratedDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.notices.MatterRows.Matter;
-import io.quiesce.notices.Notice.Kind;
-import io.quiesce.notices.Notice.Stage;
-import io.quiesce.notices.NoticeRows.Waiting;
-import io.quiesce.notices.Way.Means;
+import io.quiesce.notices.NoticeRows.QueuedNotice;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,7 +13,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** Engines share the messages, and no message is lost when an engine dies. */
 class NoticeRowsTest {
 
-    private static final Way WEBHOOK = new Way(Means.WEBHOOK, List.of("operator"));
+    private static final NoticeRoute WEBHOOK = new NoticeRoute(NoticeChannel.WEBHOOK, List.of("operator"));
     private static final Instant NOW = Notices.THREE.plusSeconds(60);
 
     private final JdbcClient jdbc = JdbcClient.create(migratedDatabase());
@@ -27,33 +23,33 @@ class NoticeRowsTest {
 
     @BeforeEach
     void aRunHasEnded() {
-        matters.ended("r1", Notices.THREE);
+        matters.recordEnd("r1", Notices.THREE);
         matter = matters.due(NOW).get(0);
-        rows.insert(matter, WEBHOOK, Notices.of(Kind.END, Stage.FIRST, "Off"));
+        rows.insert(matter, WEBHOOK, Notices.of(NoticeKind.END, NoticeStage.FIRST, "Off"));
     }
 
     @Test
     void aRunEndsOnce() {
-        matters.ended("r1", NOW);
+        matters.recordEnd("r1", NOW);
 
         assertThat(matters.due(NOW)).containsExactly(matter);
     }
 
     @Test
     void onlyOneEngineCountsANotification() {
-        assertThat(matters.tell(matter, null)).isTrue();
-        assertThat(matters.tell(matter, null)).isFalse();
+        assertThat(matters.countNotification(matter, null)).isTrue();
+        assertThat(matters.countNotification(matter, null)).isFalse();
     }
 
     @Test
     void onlyOneEngineSendsAMessage() {
-        Waiting notice = rows.due(NOW).get(0);
+        QueuedNotice notice = rows.due(NOW).get(0);
 
-        assertThat(notice.notice()).isEqualTo(Notices.of(Kind.END, Stage.FIRST, "Off"));
+        assertThat(notice.notice()).isEqualTo(Notices.of(NoticeKind.END, NoticeStage.FIRST, "Off"));
         assertThat(rows.claim(notice, "east")).isTrue();
         assertThat(rows.claim(notice, "west")).isFalse();
-        assertThat(rows.sent(notice, "west")).isFalse();
-        assertThat(rows.sent(notice, "east")).isTrue();
+        assertThat(rows.markSent(notice, "west")).isFalse();
+        assertThat(rows.markSent(notice, "east")).isTrue();
         assertThat(rows.due(NOW)).isEmpty();
     }
 
@@ -66,7 +62,9 @@ class NoticeRowsTest {
                     .isOne();
         }
 
-        assertThat(rows.due(NOW)).extracting(Waiting::notice).containsExactly(Notices.of(Kind.END, Stage.FIRST, "Off"));
+        assertThat(rows.due(NOW))
+                .extracting(QueuedNotice::notice)
+                .containsExactly(Notices.of(NoticeKind.END, NoticeStage.FIRST, "Off"));
     }
 
     @Test
@@ -76,7 +74,7 @@ class NoticeRowsTest {
         assertThat(rows.takeBack("west")).isZero();
         assertThat(rows.takeBack("east")).isOne();
 
-        assertThat(rows.due(NOW)).extracting(Waiting::tries).containsExactly(1);
+        assertThat(rows.due(NOW)).extracting(QueuedNotice::tries).containsExactly(1);
     }
 
     @Test
@@ -93,19 +91,19 @@ class NoticeRowsTest {
 
     @Test
     void thatItIsOverWaitsWhileAnotherEngineSaysThatItBegan() {
-        Waiting began = rows.due(NOW).get(0);
+        QueuedNotice began = rows.due(NOW).get(0);
         rows.claim(began, "east");
-        rows.insert(matter, WEBHOOK, Notices.of(Kind.QUESTION, Stage.OVER, "Approve plan"));
-        Waiting over = rows.due(NOW).get(0);
+        rows.insert(matter, WEBHOOK, Notices.of(NoticeKind.QUESTION, NoticeStage.OVER, "Approve plan"));
+        QueuedNotice over = rows.due(NOW).get(0);
 
         assertThat(rows.claim(over, "west")).isFalse();
-        rows.sent(began, "east");
+        rows.markSent(began, "east");
         assertThat(rows.claim(over, "west")).isTrue();
     }
 
     @Test
     void whatCouldNotBeSentIsTriedLaterUnlessTheQuestionIsOver() {
-        Waiting notice = rows.due(NOW).get(0);
+        QueuedNotice notice = rows.due(NOW).get(0);
         rows.claim(notice, "east");
         rows.putOff(notice, "east", NOW.plusSeconds(10));
         assertThat(rows.due(NOW)).isEmpty();
@@ -124,7 +122,7 @@ class NoticeRowsTest {
 
         rows.takeBack("east");
 
-        assertThat(rows.due(NOW)).extracting(due -> due.notice().stage()).containsExactly(Stage.OVER);
+        assertThat(rows.due(NOW)).extracting(due -> due.notice().stage()).containsExactly(NoticeStage.OVER);
     }
 
     @Test
@@ -135,12 +133,12 @@ class NoticeRowsTest {
 
         rows.takeOver();
 
-        assertThat(rows.due(NOW)).extracting(due -> due.notice().stage()).containsExactly(Stage.OVER);
+        assertThat(rows.due(NOW)).extracting(due -> due.notice().stage()).containsExactly(NoticeStage.OVER);
     }
 
     private void sendingWhileTheQuestionIsAnswered() {
         rows.claim(rows.due(NOW).get(0), "east");
         jdbc.sql("update matter set kind = 'QUESTION'").update();
-        rows.insert(matter, WEBHOOK, Notices.of(Kind.QUESTION, Stage.OVER, "Approve plan"));
+        rows.insert(matter, WEBHOOK, Notices.of(NoticeKind.QUESTION, NoticeStage.OVER, "Approve plan"));
     }
 }

@@ -1,7 +1,5 @@
 package io.quiesce.notices;
 
-import io.quiesce.notices.Notice.Kind;
-import io.quiesce.notices.Notice.Stage;
 import java.time.Instant;
 import java.util.List;
 
@@ -13,10 +11,10 @@ final class Notices {
     private Notices() {}
 
     static Notice question() {
-        return of(Kind.QUESTION, Stage.FIRST, "Approve the plan to shut down ovs-east?");
+        return of(NoticeKind.QUESTION, NoticeStage.FIRST, "Approve the plan to shut down ovs-east?");
     }
 
-    static Notice of(Kind kind, Stage stage, String what) {
+    static Notice of(NoticeKind kind, NoticeStage stage, String what) {
         return new Notice(
                 kind,
                 stage,
@@ -26,7 +24,7 @@ final class Notices {
                 "",
                 "Shut down environment",
                 what,
-                kind == Kind.QUESTION ? what : "",
+                kind == NoticeKind.QUESTION ? what : "",
                 "",
                 List.of("operator", "approver"),
                 "bob",

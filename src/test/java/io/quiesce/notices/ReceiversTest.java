@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.notices.Way.Means;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,9 +43,9 @@ class ReceiversTest {
 
         assertThat(receivers.ways(List.of("operator", "approver", "managers", "unknown")))
                 .containsExactly(
-                        new Way(Means.MAIL, List.of("approver", "operator")),
-                        new Way(Means.WEBHOOK, List.of("approver", "operator")),
-                        new Way(Means.WEBHOOK, List.of("managers")));
+                        new NoticeRoute(NoticeChannel.MAIL, List.of("approver", "operator")),
+                        new NoticeRoute(NoticeChannel.WEBHOOK, List.of("approver", "operator")),
+                        new NoticeRoute(NoticeChannel.WEBHOOK, List.of("managers")));
         assertThat(receivers.mail(List.of("approver", "operator")))
                 .containsExactly("omar@example.org", "olga@example.org");
     }

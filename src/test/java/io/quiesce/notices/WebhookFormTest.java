@@ -4,8 +4,6 @@ import static io.quiesce.notices.Notices.THREE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.notices.Notice.Kind;
-import io.quiesce.notices.Notice.Stage;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,7 +11,8 @@ import org.junit.jupiter.api.Test;
 /** Tests the body for each kind of receiver. A user's text must never act as markup or as a mention. */
 class WebhookFormTest {
 
-    private static final Notice NASTY = Notices.of(Kind.QUESTION, Stage.FIRST, "Ask <!channel> & @channel **now**");
+    private static final Notice NASTY =
+            Notices.of(NoticeKind.QUESTION, NoticeStage.FIRST, "Ask <!channel> & @channel **now**");
 
     @Test
     void plainJsonHasEachFactAsAField() {
@@ -61,7 +60,7 @@ class WebhookFormTest {
         JsonNode open = WebhookForm.ALERTMANAGER.body(NASTY).get(0);
         Instant later = THREE.plusSeconds(600);
         JsonNode over = WebhookForm.ALERTMANAGER
-                .body(NASTY.over("jane answered: approve", later))
+                .body(NASTY.allClear("jane answered: approve", later))
                 .get(0);
 
         assertThat(over.get("labels")).isEqualTo(open.get("labels"));
@@ -74,7 +73,21 @@ class WebhookFormTest {
     @Test
     void withoutTheAddressOfQuiesceThereAreNoLinks() {
         Notice bare = new Notice(
-                Kind.END, Stage.FIRST, "r1", "r1", "c", "", "R", "Off", "", "", List.of(), "", THREE, THREE, "");
+                NoticeKind.END,
+                NoticeStage.FIRST,
+                "r1",
+                "r1",
+                "c",
+                "",
+                "R",
+                "Off",
+                "",
+                "",
+                List.of(),
+                "",
+                THREE,
+                THREE,
+                "");
 
         assertThat(WebhookForm.SLACK.body(bare).get("blocks")).hasSize(1);
         assertThat(WebhookForm.TEAMS.body(bare).at("/attachments/0/content").has("actions"))

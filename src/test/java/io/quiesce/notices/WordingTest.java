@@ -2,8 +2,6 @@ package io.quiesce.notices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.notices.Notice.Kind;
-import io.quiesce.notices.Notice.Stage;
 import org.junit.jupiter.api.Test;
 
 /** Tests the wording of notices, which people may read on a phone at three in the morning. */
@@ -16,13 +14,13 @@ class WordingTest {
 
     @Test
     void saysThatNobodyHasAnsweredYet() {
-        assertThat(Wording.title(Notices.of(Kind.QUESTION, Stage.AGAIN, "Approve the plan?")))
+        assertThat(Wording.title(Notices.of(NoticeKind.QUESTION, NoticeStage.AGAIN, "Approve the plan?")))
                 .isEqualTo("ovs-east: Approve the plan? Nobody has answered yet");
     }
 
     @Test
     void saysHowARunEnded() {
-        assertThat(Wording.title(Notices.of(Kind.END, Stage.FIRST, "Environment is off")))
+        assertThat(Wording.title(Notices.of(NoticeKind.END, NoticeStage.FIRST, "Environment is off")))
                 .isEqualTo("ovs-east: \"Shut down environment\" has ended: Environment is off");
     }
 
@@ -40,7 +38,8 @@ class WordingTest {
 
     @Test
     void aNameWithALineBreakAddsNoLineToTheHeadOfAMail() {
-        assertThat(Wording.title(Notices.of(Kind.ALARM, Stage.FIRST, "Approve\r\nBcc: all@example.org\u2028!")))
+        assertThat(Wording.title(
+                        Notices.of(NoticeKind.ALARM, NoticeStage.FIRST, "Approve\r\nBcc: all@example.org\u2028!")))
                 .isEqualTo("ovs-east: Approve Bcc: all@example.org !");
     }
 

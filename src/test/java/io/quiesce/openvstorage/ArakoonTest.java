@@ -8,8 +8,7 @@ import io.quiesce.command.PretendedHost;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
-import io.quiesce.openvstorage.MemberState.Standing;
-import io.quiesce.openvstorage.NodeFacts.Era;
+import io.quiesce.openvstorage.MemberState.PaxosStanding;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +45,7 @@ class ArakoonTest {
         "two-down-node-state-a, SEEKS_A_MASTER, Wait_for_accepteds",
         "one-down-node-state-c, UNKNOWN, Unix.ECONNREFUSED"
     })
-    void readsWhatTheRealProgramSays(String recorded, Standing standing, String said) {
+    void readsWhatTheRealProgramSays(String recorded, PaxosStanding standing, String said) {
         Exited exited = RecordedOutputs.exited("arakoon-" + recorded);
         PretendedHost host = new PretendedHost(directory)
                 .file("/out", exited.out().text())
@@ -83,7 +82,7 @@ class ArakoonTest {
 
     @ParameterizedTest
     @CsvSource({"M1, LEADS", "M2, FOLLOWS"})
-    void takesTheMastersNameFromAnArakoonThatIsTooOldToSayMore(String leader, Standing standing) {
+    void takesTheMastersNameFromAnArakoonThatIsTooOldToSayMore(String leader, PaxosStanding standing) {
         PretendedHost host = new PretendedHost(directory)
                 .program(
                         "arakoon",
@@ -107,13 +106,13 @@ class ArakoonTest {
                                 .text())
                 .program("arakoon", "case $1 in --node-state) cat /err >&2; exit 2 ;; *) echo pilot ;; esac");
 
-        assertThat(ovsdb(host)).isEqualTo(new MemberState(Standing.FOLLOWS, false, "pilot"));
+        assertThat(ovsdb(host)).isEqualTo(new MemberState(PaxosStanding.FOLLOWS, false, "pilot"));
     }
 
     @Test
     void asksTheConfigurationStoreByItsUrl() {
         Fixtures.NodeBuilder node = Fixtures.node("M1").services("ovs-arakoon-config", "ovs-arakoon-ovsdb");
-        node.era = Era.CONFIG_STORE;
+        node.era = ReleaseEra.CONFIG_STORE;
         PretendedHost host = new PretendedHost(directory)
                 .file("/opt/OpenvStorage/config/arakoon_cacc.ini", "[global]\ncluster_id = my-store\n")
                 .program(
@@ -132,7 +131,7 @@ class ArakoonTest {
     void asksForTheMemberByTheNameThatTheConfigurationGivesIt() {
         Fixtures.NodeBuilder node = Fixtures.node("M1").services("ovs-arakoon-ovsdb");
         node.hostname = "pilot";
-        node.framework = new Framework(Map.of("ovsdb", List.of(new Framework.Peer("pilot", "10.0.0.1"))), Set.of());
+        node.framework = new Framework(Map.of("ovsdb", List.of(new ArakoonPeer("pilot", "10.0.0.1"))), Set.of());
         PretendedHost host =
                 new PretendedHost(directory).program("arakoon", "[ \"$2\" = pilot ] && echo Stable_master || exit 2");
 
@@ -160,6 +159,6 @@ class ArakoonTest {
     @Test
     void ofAMemberThatHangsNothingIsKnown() {
         assertThat(Arakoon.members(ScriptedRunner.exited(0, "@member 137\n@end 0\n", ""), List.of("ovsdb")))
-                .containsEntry("ovsdb", new MemberState(Standing.UNKNOWN, true, "no answer in time"));
+                .containsEntry("ovsdb", new MemberState(PaxosStanding.UNKNOWN, true, "no answer in time"));
     }
 }

@@ -30,7 +30,7 @@ class BrokerLookTest {
         Broker broker = look(answering(UP, exited(0, WHOLE, "")));
 
         assertThat(broker.runs()).isTrue();
-        assertThat(broker.said()).isEqualTo("runs, and sees 2 of 3 members running");
+        assertThat(broker.description()).isEqualTo("runs, and sees 2 of 3 members running");
         assertThat(broker.isYoung(Duration.ofSeconds(126))).isTrue();
         assertThat(broker.isYoung(Duration.ofSeconds(125))).isFalse();
     }
@@ -40,7 +40,7 @@ class BrokerLookTest {
         Broker broker = look(answering(UP, exited(2, "", "Error: unable to connect to node rabbit@m1: nodedown\n")));
 
         assertThat(broker.isDown()).isTrue();
-        assertThat(broker.said()).isEqualTo("down: Error: unable to connect to node rabbit@m1: nodedown");
+        assertThat(broker.description()).isEqualTo("down: Error: unable to connect to node rabbit@m1: nodedown");
     }
 
     @Test
@@ -48,7 +48,7 @@ class BrokerLookTest {
         Broker broker = look(answering(UP, exited(0, "[{nodes,[{disc,[rabbit@m1]}]}]\n", "")));
 
         assertThat(broker.isWithoutBroker()).isTrue();
-        assertThat(broker.said()).startsWith("up without its broker: ");
+        assertThat(broker.description()).startsWith("up without its broker: ");
     }
 
     @Test
@@ -58,7 +58,7 @@ class BrokerLookTest {
         Broker broker = look(runner);
 
         assertThat(broker.isUnread()).isTrue();
-        assertThat(broker.said()).isEqualTo("not known: nothing was sent: no route");
+        assertThat(broker.description()).isEqualTo("not known: nothing was sent: no route");
         assertThat(runner.sent).hasSize(1);
     }
 
@@ -67,13 +67,13 @@ class BrokerLookTest {
         Broker broker = look(answering(UP, exited(0, "~~ maintenance ~~\n", "")));
 
         assertThat(broker.isUnread()).isTrue();
-        assertThat(broker.said()).contains("~~ maintenance ~~");
+        assertThat(broker.description()).contains("~~ maintenance ~~");
     }
 
     @Test
     void aMasterThatMayNotBeAskedIsNotKnown() {
         assertThat(look(answering(UP, exited(1, "", "Only root or rabbitmq should run rabbitmqctl\n")))
-                        .said())
+                        .description())
                 .isEqualTo("not known: Only root or rabbitmq should run rabbitmqctl");
     }
 

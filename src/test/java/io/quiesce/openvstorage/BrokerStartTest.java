@@ -1,6 +1,6 @@
 package io.quiesce.openvstorage;
 
-import static io.quiesce.openvstorage.CheckupFixture.together;
+import static io.quiesce.openvstorage.ClusterAnswersFixture.together;
 import static io.quiesce.openvstorage.Fixtures.at;
 import static io.quiesce.openvstorage.Fixtures.read;
 import static io.quiesce.openvstorage.Fixtures.unreachable;
@@ -8,8 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.command.Reading;
-import io.quiesce.openvstorage.BrokerStart.Next;
-import io.quiesce.openvstorage.BrokerStart.Patience;
+import io.quiesce.openvstorage.BrokerStart.BrokerAction;
 import io.quiesce.openvstorage.RabbitState.BrokerStopped;
 import io.quiesce.openvstorage.RabbitState.Down;
 import io.quiesce.openvstorage.RabbitState.NotAllowed;
@@ -24,12 +23,12 @@ import org.junit.jupiter.api.Test;
 /** The masters are m3, m2, m1 in the order of start: m3 went down last. */
 class BrokerStartTest {
 
-    private static final Patience PATIENCE =
-            new Patience(Duration.ofMinutes(1), Duration.ofMinutes(6), Duration.ofSeconds(15));
+    private static final BrokerPatience PATIENCE =
+            new BrokerPatience(Duration.ofMinutes(1), Duration.ofMinutes(6), Duration.ofSeconds(15));
     private static final Duration DAY = Duration.ofDays(1);
     private static final Duration LONG = Duration.ofHours(1);
 
-    private static final Reading<RabbitState> RUNS = read(together(CheckupFixture.MASTERS));
+    private static final Reading<RabbitState> RUNS = read(together(ClusterAnswersFixture.MASTERS));
     private static final Reading<RabbitState> DOWN = read(new Down("nodedown"));
     private static final Reading<RabbitState> WITHOUT = read(new BrokerStopped("no running_nodes"));
     private static final Reading<RabbitState> NOT_ALLOWED = read(new NotAllowed("only root"));
@@ -46,16 +45,18 @@ class BrokerStartTest {
         return broker(node, state, DAY);
     }
 
-    private Next next(Broker... brokers) {
+    private BrokerAction next(Broker... brokers) {
         return BrokerStart.next(List.of(brokers), tried, quiet, PATIENCE);
     }
 
-    private static Next begins(String... nodes) {
-        return new Next.Begin(Arrays.stream(nodes).map(node -> start(node)).toList());
+    private static BrokerAction begins(String... nodes) {
+        return new BrokerAction.Begin(
+                Arrays.stream(nodes).map(node -> start(node)).toList());
     }
 
-    private static Next waitsFor(String... nodes) {
-        return new Next.Wait(Arrays.stream(nodes).map(Fixtures::at).toList());
+    private static BrokerAction waitsFor(String... nodes) {
+        return new BrokerAction.AwaitBrokers(
+                Arrays.stream(nodes).map(Fixtures::at).toList());
     }
 
     private static Repair start(String node) {
@@ -71,7 +72,7 @@ class BrokerStartTest {
     @Test
     void nothingIsDoneWhenAllRun() {
         assertThat(next(broker("m3", RUNS), broker("m2", RUNS), broker("m1", RUNS)))
-                .isEqualTo(new Next.AllRun());
+                .isEqualTo(new BrokerAction.AllRun());
     }
 
     @Test
@@ -138,11 +139,11 @@ class BrokerStartTest {
 
         quiet = Duration.ofMinutes(2);
         assertThat(next(broker("m3", RUNS), broker("m2", RUNS), broker("m1", WITHOUT)))
-                .isEqualTo(new Next.Begin(List.of(Repair.restart(at("m1"), "rabbitmq-server"))));
+                .isEqualTo(new BrokerAction.Begin(List.of(Repair.restart(at("m1"), "rabbitmq-server"))));
 
         tried(2, "m1");
         assertThat(next(broker("m3", RUNS), broker("m2", RUNS), broker("m1", WITHOUT)))
-                .isInstanceOf(Next.Ask.class);
+                .isInstanceOf(BrokerAction.AskAboutBrokers.class);
     }
 
     @Test
@@ -163,7 +164,7 @@ class BrokerStartTest {
         quiet = Duration.ofMinutes(6);
 
         assertThat(next(broker("m1", WITHOUT)))
-                .isEqualTo(new Next.Begin(List.of(Repair.restart(at("m1"), "rabbitmq-server"))));
+                .isEqualTo(new BrokerAction.Begin(List.of(Repair.restart(at("m1"), "rabbitmq-server"))));
     }
 
     @Test
@@ -171,7 +172,7 @@ class BrokerStartTest {
         quiet = LONG;
 
         assertThat(next(broker("m3", WITHOUT), broker("m2", WITHOUT), broker("m1", DOWN)))
-                .isEqualTo(new Next.Begin(List.of(
+                .isEqualTo(new BrokerAction.Begin(List.of(
                         Repair.restart(at("m3"), "rabbitmq-server"),
                         Repair.restart(at("m2"), "rabbitmq-server"),
                         start("m1"))));
@@ -213,7 +214,7 @@ class BrokerStartTest {
         quiet = LONG;
 
         assertThat(next(broker("m3", DOWN), broker("m2", DOWN), broker("m1", DOWN)))
-                .isEqualTo(new Next.Ask("The broker of m3 was started 2 times and does not run."
+                .isEqualTo(new BrokerAction.AskAboutBrokers("The broker of m3 was started 2 times and does not run."
                         + " The broker of m2 was started 2 times and does not run."
                         + " The broker of m1 was started 2 times and does not run."));
     }
@@ -225,7 +226,7 @@ class BrokerStartTest {
         quiet = LONG;
 
         assertThat(next(broker("m3", RUNS), broker("m2", RUNS), broker("m1", DOWN)))
-                .isInstanceOf(Next.Ask.class);
+                .isInstanceOf(BrokerAction.AskAboutBrokers.class);
     }
 
     @Test
@@ -265,7 +266,7 @@ class BrokerStartTest {
         quiet = LONG;
 
         assertThat(next(broker("m3", RUNS), broker("m2", SILENT), broker("m1", NOT_ALLOWED)))
-                .isEqualTo(new Next.Ask(
+                .isEqualTo(new BrokerAction.AskAboutBrokers(
                         "m2 does not say whether its broker runs. m1 lets only others ask for its broker."));
     }
 
@@ -278,7 +279,7 @@ class BrokerStartTest {
 
     @Test
     void aPatienceOfNothingIsRefused() {
-        assertThatThrownBy(() -> new Patience(Duration.ofMinutes(1), Duration.ZERO, Duration.ofSeconds(1)))
+        assertThatThrownBy(() -> new BrokerPatience(Duration.ofMinutes(1), Duration.ZERO, Duration.ofSeconds(1)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("PT0S");
     }
@@ -287,25 +288,26 @@ class BrokerStartTest {
 
     @Test
     void aForcedBootGoesToTheFirstInTheOrderOfStart() {
-        assertThat(BrokerStart.forced(List.of(broker("m3", DOWN), broker("m2", DOWN), broker("m1", DOWN))))
+        assertThat(BrokerStart.forcedBootCandidate(List.of(broker("m3", DOWN), broker("m2", DOWN), broker("m1", DOWN))))
                 .contains(at("m3"));
     }
 
     @Test
     void itGoesToTheNextOneWhenTheLastThatWentDownDoesNotAnswer() {
-        assertThat(BrokerStart.forced(List.of(broker("m3", SILENT), broker("m2", WITHOUT), broker("m1", DOWN))))
+        assertThat(BrokerStart.forcedBootCandidate(
+                        List.of(broker("m3", SILENT), broker("m2", WITHOUT), broker("m1", DOWN))))
                 .contains(at("m2"));
     }
 
     @Test
     void nothingIsForcedBesideABrokerThatRuns() {
-        assertThat(BrokerStart.forced(List.of(broker("m3", DOWN), broker("m2", DOWN), broker("m1", RUNS))))
+        assertThat(BrokerStart.forcedBootCandidate(List.of(broker("m3", DOWN), broker("m2", DOWN), broker("m1", RUNS))))
                 .isEmpty();
     }
 
     @Test
     void nothingIsForcedWhereNothingIsKnown() {
-        assertThat(BrokerStart.forced(List.of(broker("m3", SILENT), broker("m2", NOT_ALLOWED))))
+        assertThat(BrokerStart.forcedBootCandidate(List.of(broker("m3", SILENT), broker("m2", NOT_ALLOWED))))
                 .isEmpty();
     }
 
@@ -328,10 +330,12 @@ class BrokerStartTest {
         tried.clear();
         quiet = Duration.ZERO;
         Duration up = Duration.ZERO;
-        Next next = next(broker("m3", one, up), broker("m2", two, up), broker("m1", three, up));
-        for (int looks = 0; !(next instanceof Next.Ask || next instanceof Next.AllRun); looks++) {
+        BrokerAction next = next(broker("m3", one, up), broker("m2", two, up), broker("m1", three, up));
+        for (int looks = 0;
+                !(next instanceof BrokerAction.AskAboutBrokers || next instanceof BrokerAction.AllRun);
+                looks++) {
             assertThat(looks).as("looks").isLessThan(1_000);
-            if (next instanceof Next.Begin begin) {
+            if (next instanceof BrokerAction.Begin begin) {
                 tried.addAll(begin.repairs());
                 quiet = Duration.ZERO;
             } else {

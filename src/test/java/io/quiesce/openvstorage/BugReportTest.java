@@ -4,10 +4,6 @@ import static io.quiesce.openvstorage.Fixtures.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.Sections;
-import io.quiesce.openvstorage.BugReport.Decided;
-import io.quiesce.openvstorage.BugReport.Host;
-import io.quiesce.openvstorage.BugReport.Ran;
-import io.quiesce.openvstorage.Versions.Installed;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +17,8 @@ class BugReportTest {
 
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
 
-    private static Installed installed(Map<String, String> packages) {
-        return new Installed(Optional.of("Ubuntu 14.04"), Optional.of("3.13.0"), packages, Optional.empty());
+    private static InstalledSoftware installed(Map<String, String> packages) {
+        return new InstalledSoftware(Optional.of("Ubuntu 14.04"), Optional.of("3.13.0"), packages, Optional.empty());
     }
 
     private static BugReport report(String state, String output) {
@@ -31,21 +27,23 @@ class BugReportTest {
                 "The health check found problems.",
                 "Written by the run r1 on ovs.",
                 List.of(
-                        new Host("m1", "master", "files", "upstart", installed(Map.of("openvstorage-core", "2.6.0"))),
-                        new Host("m2", "master", "files", "upstart", installed(Map.of("openvstorage-core", "2.6.0"))),
-                        new Host(
+                        new BugReportHost(
+                                "m1", "master", "files", "upstart", installed(Map.of("openvstorage-core", "2.6.0"))),
+                        new BugReportHost(
+                                "m2", "master", "files", "upstart", installed(Map.of("openvstorage-core", "2.6.0"))),
+                        new BugReportHost(
                                 "e1",
                                 "extra",
                                 "files",
                                 "upstart",
-                                new Installed(
+                                new InstalledSoftware(
                                         Optional.empty(),
                                         Optional.empty(),
                                         Map.of(),
                                         Optional.of("no answer from 10.0.0.4")))),
                 List.of(Problem.fault("m1", Subject.of("nginx"), state, "running", Repair.start(at("m1"), "nginx"))),
-                List.of(new Decided(NOON, "olga", "accept", "m1 is replaced tomorrow")),
-                List.of(new Ran(NOON, "m1", "service nginx start", "exit code 1", output)),
+                List.of(new BugReportDecision(NOON, "olga", "accept", "m1 is replaced tomorrow")),
+                List.of(new BugReportCommand(NOON, "m1", "service nginx start", "exit code 1", output)),
                 Map.of("logs/m1/nginx/error.log", "2026 [emerg] m1 10.0.0.1\n"),
                 Map.of("logs/e1", "no answer from 10.0.0.4"));
     }
@@ -135,8 +133,8 @@ class BugReportTest {
                 "",
                 List.of(),
                 List.of(),
-                List.of(new Decided(NOON, "olga", "accept", "the new password: t1ger")),
-                List.of(new Ran(
+                List.of(new BugReportDecision(NOON, "olga", "accept", "the new password: t1ger")),
+                List.of(new BugReportCommand(
                         NOON, "m1", "cat ovs.json --password 5ecret", "exit code 0", "\"main_secret\": \"k3y\"")),
                 Map.of("logs/m1/workers.log", "amqp://ovs:0pen@m1:5672//"),
                 Map.of());
@@ -174,15 +172,16 @@ class BugReportTest {
 
     @Test
     void fitsIntoAnIssueWhateverTheSizeOfTheCluster() {
-        List<Host> hosts = new ArrayList<>();
+        List<BugReportHost> hosts = new ArrayList<>();
         List<Problem> problems = new ArrayList<>();
-        List<Ran> commands = new ArrayList<>();
+        List<BugReportCommand> commands = new ArrayList<>();
         Map<String, String> logs = new TreeMap<>();
         for (int i = 0; i < 1_000; i++) {
             String node = "a-node-with-a-long-name-" + i;
-            hosts.add(new Host(node, "extra", "files", "upstart", installed(Map.of("package-" + i % 60, "2.6." + i))));
+            hosts.add(new BugReportHost(
+                    node, "extra", "files", "upstart", installed(Map.of("package-" + i % 60, "2.6." + i))));
             problems.add(Problem.fault(node, Subject.of("ovs-workers"), "down: " + "x".repeat(2_000), "running"));
-            commands.add(new Ran(NOON, node, "y".repeat(9_000), "exit code 1", "z".repeat(90_000)));
+            commands.add(new BugReportCommand(NOON, node, "y".repeat(9_000), "exit code 1", "z".repeat(90_000)));
             logs.put("logs/" + node + "/upstart/ovs-workers.log", "text");
         }
         BugReport report = new BugReport("t", "s", "o", hosts, problems, List.of(), commands, logs, logs);
@@ -195,19 +194,20 @@ class BugReportTest {
     @Test
     void aCommandTellsOfAProblemWhereItRanAndWhoseServiceItNames() {
         Set<String> nodes = Set.of("m1", "m2");
-        Ran start = new Ran(NOON, "m1", "service ovs-workers start", "exit code 1", "");
-        Ran look = new Ran(NOON, "m1", "initctl list", "exit code 0", "ovs-workers stop/waiting");
+        BugReportCommand start = new BugReportCommand(NOON, "m1", "service ovs-workers start", "exit code 1", "");
+        BugReportCommand look =
+                new BugReportCommand(NOON, "m1", "initctl list", "exit code 0", "ovs-workers stop/waiting");
 
         Problem workers = Problem.fault("m1", Subject.of("ovs-workers"), "stop/waiting", "running");
-        assertThat(start.tellsOf(workers, nodes)).isTrue();
-        assertThat(look.tellsOf(workers, nodes)).isTrue();
-        assertThat(look.tellsOf(Problem.fault("m2", Subject.of("ovs-workers"), "stop/waiting", "running"), nodes))
+        assertThat(start.concerns(workers, nodes)).isTrue();
+        assertThat(look.concerns(workers, nodes)).isTrue();
+        assertThat(look.concerns(Problem.fault("m2", Subject.of("ovs-workers"), "stop/waiting", "running"), nodes))
                 .as("on another node")
                 .isFalse();
-        assertThat(look.tellsOf(Problem.fault("m1", Subject.of("nginx"), "stopped", "running"), nodes))
+        assertThat(look.concerns(Problem.fault("m1", Subject.of("nginx"), "stopped", "running"), nodes))
                 .as("of another service")
                 .isFalse();
-        assertThat(look.tellsOf(Problem.fault("m1", Subject.of("clock"), "off by 9 s", "right"), nodes))
+        assertThat(look.concerns(Problem.fault("m1", Subject.of("clock"), "off by 9 s", "right"), nodes))
                 .as("of the node itself")
                 .isTrue();
     }
@@ -219,13 +219,14 @@ class BugReportTest {
             lines.add(i == 10 || i == 29 ? "ovs-workers stop/waiting" : "line " + i);
         }
         String script = Sections.PRELUDE + "section services initctl list\n" + Sections.END;
-        Ran look = new Ran(NOON, "m1", script, "exit code 0", String.join("\n", lines));
+        BugReportCommand look = new BugReportCommand(NOON, "m1", script, "exit code 0", String.join("\n", lines));
 
-        Ran about = look.about(List.of(Problem.fault("m1", Subject.of("ovs-workers"), "stop/waiting", "running")));
+        BugReportCommand about =
+                look.excerptFor(List.of(Problem.fault("m1", Subject.of("ovs-workers"), "stop/waiting", "running")));
         assertThat(about.line()).isEqualTo("section services initctl list\n");
         assertThat(about.output())
                 .isEqualTo("…\nline 9\novs-workers stop/waiting\nline 11\n…\nline 28\novs-workers stop/waiting");
-        assertThat(look.about(List.of(Problem.fault("m1", Subject.of("clock"), "off", "right")))
+        assertThat(look.excerptFor(List.of(Problem.fault("m1", Subject.of("clock"), "off", "right")))
                         .output())
                 .as("everything may tell of the node itself")
                 .isEqualTo(look.output());
@@ -233,12 +234,13 @@ class BugReportTest {
 
     @Test
     void aCommandOnAnyNodeMayTellOfAProblemOfTheCluster() {
-        Ran asked = new Ran(NOON, "m2", "arakoon --who-master -config voldrv.ini", "exit code 1", "");
+        BugReportCommand asked =
+                new BugReportCommand(NOON, "m2", "arakoon --who-master -config voldrv.ini", "exit code 1", "");
 
-        assertThat(asked.tellsOf(
+        assertThat(asked.concerns(
                         Problem.fault("ovs", Subject.of("Arakoon voldrv"), "without a master", "led"), Set.of("m2")))
                 .isTrue();
-        assertThat(asked.tellsOf(
+        assertThat(asked.concerns(
                         Problem.fault("ovs", Subject.of("Arakoon ovsdb"), "without a master", "led"), Set.of("m2")))
                 .isFalse();
     }

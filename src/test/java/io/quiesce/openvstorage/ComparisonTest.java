@@ -11,13 +11,8 @@ import io.quiesce.command.CommandResult.TimedOut;
 import io.quiesce.command.Output;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.Comparison.Before;
 import io.quiesce.openvstorage.Comparison.Difference;
 import io.quiesce.openvstorage.Fixtures.NodeBuilder;
-import io.quiesce.openvstorage.NodeFacts.Service;
-import io.quiesce.openvstorage.RestartPlan.Machine;
-import io.quiesce.openvstorage.VirtualMachine.State;
-import io.quiesce.openvstorage.VirtualMachines.Listed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,28 +34,28 @@ class ComparisonTest {
             "b1", node("id-b1").role(OpenVStorage.BACKEND).services("alba-asdmanager")));
 
     private final Map<Target, Reading<NodeFacts>> readings = new HashMap<>();
-    private final Map<Target, Reading<Listed>> machines = new HashMap<>(Map.of(
-            at("m1"), read(new Listed(true, List.of())),
-            at("e1"), listed(machine("web01", State.RUNNING), machine("test01", State.SHUT_OFF))));
+    private final Map<Target, Reading<MachineListing>> machines = new HashMap<>(Map.of(
+            at("m1"), read(new MachineListing(true, List.of())),
+            at("e1"), listed(machine("web01", DomainState.RUNNING), machine("test01", DomainState.SHUT_OFF))));
 
     private final Map<String, String> roles = new HashMap<>(Map.of("m1", "master", "e1", "extra", "b1", "backend"));
     private final Map<String, List<String>> services = new HashMap<>(Map.of(
             "m1", List.of("ovs-workers", "ovs-arakoon-ovsdb"),
             "e1", List.of("ovs-workers"),
             "b1", List.of("alba-asdmanager")));
-    private final List<Machine> ran = new ArrayList<>(List.of(new Machine("e1", "web01")));
+    private final List<MachineToStart> ran = new ArrayList<>(List.of(new MachineToStart("e1", "web01")));
     private final Set<String> leftAlone = new HashSet<>();
     private final Set<String> known = new HashSet<>();
 
-    private static Reading<Listed> listed(VirtualMachine... all) {
-        return read(new Listed(true, List.of(all)));
+    private static Reading<MachineListing> listed(VirtualMachine... all) {
+        return read(new MachineListing(true, List.of(all)));
     }
 
     private List<Difference> differences() {
         Map<Target, Reading<NodeFacts>> all = new HashMap<>();
         now.forEach((name, node) -> all.put(at(name), read(node.build())));
         all.putAll(readings);
-        return Comparison.of(new Before("ovs", roles, services, ran, leftAlone, known), all, machines);
+        return Comparison.of(new StateBeforeShutdown("ovs", roles, services, ran, leftAlone, known), all, machines);
     }
 
     private void differs(String where, String subject, String before, String is) {
@@ -74,7 +69,7 @@ class ComparisonTest {
 
     private void isIn(String node, String service, String state) {
         now.get(node).services.removeIf(s -> s.name().equals(service));
-        now.get(node).services.add(new Service(service, state, 0));
+        now.get(node).services.add(new ServiceUnit(service, state, 0));
     }
 
     // ---- nothing
@@ -243,7 +238,7 @@ class ComparisonTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"RUNNING", "IDLE"})
-    void aMachineThatRanAndDoesNotDiffers(State state) {
+    void aMachineThatRanAndDoesNotDiffers(DomainState state) {
         machines.put(at("e1"), listed(machine("web01", state)));
 
         differs("e1", "virtual machine web01", "running", state.word());
@@ -251,7 +246,7 @@ class ComparisonTest {
 
     @Test
     void aMachineThatWaitsForItsDiskRuns() {
-        machines.put(at("e1"), listed(machine("web01", State.IDLE)));
+        machines.put(at("e1"), listed(machine("web01", DomainState.IDLE)));
 
         assertThat(differences()).isEmpty();
     }
@@ -265,14 +260,14 @@ class ComparisonTest {
 
     @Test
     void aMachineThatRunsAndDidNotIsNoLoss() {
-        machines.put(at("m1"), listed(machine("test02", State.RUNNING), machine("test03", State.SHUT_OFF)));
+        machines.put(at("m1"), listed(machine("test02", DomainState.RUNNING), machine("test03", DomainState.SHUT_OFF)));
 
         isMore("m1", "virtual machine test02", "not running", "running");
     }
 
     @Test
     void aMachineThatIsPausedAndDidNotRunIsNoLoss() {
-        machines.put(at("m1"), listed(machine("test02", State.PAUSED)));
+        machines.put(at("m1"), listed(machine("test02", DomainState.PAUSED)));
 
         isMore("m1", "virtual machine test02", "not running", "paused");
     }
@@ -280,7 +275,7 @@ class ComparisonTest {
     @Test
     void aMachineThatRunsOnAnotherNodeIsNoLoss() {
         machines.put(at("e1"), listed());
-        machines.put(at("m1"), listed(machine("web01", State.RUNNING)));
+        machines.put(at("m1"), listed(machine("web01", DomainState.RUNNING)));
 
         assertThat(differences())
                 .containsExactly(
@@ -304,7 +299,7 @@ class ComparisonTest {
     @Test
     void machinesThatWereNotLookedForAreNotKnownWhereSomeMayRun() {
         machines.clear();
-        ran.add(new Machine("b1", "odd01"));
+        ran.add(new MachineToStart("b1", "odd01"));
 
         assertThat(differences()).extracting(Difference::where).containsExactly("b1", "e1", "m1");
         assertThat(differences()).extracting(Difference::now).containsOnly("not known: they were not looked for");
@@ -312,14 +307,14 @@ class ComparisonTest {
 
     @Test
     void aNodeThatLostItsLibvirtLostItsMachines() {
-        machines.put(at("e1"), read(new Listed(false, List.of())));
+        machines.put(at("e1"), read(new MachineListing(false, List.of())));
 
         differs("e1", "virtual machine web01", "running", "not there, nor is libvirt");
     }
 
     @Test
     void aMachineOnANodeThatIsNotInTheInventoryAnyMoreIsNotKnown() {
-        ran.add(new Machine("e9", "web09"));
+        ran.add(new MachineToStart("e9", "web09"));
 
         differs("e9", "node", "up", "not known: it was not looked at");
     }

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.Volumes.Seen;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DtlTest {
 
-    private final Map<Target, Reading<Seen>> readings = new HashMap<>();
+    private final Map<Target, Reading<VolumeReport>> readings = new HashMap<>();
 
     private static Volume volume(String id, String owner, VolumeState state, String dtl) {
         return Fixtures.volume("vp1", id, owner, state, dtl);

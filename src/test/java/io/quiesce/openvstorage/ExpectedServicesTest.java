@@ -4,9 +4,6 @@ import static io.quiesce.openvstorage.Fixtures.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.openvstorage.Fixtures.NodeBuilder;
-import io.quiesce.openvstorage.Framework.Peer;
-import io.quiesce.openvstorage.NodeFacts.Era;
-import io.quiesce.openvstorage.NodeFacts.Mount;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +17,7 @@ class ExpectedServicesTest {
     private final NodeBuilder node = node("M1");
 
     ExpectedServicesTest() {
-        node.vpools = Map.of("vp1", Mount.NOT_MOUNTED, "vp2", Mount.NOT_MOUNTED);
+        node.vpools = Map.of("vp1", MountStatus.NOT_MOUNTED, "vp2", MountStatus.NOT_MOUNTED);
     }
 
     private List<String> expected(String... backends) {
@@ -46,7 +43,7 @@ class ExpectedServicesTest {
 
     @Test
     void aMasterWithAConfigurationStoreNeedsTheStoreAndNoSnmp() {
-        node.era = Era.CONFIG_STORE;
+        node.era = ReleaseEra.CONFIG_STORE;
 
         assertThat(expected())
                 .contains("ovs-arakoon-config", "ovs-watcher-config")
@@ -55,7 +52,7 @@ class ExpectedServicesTest {
 
     @Test
     void anEarlyReleaseHasEtcdInPlaceOfTheStoresArakoon() {
-        node.era = Era.CONFIG_STORE;
+        node.era = ReleaseEra.CONFIG_STORE;
         node.services("ovs-etcd-config");
 
         assertThat(expected()).contains("ovs-etcd-config").doesNotContain("ovs-arakoon-config", "ovs-watcher-config");
@@ -67,7 +64,7 @@ class ExpectedServicesTest {
 
         assertThat(expected("be1")).containsExactly("ovs-watcher-framework", "ovs-workers");
 
-        node.era = Era.CONFIG_STORE;
+        node.era = ReleaseEra.CONFIG_STORE;
         assertThat(expected("be1")).containsExactly("ovs-watcher-config", "ovs-watcher-framework", "ovs-workers");
     }
 
@@ -80,8 +77,8 @@ class ExpectedServicesTest {
 
     @Test
     void theConfigurationSaysWhichMembersOfArakoonAMasterHas() {
-        Peer here = new Peer("M1", "10.0.0.1");
-        Peer elsewhere = new Peer("M9", "10.0.0.9");
+        ArakoonPeer here = new ArakoonPeer("M1", "10.0.0.1");
+        ArakoonPeer elsewhere = new ArakoonPeer("M9", "10.0.0.9");
         node.framework = new Framework(
                 Map.of("my-db", List.of(here, elsewhere), "voldrv", List.of(elsewhere)), Set.of("rabbitmq-server"));
 
@@ -101,7 +98,7 @@ class ExpectedServicesTest {
 
     @Test
     void proxiesAreNumberedInTheLaterEra() {
-        node.era = Era.CONFIG_STORE;
+        node.era = ReleaseEra.CONFIG_STORE;
         node.services("ovs-volumedriver_vp1");
         assertThat(expected()).contains("ovs-albaproxy_vp1_0").doesNotContain("ovs-albaproxy_vp1");
 
@@ -113,7 +110,7 @@ class ExpectedServicesTest {
 
     @Test
     void aProxyWithoutANumberDoesInTheLaterEraToo() {
-        node.era = Era.CONFIG_STORE;
+        node.era = ReleaseEra.CONFIG_STORE;
         node.services("ovs-volumedriver_vp1", "ovs-albaproxy_vp1");
 
         assertThat(expected()).contains("ovs-albaproxy_vp1").doesNotContain("ovs-albaproxy_vp1_0");
@@ -131,10 +128,10 @@ class ExpectedServicesTest {
     void aVolumedriverThatIsGoneIsMissedByWhatIsLeftOfItsPool() {
         node.services("ovs-dtl_vp1");
         assertThat(expected()).contains("ovs-volumedriver_vp1");
-        assertThat(ExpectedServices.served(node.build(), POOLS)).containsExactly("vp1");
+        assertThat(ExpectedServices.servedVPools(node.build(), POOLS)).containsExactly("vp1");
 
         node.services.clear();
-        node.vpools = Map.of("vp1", Mount.NOT_MOUNTED, "vp2", Mount.STALE);
+        node.vpools = Map.of("vp1", MountStatus.NOT_MOUNTED, "vp2", MountStatus.STALE);
         assertThat(expected()).contains("ovs-volumedriver_vp2").doesNotContain("ovs-volumedriver_vp1");
     }
 
@@ -151,7 +148,7 @@ class ExpectedServicesTest {
                         "ovs-arakoon-be1-nsm_0",
                         "ovs-alba-maintenance_be1",
                         "ovs-alba-rebalancer_be1");
-        node.era = Era.CONFIG_STORE;
+        node.era = ReleaseEra.CONFIG_STORE;
         assertThat(expected("be1"))
                 .contains("ovs-arakoon-be1-abm", "ovs-arakoon-be1-nsm_0")
                 .doesNotContain("ovs-alba-maintenance_be1", "ovs-alba-rebalancer_be1");
@@ -162,7 +159,7 @@ class ExpectedServicesTest {
         node.role(OpenVStorage.BACKEND).services("alba-asd-x1", "alba-asd-x2");
         assertThat(expected("be1")).containsExactly("alba-asd-x1", "alba-asd-x2", "alba-asdmanager");
 
-        node.era = Era.CONFIG_STORE;
+        node.era = ReleaseEra.CONFIG_STORE;
         assertThat(expected("be1")).containsExactly("alba-asd-x1", "alba-asd-x2", "asd-manager", "asd-watcher");
     }
 

@@ -2,9 +2,6 @@ package io.quiesce.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.openvstorage.HealthLook.Quick;
-import io.quiesce.openvstorage.NodeFacts.Mount;
-import io.quiesce.openvstorage.NodeFacts.Service;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -13,12 +10,12 @@ class FirstStageTest {
 
     private final Fixtures.NodeBuilder node = Fixtures.node("id");
 
-    private Quick quick(Map<String, Mount> disks) {
-        return new Quick(node.build(), Map.of(), disks);
+    private NodeBasics quick(Map<String, MountStatus> disks) {
+        return new NodeBasics(node.build(), Map.of(), disks);
     }
 
     private void unit(String name, String state) {
-        node.services.add(new Service(name, state, 0));
+        node.services.add(new ServiceUnit(name, state, 0));
     }
 
     @Test
@@ -27,19 +24,20 @@ class FirstStageTest {
         unit("asd-watcher", "activating");
         unit("alba-asd-1", "inactive");
 
-        assertThat(FirstStage.backend("b1", quick(Map.of("d1", Mount.MOUNTED)), Set.of()))
+        assertThat(FirstStage.obstacleOfBackend("b1", quick(Map.of("d1", MountStatus.MOUNTED)), Set.of()))
                 .isEmpty();
-        assertThat(FirstStage.notYet(node.build())).containsExactly("alba-asd-1", "asd-watcher");
+        assertThat(FirstStage.stoppedAlbaServices(node.build())).containsExactly("alba-asd-1", "asd-watcher");
     }
 
     @Test
     void aBackendNodeWithADiskThatIsNotMountedIsNot() {
-        Quick quick = quick(Map.of("d1", Mount.MOUNTED, "d2", Mount.NOT_MOUNTED, "d3", Mount.STALE));
+        NodeBasics quick =
+                quick(Map.of("d1", MountStatus.MOUNTED, "d2", MountStatus.NOT_MOUNTED, "d3", MountStatus.STALE));
 
-        assertThat(FirstStage.backend("b1", quick, Set.of()))
+        assertThat(FirstStage.obstacleOfBackend("b1", quick, Set.of()))
                 .hasValueSatisfying(
                         missing -> assertThat(missing).contains("d2, d3").doesNotContain("d1"));
-        assertThat(FirstStage.backend("b1", quick, Set.of("b1/disk d2", "b1/disk d3")))
+        assertThat(FirstStage.obstacleOfBackend("b1", quick, Set.of("b1/disk d2", "b1/disk d3")))
                 .as("disks that were dead before the shutdown")
                 .isEmpty();
     }
@@ -50,13 +48,13 @@ class FirstStageTest {
         unit("ovs-arakoon-ovsdb", "activating");
         unit("ovs-watcher-framework", "activating");
 
-        assertThat(FirstStage.master(quick(Map.of()))).isEmpty();
+        assertThat(FirstStage.obstacleOfMaster(quick(Map.of()))).isEmpty();
     }
 
     @Test
     void aMasterWhoseArakoonIsDownIsNotAndSaysWhy() {
         unit("ovs-arakoon-ovsdb", "stop/waiting");
 
-        assertThat(FirstStage.master(quick(Map.of()))).contains("ovs-arakoon-ovsdb is stop/waiting");
+        assertThat(FirstStage.obstacleOfMaster(quick(Map.of()))).contains("ovs-arakoon-ovsdb is stop/waiting");
     }
 }

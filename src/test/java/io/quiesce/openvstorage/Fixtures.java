@@ -12,16 +12,9 @@ import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.inventory.VPool;
-import io.quiesce.openvstorage.HealthLook.Quick;
-import io.quiesce.openvstorage.MemberState.Standing;
-import io.quiesce.openvstorage.NodeFacts.Era;
+import io.quiesce.openvstorage.MemberState.PaxosStanding;
 import io.quiesce.openvstorage.NodeFacts.Init;
-import io.quiesce.openvstorage.NodeFacts.Mount;
-import io.quiesce.openvstorage.NodeFacts.Service;
-import io.quiesce.openvstorage.VirtualMachine.State;
-import io.quiesce.openvstorage.VirtualMachines.Listed;
 import io.quiesce.openvstorage.Volumes.PoolFault;
-import io.quiesce.openvstorage.Volumes.Seen;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,15 +62,15 @@ final class Fixtures {
         return new Volume(vpool, id, ownerId, state, dtl, noSize, noSize, List.of(snapshots), Optional.empty());
     }
 
-    static Seen seen(Volume... volumes) {
-        return new Seen(Set.of("vp1", "vp2"), List.of(volumes), List.of());
+    static VolumeReport seen(Volume... volumes) {
+        return new VolumeReport(Set.of("vp1", "vp2"), List.of(volumes), List.of());
     }
 
-    static Seen fault(String vpool, VolumeState state) {
-        return new Seen(Set.of(), List.of(), List.of(new PoolFault(vpool, state, "why")));
+    static VolumeReport fault(String vpool, VolumeState state) {
+        return new VolumeReport(Set.of(), List.of(), List.of(new PoolFault(vpool, state, "why")));
     }
 
-    static VirtualMachine machine(String name, State state) {
+    static VirtualMachine machine(String name, DomainState state) {
         return new VirtualMachine(name, "", state, true, false);
     }
 
@@ -94,8 +87,8 @@ final class Fixtures {
                         "echo 'Filesystem 1024-blocks Used Available Capacity Mounted on'; echo '/dev/sda1 100 83 12 88% /'");
     }
 
-    static NodeCheck basicsOnly(Reading<Quick> basics) {
-        return new NodeCheck(basics, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    static NodeAnswers basicsOnly(Reading<NodeBasics> basics) {
+        return new NodeAnswers(basics, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     static NodeBuilder node(String machineId) {
@@ -109,19 +102,19 @@ final class Fixtures {
         Optional<String> machineId = Optional.empty();
         Optional<String> osId = Optional.empty();
         Init init = Init.UPSTART;
-        Era era = Era.CONFIG_FILES;
+        ReleaseEra era = ReleaseEra.CONFIG_FILES;
         Optional<Role> role = Optional.of(OpenVStorage.MASTER);
         Duration skew = Duration.ZERO;
         int rootFree = 50;
-        Map<String, Mount> vpools = Map.of("vp1", Mount.MOUNTED, "vp2", Mount.MOUNTED);
+        Map<String, MountStatus> vpools = Map.of("vp1", MountStatus.MOUNTED, "vp2", MountStatus.MOUNTED);
         String hostname = "";
         Optional<Duration> up = Optional.empty();
         Framework framework = Framework.UNKNOWN;
-        final List<Service> services = new ArrayList<>();
+        final List<ServiceUnit> services = new ArrayList<>();
 
         NodeBuilder services(String... names) {
             for (String name : names) {
-                services.add(new Service(name, "start/running", 1));
+                services.add(new ServiceUnit(name, "start/running", 1));
             }
             return this;
         }
@@ -153,12 +146,12 @@ final class Fixtures {
     static final class SurveyBuilder {
         final Map<String, NodeBuilder> nodes = new LinkedHashMap<>();
         final Map<Target, Reading<NodeFacts>> readings = new LinkedHashMap<>();
-        final Map<Target, Reading<Seen>> volumes = new LinkedHashMap<>();
-        final Map<Target, Reading<Listed>> machines = new LinkedHashMap<>();
+        final Map<Target, Reading<VolumeReport>> volumes = new LinkedHashMap<>();
+        final Map<Target, Reading<MachineListing>> machines = new LinkedHashMap<>();
         final Map<Target, Reading<Map<String, MemberState>>> arakoon = new LinkedHashMap<>();
         final Map<Target, Reading<RabbitState>> rabbit = new LinkedHashMap<>();
         final Map<Target, Map<String, Reading<ServiceStatus>>> daemons = new LinkedHashMap<>();
-        final Map<Target, Map<String, Mount>> disks = new LinkedHashMap<>();
+        final Map<Target, Map<String, MountStatus>> disks = new LinkedHashMap<>();
         final Set<Target> off = new LinkedHashSet<>();
 
         SurveyBuilder() {
@@ -166,7 +159,7 @@ final class Fixtures {
                 NodeBuilder node = node("id-" + name).services("ovs-volumedriver_vp1", "ovs-volumedriver_vp2");
                 nodes.put(name, node.role(name.startsWith("m") ? OpenVStorage.MASTER : OpenVStorage.EXTRA));
                 volumes.put(at(name), read(seen()));
-                machines.put(at(name), read(new Listed(true, List.of())));
+                machines.put(at(name), read(new MachineListing(true, List.of())));
             }
             for (String name : List.of("m1", "m2", "m3")) {
                 nodes.get(name).services("ovs-arakoon-ovsdb", "ovs-arakoon-voldrv");
@@ -184,7 +177,7 @@ final class Fixtures {
         }
 
         SurveyBuilder machines(String node, VirtualMachine... all) {
-            machines.put(at(node), read(new Listed(true, List.of(all))));
+            machines.put(at(node), read(new MachineListing(true, List.of(all))));
             return this;
         }
 
@@ -198,10 +191,11 @@ final class Fixtures {
         }
     }
 
-    static final MemberState LEADS = new MemberState(Standing.LEADS, true, "Stable_master");
-    static final MemberState FOLLOWS = new MemberState(Standing.FOLLOWS, true, "Slave_steady_state");
-    static final MemberState SEEKS = new MemberState(Standing.SEEKS_A_MASTER, true, "Wait_for_promises");
-    static final MemberState CATCHES_UP = new MemberState(Standing.CATCHES_UP, true, "Slave_discovered_other_master");
+    static final MemberState LEADS = new MemberState(PaxosStanding.LEADS, true, "Stable_master");
+    static final MemberState FOLLOWS = new MemberState(PaxosStanding.FOLLOWS, true, "Slave_steady_state");
+    static final MemberState SEEKS = new MemberState(PaxosStanding.SEEKS_A_MASTER, true, "Wait_for_promises");
+    static final MemberState CATCHES_UP =
+            new MemberState(PaxosStanding.CATCHES_UP, true, "Slave_discovered_other_master");
 
     static MemberState led(String member, String leader) {
         return member.equals(leader) ? LEADS : FOLLOWS;

@@ -12,8 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.Target;
 import io.quiesce.inventory.VPool;
-import io.quiesce.openvstorage.Flush.Sample;
-import io.quiesce.openvstorage.Volumes.Access;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,13 +21,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class FlushTest {
 
-    private static boolean isAtRest(Sample sample, String... excused) {
+    private static boolean isAtRest(VolumeSample sample, String... excused) {
         return sample.notRead().isEmpty()
                 && sample.silentPools().isEmpty()
-                && sample.left(Set.of(excused)).isEmpty();
+                && sample.unflushedVolumes(Set.of(excused)).isEmpty();
     }
 
-    private static Sample twoNodes(Volume byOne, Volume byTwo) {
+    private static VolumeSample twoNodes(Volume byOne, Volume byTwo) {
         return sample(Map.of(at("n1"), read(seen(byOne)), at("n2"), read(seen(byTwo))));
     }
 
@@ -45,19 +43,19 @@ class FlushTest {
                 at("n2"), node("M2").services("ovs-volumedriver_vp2").build(),
                 at("b1"), node("B1").services("alba-asdmanager").build());
 
-        assertThat(Flush.asks(nodes, List.of(vp1, vp2)))
+        assertThat(Flush.accessesByNode(nodes, List.of(vp1, vp2)))
                 .isEqualTo(Map.of(
                         at("n1"),
                         List.of(
-                                new Access("vp1", "/conf/vp1.json", "vp1M1", "/mnt/vp1"),
-                                new Access("vp2", "/conf/vp2.json", "vp2M1", "/mnt/vp2")),
+                                new VPoolAccess("vp1", "/conf/vp1.json", "vp1M1", "/mnt/vp1"),
+                                new VPoolAccess("vp2", "/conf/vp2.json", "vp2M1", "/mnt/vp2")),
                         at("n2"),
-                        List.of(new Access("vp2", "/conf/vp2.json", "vp2M2", "/mnt/vp2"))));
+                        List.of(new VPoolAccess("vp2", "/conf/vp2.json", "vp2M2", "/mnt/vp2"))));
     }
 
     @Test
     void theOwnersWordCounts() {
-        Sample sample = twoNodes(
+        VolumeSample sample = twoNodes(
                 volume("vp1", "a", "vp1M1", VolumeState.FLUSHED), volume("vp1", "a", "vp1M1", VolumeState.NOT_LOCAL));
 
         assertThat(sample.volumes()).extracting(Volume::state).containsExactly(VolumeState.FLUSHED);
@@ -77,7 +75,7 @@ class FlushTest {
     /** Happens when the volume moves to the other node between the two answers. */
     @Test
     void whereTwoClaimToOwnItTheOneWithMoreLeftToDoCounts() {
-        Sample sample = twoNodes(
+        VolumeSample sample = twoNodes(
                 volume("vp1", "a", "vp1M1", VolumeState.FLUSHED), volume("vp1", "a", "vp1M2", VolumeState.PENDING));
 
         assertThat(isAtRest(sample)).isFalse();
@@ -86,7 +84,7 @@ class FlushTest {
 
     @Test
     void aVolumeThatNobodyOwnsIsNeverAtRest() {
-        Sample sample = twoNodes(
+        VolumeSample sample = twoNodes(
                 volume("vp1", "a", "vp1M3", VolumeState.NOT_LOCAL), volume("vp1", "a", "vp1M3", VolumeState.NOT_LOCAL));
 
         assertThat(sample.volumes()).extracting(Volume::state).containsExactly(VolumeState.UNOWNED);
@@ -96,7 +94,7 @@ class FlushTest {
 
     @Test
     void aReasonIsBetterThanNone() {
-        Sample sample = twoNodes(
+        VolumeSample sample = twoNodes(
                 volume("vp1", "a", "", VolumeState.OWNER_DOWN), volume("vp1", "a", "vp1M3", VolumeState.NOT_LOCAL));
 
         assertThat(sample.volumes()).extracting(Volume::state).containsExactly(VolumeState.OWNER_DOWN);
@@ -115,7 +113,7 @@ class FlushTest {
 
     @Test
     void aPersonMayExcuseAVolume() {
-        Sample sample = twoNodes(
+        VolumeSample sample = twoNodes(
                 volume("vp1", "a", "vp1M1", VolumeState.HALTED), volume("vp1", "b", "vp1M2", VolumeState.FLUSHED));
 
         assertThat(isAtRest(sample)).isFalse();
@@ -125,7 +123,7 @@ class FlushTest {
 
     @Test
     void aNodeThatDoesNotAnswerKeepsTheDrainOpen() {
-        Sample sample = sample(Map.of(
+        VolumeSample sample = sample(Map.of(
                 at("n1"), read(seen(volume("vp1", "a", "vp1M1", VolumeState.FLUSHED))), at("n2"), unreachable()));
 
         assertThat(isAtRest(sample)).isFalse();
@@ -134,8 +132,8 @@ class FlushTest {
 
     @Test
     void aVPoolThatNobodyCouldListKeepsTheDrainOpen() {
-        Sample one = sample(Map.of(at("n1"), read(fault("vp1", VolumeState.VOLUMEDRIVER_DOWN))));
-        Sample both =
+        VolumeSample one = sample(Map.of(at("n1"), read(fault("vp1", VolumeState.VOLUMEDRIVER_DOWN))));
+        VolumeSample both =
                 sample(Map.of(at("n1"), read(fault("vp1", VolumeState.VOLUMEDRIVER_DOWN)), at("n2"), read(seen())));
 
         assertThat(one.silentPools()).containsExactly("vp1");
@@ -157,7 +155,7 @@ class FlushTest {
         Volume template = volume("vp1", "t", "vp1M1", VolumeState.TEMPLATE);
         Volume lost = volume("vp1", "l", "vp1M9", VolumeState.NOT_LOCAL);
         Volume dead = volume("vp1", "d", "", VolumeState.OWNER_DOWN);
-        Sample listing = sample(Map.of(
+        VolumeSample listing = sample(Map.of(
                 at("n1"), read(seen(mine, halted, template, lost, dead)),
                 at("n2"), read(seen(theirs, volume("vp1", "a", "vp1M1", VolumeState.NOT_LOCAL)))));
 

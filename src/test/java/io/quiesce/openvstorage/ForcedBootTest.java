@@ -11,7 +11,7 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.ConnectionLost;
 import io.quiesce.command.Output;
 import io.quiesce.command.Reading;
-import io.quiesce.openvstorage.ForcedBoot.Outcome;
+import io.quiesce.openvstorage.ForcedBoot.BootOutcome;
 import org.junit.jupiter.api.Test;
 
 class ForcedBootTest {
@@ -26,7 +26,7 @@ class ForcedBootTest {
     private static final CommandResult INACTIVE = exited(0, "@status 3\n|inactive\n@end 0\n", "");
     private static final CommandResult ACTIVE = exited(0, "@status 0\n|active\n@end 0\n", "");
 
-    private static Reading<Outcome> force(ScriptedRunner runner) {
+    private static Reading<BootOutcome> force(ScriptedRunner runner) {
         return new ForcedBoot(runner).force(at("m1"));
     }
 
@@ -36,7 +36,7 @@ class ForcedBootTest {
 
         assertThat(force(runner))
                 .isEqualTo(new Reading.Read<>(
-                        new Outcome.Forced(new Reading.Read<>(new Repairing.Outcome.Runs("active")))));
+                        new BootOutcome.BootForced(new Reading.Read<>(new RepairOutcome.ServiceRuns("active")))));
         assertThat(runner.sent.get(1).line()).isEqualTo("timeout -s KILL 60 rabbitmqctl force_boot\n");
         assertThat(runner.sent)
                 .extracting(Command::kind)
@@ -59,7 +59,7 @@ class ForcedBootTest {
     void leavesABrokerThatRunsAlone() {
         ScriptedRunner runner = answering(RUNS);
 
-        assertThat(force(runner)).isEqualTo(new Reading.Read<>(new Outcome.RanAlready()));
+        assertThat(force(runner)).isEqualTo(new Reading.Read<>(new BootOutcome.BrokerRanAlready()));
         assertThat(runner.sent).hasSize(1);
     }
 
@@ -69,7 +69,7 @@ class ForcedBootTest {
 
         assertThat(force(runner))
                 .isEqualTo(new Reading.Read<>(
-                        new Outcome.Refused("this RabbitMQ does not know force_boot, which came with 3.4")));
+                        new BootOutcome.BootRefused("this RabbitMQ does not know force_boot, which came with 3.4")));
         assertThat(runner.sent).hasSize(2);
     }
 
@@ -78,10 +78,10 @@ class ForcedBootTest {
         assertThat(force(answering(
                         DOWN,
                         exited(64, "Forcing boot …\n", "\nError: this command requires the app to be stopped\n"))))
-                .isEqualTo(new Reading.Read<>(new Outcome.Refused(
+                .isEqualTo(new Reading.Read<>(new BootOutcome.BootRefused(
                         "rabbitmqctl force_boot: Error: this command requires the app to be stopped")));
         assertThat(force(answering(DOWN, exited(137, "", ""))))
-                .isEqualTo(new Reading.Read<>(new Outcome.Refused("rabbitmqctl force_boot: exit code 137")));
+                .isEqualTo(new Reading.Read<>(new BootOutcome.BootRefused("rabbitmqctl force_boot: exit code 137")));
     }
 
     @Test
@@ -103,6 +103,7 @@ class ForcedBootTest {
     @Test
     void forcesNothingWhereItMayNotAsk() {
         assertThat(force(answering(exited(1, "", "Only root or rabbitmq should run rabbitmqctl\n"))))
-                .isEqualTo(new Reading.Read<>(new Outcome.Refused("Only root or rabbitmq should run rabbitmqctl")));
+                .isEqualTo(new Reading.Read<>(
+                        new BootOutcome.BootRefused("Only root or rabbitmq should run rabbitmqctl")));
     }
 }

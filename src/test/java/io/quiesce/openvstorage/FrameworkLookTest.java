@@ -7,8 +7,6 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.PretendedHost;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.Fixtures.NodeBuilder;
-import io.quiesce.openvstorage.Framework.Peer;
-import io.quiesce.openvstorage.NodeFacts.Era;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,14 +30,15 @@ class FrameworkLookTest {
             [M2]
             ip=10.0.0.2
             """;
-    private static final List<Peer> BOTH = List.of(new Peer("M1", "10.0.0.1"), new Peer("M2", "10.0.0.2"));
+    private static final List<ArakoonPeer> BOTH =
+            List.of(new ArakoonPeer("M1", "10.0.0.1"), new ArakoonPeer("M2", "10.0.0.2"));
 
     @TempDir
     Path directory;
 
     private static NodeBuilder node(String... units) {
         NodeBuilder node = Fixtures.node("M1").services(units);
-        node.era = Era.CONFIG_STORE;
+        node.era = ReleaseEra.CONFIG_STORE;
         return node;
     }
 
@@ -84,7 +83,7 @@ class FrameworkLookTest {
     @Test
     void readsTheFilesOfTheOldEra() {
         NodeBuilder node = node("ovs-arakoon-ovsdb");
-        node.era = Era.CONFIG_FILES;
+        node.era = ReleaseEra.CONFIG_FILES;
         PretendedHost host = new PretendedHost(directory)
                 .file("/opt/OpenvStorage/config/arakoon/ovsdb/ovsdb.cfg", MEMBERS.formatted("ovsdb"));
 

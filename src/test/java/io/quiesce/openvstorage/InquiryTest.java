@@ -7,8 +7,8 @@ import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.PretendedHost;
 import io.quiesce.inventory.Node;
-import io.quiesce.openvstorage.Inquiry.Answers;
-import io.quiesce.openvstorage.Inquiry.Wanted;
+import io.quiesce.openvstorage.Inquiry.NodeDossier;
+import io.quiesce.openvstorage.Inquiry.WantedLogs;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -37,9 +37,9 @@ class InquiryTest {
                 .program("tail", "case $3 in *missing*) exit 1;; esac; echo \"the end of $3\"");
     }
 
-    private Answers ask(Problem... problems) {
+    private NodeDossier ask(Problem... problems) {
         return new Inquiry(host, Clock.systemUTC())
-                .ask(at("m1"), List.of(), Wanted.of("m1", List.of(problems), NODES), 64);
+                .ask(at("m1"), List.of(), WantedLogs.of("m1", List.of(problems), NODES), 64);
     }
 
     private static Node inventoried() {
@@ -48,7 +48,7 @@ class InquiryTest {
 
     @Test
     void aHealthyNodeTellsWhatItIsAndKeepsItsLogs() {
-        Answers answers = ask();
+        NodeDossier answers = ask();
 
         assertThat(answers.host(inventoried()).role()).isEqualTo("master");
         assertThat(answers.host(inventoried()).release()).isEqualTo("files");
@@ -60,7 +60,7 @@ class InquiryTest {
 
     @Test
     void aNodeInTroubleGivesTheLogsOfItsServices() {
-        Answers answers = ask(Problem.fault("m1", Subject.of("ovs-workers"), "stop/waiting", "running"));
+        NodeDossier answers = ask(Problem.fault("m1", Subject.of("ovs-workers"), "stop/waiting", "running"));
 
         assertThat(answers.logs())
                 .containsEntry("logs/m1/upstart/ovs-workers.log", "the end of /var/log/upstart/ovs-workers.log");
@@ -68,7 +68,7 @@ class InquiryTest {
 
     @Test
     void whatTheWholeClusterSuffersFromIsLookedUpWhereItIsInstalled() {
-        Answers answers = ask(
+        NodeDossier answers = ask(
                 Problem.fault("ovs", Subject.of("Arakoon ovsdb"), "without a master", "led by a master"),
                 Problem.fault("ovs", Subject.of("Arakoon voldrv"), "without a master", "led by a master"),
                 Problem.fault("ovs", Subject.of("RabbitMQ"), "split", "one cluster"));
@@ -84,7 +84,7 @@ class InquiryTest {
                 "case $3 in *workers.log) exit 0;; esac; echo \"tail: cannot open '$3' for reading: No such file or"
                         + " directory\" >&2; exit 1");
 
-        Answers answers = ask(Problem.fault("m1", Subject.of("ovs-workers"), "stop/waiting", "running"));
+        NodeDossier answers = ask(Problem.fault("m1", Subject.of("ovs-workers"), "stop/waiting", "running"));
 
         assertThat(answers.logs()).isEmpty();
         assertThat(answers.missing())
@@ -94,7 +94,7 @@ class InquiryTest {
 
     @Test
     void noticesAndTheTroubleOfOthersAskForNoLogs() {
-        Answers answers = ask(
+        NodeDossier answers = ask(
                 Problem.notice("m1", Subject.of("ovs-workers"), "stop/waiting", "running if it is needed"),
                 Problem.fault("m2", Subject.of("ovs-workers"), "stop/waiting", "running"));
 
@@ -105,11 +105,11 @@ class InquiryTest {
     void aSilentNodeIsAskedOnceAndItsSilenceIsSaid() {
         ScriptedRunner asked = ScriptedRunner.answering(new NotStarted(Reason.UNREACHABLE, "no route"));
 
-        Answers answers = new Inquiry(asked, Clock.systemUTC())
+        NodeDossier answers = new Inquiry(asked, Clock.systemUTC())
                 .ask(
                         at("m1"),
                         List.of(),
-                        Wanted.of(
+                        WantedLogs.of(
                                 "m1", List.of(Problem.unknown("m1", Subject.of("node"), "silent", "an answer")), NODES),
                         64);
 
@@ -124,7 +124,7 @@ class InquiryTest {
     void anAnswerThatNobodyUnderstandsIsSaidToo() {
         host.file("/proc/1/comm", "launchd\n");
 
-        Answers answers = ask(Problem.fault("m1", Subject.of("ovs-workers"), "stop/waiting", "running"));
+        NodeDossier answers = ask(Problem.fault("m1", Subject.of("ovs-workers"), "stop/waiting", "running"));
 
         assertThat(answers.missing().get("logs/m1")).contains("launchd");
     }

@@ -10,9 +10,7 @@ import io.quiesce.command.Target;
 import io.quiesce.openvstorage.Fixtures.NodeBuilder;
 import io.quiesce.openvstorage.Logs.Collected;
 import io.quiesce.openvstorage.Logs.Source;
-import io.quiesce.openvstorage.NodeFacts.Era;
 import io.quiesce.openvstorage.NodeFacts.Init;
-import io.quiesce.openvstorage.NodeFacts.Mount;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +32,7 @@ class LogsTest {
 
     @BeforeEach
     void aNodeOfTheOldEraThatServesOnePool() {
-        node.vpools = Map.of("vp1", Mount.MOUNTED);
+        node.vpools = Map.of("vp1", MountStatus.MOUNTED);
         node.services("ovs-volumedriver_vp1", "ovs-volumerouter-consumer");
         host = new PretendedHost(directory)
                 .program(
@@ -96,7 +94,7 @@ class LogsTest {
 
     @Test
     void readsTheJournalWhereThereIsNoUpstart() {
-        node.era = Era.CONFIG_STORE;
+        node.era = ReleaseEra.CONFIG_STORE;
         node.init = Init.SYSTEMD;
         host.program("journalctl", "echo \"journal of $*\"");
 
@@ -132,7 +130,7 @@ class LogsTest {
         List<Command> sent = new ArrayList<>();
         host.file("/var/log/upstart/ovs-workers.log", "a\nb\nc\n");
 
-        Map<String, String> lines = answerOf(new Logs(new Noting(host, sent))
+        Map<String, String> lines = answerOf(new Logs(new CommandRecorder(host, sent))
                 .lastLines(M1, node.build(), List.of("ovs-workers", "ovs-volumedriver_vp1", "ovs-snmp"), 2));
 
         assertThat(lines)

@@ -8,7 +8,6 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.inventory.VPool;
-import io.quiesce.openvstorage.KnownNames.Person;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -145,10 +144,10 @@ class MaskTest {
                         Map.of("m2", "ctl03", "m3", "storage"),
                         Set.of("backup", "web01", "web01-db", "db1"),
                         List.of(
-                                new Person("jdoe", "Jane", "Doe", "jane@corp.example"),
-                                new Person("us", "Ümit", "Smith", ""),
-                                new Person("operator", "Operator", "", ""),
-                                Person.of("olga"))));
+                                new PersonToMask("jdoe", "Jane", "Doe", "jane@corp.example"),
+                                new PersonToMask("us", "Ümit", "Smith", ""),
+                                new PersonToMask("operator", "Operator", "", ""),
+                                PersonToMask.of("olga"))));
 
         assertThat(knowing.apply(text)).isEqualTo(masked);
     }
@@ -161,7 +160,9 @@ class MaskTest {
                 new KnownNames(
                         Map.of(),
                         Set.of(),
-                        List.of(new Person("jdoe", "Jane", "Doe", ""), new Person("jroe", "Jane", "Roe", ""))));
+                        List.of(
+                                new PersonToMask("jdoe", "Jane", "Doe", ""),
+                                new PersonToMask("jroe", "Jane", "Roe", ""))));
 
         assertThat(shared.apply("Jane Doe or Jane Roe? Jane!")).isEqualTo("person-1 or person-2? person-3!");
     }

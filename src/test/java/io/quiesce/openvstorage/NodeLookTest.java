@@ -9,9 +9,7 @@ import io.quiesce.command.PretendedHost;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
-import io.quiesce.openvstorage.NodeFacts.Era;
 import io.quiesce.openvstorage.NodeFacts.Init;
-import io.quiesce.openvstorage.NodeFacts.Service;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -62,7 +60,7 @@ class NodeLookTest {
         assertThat(facts.osId()).isEmpty();
         assertThat(facts.hostname()).isEqualTo("m1");
         assertThat(facts.init()).isEqualTo(Init.UPSTART);
-        assertThat(facts.era()).isEqualTo(Era.CONFIG_FILES);
+        assertThat(facts.era()).isEqualTo(ReleaseEra.CONFIG_FILES);
         assertThat(facts.role()).contains(OpenVStorage.MASTER);
         assertThat(facts.roleSource()).isEqualTo("ovs.json");
         assertThat(facts.skew()).isZero();
@@ -74,11 +72,11 @@ class NodeLookTest {
     void readsUnitsOfUpstartWithoutThoseOfOpenVSwitch() {
         assertThat(look().services())
                 .containsExactly(
-                        new Service("ovs-workers", "start/running", 16308),
-                        new Service("ovs-watcher-framework", "start/pre-start", 1014),
-                        new Service("ovs-arakoon-ovsdb", "start/running", 19901),
-                        new Service("ovs-volumedriver_vp1", "stop/waiting", 0),
-                        new Service("ovs-dtl", "start/running", 77));
+                        new ServiceUnit("ovs-workers", "start/running", 16308),
+                        new ServiceUnit("ovs-watcher-framework", "start/pre-start", 1014),
+                        new ServiceUnit("ovs-arakoon-ovsdb", "start/running", 19901),
+                        new ServiceUnit("ovs-volumedriver_vp1", "stop/waiting", 0),
+                        new ServiceUnit("ovs-dtl", "start/running", 77));
         assertThat(look().arakoonClusters()).containsExactly("ovsdb");
         assertThat(look().serves("vp1")).isTrue();
         assertThat(look().serves("vp2")).isFalse();
@@ -88,7 +86,7 @@ class NodeLookTest {
     void knowsNoCommandsForAReleaseThatKeepsItsConfigurationInEtcd() {
         host.file("/initctl", INITCTL + "ovs-etcd-config start/running, process 20\n");
 
-        assertThat(look().era()).isEqualTo(Era.UNKNOWN);
+        assertThat(look().era()).isEqualTo(ReleaseEra.UNKNOWN);
     }
 
     @Test
@@ -112,13 +110,13 @@ class NodeLookTest {
         NodeFacts facts = look();
 
         assertThat(facts.init()).isEqualTo(Init.SYSTEMD);
-        assertThat(facts.era()).isEqualTo(Era.CONFIG_STORE);
+        assertThat(facts.era()).isEqualTo(ReleaseEra.CONFIG_STORE);
         assertThat(facts.role()).contains(OpenVStorage.EXTRA);
         assertThat(facts.osId()).contains("0123456789abcdef");
         assertThat(facts.services())
                 .containsExactly(
-                        new Service("ovs-workers", "active", 44),
-                        new Service("ovs-volumedriver_vp1", "auto-restart", 0));
+                        new ServiceUnit("ovs-workers", "active", 44),
+                        new ServiceUnit("ovs-volumedriver_vp1", "auto-restart", 0));
     }
 
     @Test
@@ -137,7 +135,7 @@ class NodeLookTest {
                         "alba-asdmanager start/running, process 18652\nalba-asd-x1 start/running, process 9\n");
 
         assertThat(look().role()).contains(OpenVStorage.BACKEND);
-        assertThat(look().era()).isEqualTo(Era.CONFIG_FILES);
+        assertThat(look().era()).isEqualTo(ReleaseEra.CONFIG_FILES);
     }
 
     @Test
@@ -151,7 +149,7 @@ class NodeLookTest {
     void saysThatTheEraIsUnknownWhenNothingTells() {
         host.without("/opt/OpenvStorage/config/ovs.json").file("/initctl", "ssh start/running, process 1\n");
 
-        assertThat(look().era()).isEqualTo(Era.UNKNOWN);
+        assertThat(look().era()).isEqualTo(ReleaseEra.UNKNOWN);
         assertThat(look().role()).isEmpty();
     }
 

@@ -10,7 +10,6 @@ import io.quiesce.command.Command;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
-import io.quiesce.openvstorage.Queues.Sample;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,12 +20,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class QueuesTest {
 
-    private static Sample printed(String out) {
+    private static QueueSample printed(String out) {
         return answerOf(Queues.read(ScriptedRunner.exited(0, out, "")));
     }
 
-    private static Sample counted(Map<String, Long> messages) {
-        return new Sample(messages, Set.of());
+    private static QueueSample counted(Map<String, Long> messages) {
+        return new QueueSample(messages, Set.of());
     }
 
     @ParameterizedTest
@@ -104,7 +103,7 @@ class QueuesTest {
 
     @Test
     void knowsWhoseWorkersAreConnected() {
-        Sample sample = new Sample(
+        QueueSample sample = new QueueSample(
                 Map.of("celery@cmp01.celery.pidbox", 0L, "ovs_generic", 0L),
                 Set.of("celery@m2.example.com.celery.pidbox"));
 
@@ -113,17 +112,17 @@ class QueuesTest {
 
     @Test
     void aQueueWithoutALengthIsThereAndNotEmpty() {
-        Sample sample = printed("ovs_generic\t\nvolumerouter\t3\n");
+        QueueSample sample = printed("ovs_generic\t\nvolumerouter\t3\n");
 
-        assertThat(sample).isEqualTo(new Sample(Map.of("volumerouter", 3L), Set.of("ovs_generic")));
+        assertThat(sample).isEqualTo(new QueueSample(Map.of("volumerouter", 3L), Set.of("ovs_generic")));
         assertThat(sample.has("ovs_generic")).isTrue();
         assertThat(sample.has("ovs_masters")).isFalse();
     }
 
     @Test
     void onlyAQueueThatWasNotEmptyAndBecameLongerGrows() {
-        Sample before = counted(Map.of("ovs_a", 5L, "ovs_b", 0L, "ovs_c", 9L, "volumerouter", 1L, "orders", 1L));
-        Sample after = counted(Map.of("ovs_a", 6L, "ovs_b", 4L, "ovs_c", 9L, "volumerouter", 2L, "orders", 7L));
+        QueueSample before = counted(Map.of("ovs_a", 5L, "ovs_b", 0L, "ovs_c", 9L, "volumerouter", 1L, "orders", 1L));
+        QueueSample after = counted(Map.of("ovs_a", 6L, "ovs_b", 4L, "ovs_c", 9L, "volumerouter", 2L, "orders", 7L));
 
         assertThat(Queues.growing(before, after)).containsExactly("ovs_a", "volumerouter");
         assertThat(Queues.growing(after, before)).isEmpty();
@@ -137,11 +136,11 @@ class QueuesTest {
 
     @Test
     void whatSeveralMastersSawIsPutTogether() {
-        Sample one = new Sample(Map.of("ovs_a", 1L, "ovs_b", 4L), Set.of("ovs_c", "ovs_d"));
-        Sample other = new Sample(Map.of("ovs_a", 3L, "ovs_c", 0L), Set.of());
+        QueueSample one = new QueueSample(Map.of("ovs_a", 1L, "ovs_b", 4L), Set.of("ovs_c", "ovs_d"));
+        QueueSample other = new QueueSample(Map.of("ovs_a", 3L, "ovs_c", 0L), Set.of());
 
-        assertThat(Queues.together(List.of(one, other)))
-                .isEqualTo(new Sample(Map.of("ovs_a", 3L, "ovs_b", 4L, "ovs_c", 0L), Set.of("ovs_d")));
+        assertThat(Queues.merge(List.of(one, other)))
+                .isEqualTo(new QueueSample(Map.of("ovs_a", 3L, "ovs_b", 4L, "ovs_c", 0L), Set.of("ovs_d")));
     }
 
     @ParameterizedTest

@@ -3,9 +3,7 @@ package io.quiesce.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.openvstorage.ArakoonCluster.Member;
-import io.quiesce.openvstorage.QuorumGuard.Count;
-import io.quiesce.openvstorage.QuorumGuard.Verdict;
+import io.quiesce.openvstorage.QuorumGuard.MemberCount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,16 +20,16 @@ class QuorumGuardTest {
 
     /** Nodes n0, n1 …; bit i of {@code healthy} is node i. */
     private static ArakoonCluster arakoon(String name, int members, int healthy) {
-        List<Member> all = new ArrayList<>();
+        List<ArakoonMember> all = new ArrayList<>();
         for (int i = 0; i < members; i++) {
             boolean up = (healthy >> i & 1) == 1;
-            all.add(new Member("n" + i, up ? Optional.empty() : Optional.of("is down"), Optional.empty()));
+            all.add(new ArakoonMember("n" + i, up ? Optional.empty() : Optional.of("is down"), Optional.empty()));
         }
         return new ArakoonCluster(name, Optional.of("n0"), all);
     }
 
     private static boolean allowed(List<ArakoonCluster> clusters, String node) {
-        return QuorumGuard.decide(clusters, node) instanceof Verdict.Allowed;
+        return QuorumGuard.decide(clusters, node) instanceof QuorumVerdict.Allowed;
     }
 
     /** Decides the quorum by plain counting, independently of the code under test. */
@@ -146,38 +144,38 @@ class QuorumGuardTest {
 
     @Test
     void oneClusterThatWouldLoseItsMajorityIsEnoughToRefuse() {
-        Verdict verdict = QuorumGuard.decide(
+        QuorumVerdict verdict = QuorumGuard.decide(
                 List.of(arakoon("ovsdb", 3, 0b111), arakoon("voldrv", 3, 0b011), arakoon("config", 3, 0b111)), "n0");
 
-        assertThat(verdict).isInstanceOf(Verdict.Refused.class);
-        assertThat(((Verdict.Refused) verdict).why())
+        assertThat(verdict).isInstanceOf(QuorumVerdict.MustStayOn.class);
+        assertThat(((QuorumVerdict.MustStayOn) verdict).why())
                 .isEqualTo("Without n0, 1 of 3 members of the Arakoon cluster voldrv would be healthy, and at least 2"
                         + " must be (n2 is down).");
         assertThat(verdict.numbers())
                 .containsExactly(
-                        new Count("ovsdb", 3, 3, 2, 2),
-                        new Count("voldrv", 3, 2, 1, 2),
-                        new Count("config", 3, 3, 2, 2));
+                        new MemberCount("ovsdb", 3, 3, 2, 2),
+                        new MemberCount("voldrv", 3, 2, 1, 2),
+                        new MemberCount("config", 3, 3, 2, 2));
     }
 
     @Test
     void saysTheNumbersWhenItAllows() {
         assertThat(QuorumGuard.decide(List.of(arakoon("ovsdb", 5, 0b11111)), "n4"))
-                .isEqualTo(new Verdict.Allowed(List.of(new Count("ovsdb", 5, 5, 4, 3)), Set.of()));
+                .isEqualTo(new QuorumVerdict.Allowed(List.of(new MemberCount("ovsdb", 5, 5, 4, 3)), Set.of()));
     }
 
     @Test
     void namesEveryClusterThatIsInDanger() {
-        Verdict verdict = QuorumGuard.decide(List.of(arakoon("a", 2, 0b11), arakoon("b", 1, 0b1)), "n0");
+        QuorumVerdict verdict = QuorumGuard.decide(List.of(arakoon("a", 2, 0b11), arakoon("b", 1, 0b1)), "n0");
 
-        assertThat(((Verdict.Refused) verdict).why()).contains("cluster a", "cluster b");
+        assertThat(((QuorumVerdict.MustStayOn) verdict).why()).contains("cluster a", "cluster b");
     }
 
     @Test
     void refusesWhatItCannotCount() {
         assertThat(QuorumGuard.decide(List.of(), "n0"))
                 .isInstanceOfSatisfying(
-                        Verdict.Refused.class, r -> assertThat(r.why()).contains("not known"));
+                        QuorumVerdict.MustStayOn.class, r -> assertThat(r.why()).contains("not known"));
     }
 
     @Test

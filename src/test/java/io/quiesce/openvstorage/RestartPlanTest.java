@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.command.NodePresence;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.openvstorage.RestartFindings.State;
-import io.quiesce.openvstorage.RestartPlan.Machine;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Finding.Severity;
+import io.quiesce.plan.FindingSeverity;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +24,7 @@ class RestartPlanTest {
 
     private List<String> unflushed = List.of();
 
-    private PastShutdown before(List<String> stopped, Machine... machines) {
+    private PastShutdown before(List<String> stopped, MachineToStart... machines) {
         return new PastShutdown(
                 "run-1",
                 Instant.parse("2026-03-01T02:00:00Z"),
@@ -42,7 +40,8 @@ class RestartPlanTest {
         return RestartPlan.of(cluster, Optional.of(before(List.of(stopped))));
     }
 
-    private List<Finding> findings(Optional<PastShutdown> before, Optional<String> usedBy, Map<String, State> states) {
+    private List<Finding> findings(
+            Optional<PastShutdown> before, Optional<String> usedBy, Map<String, PresenceBeforeRestart> states) {
         return RestartFindings.of(cluster, RestartPlan.of(cluster, before), before, usedBy, states);
     }
 
@@ -119,7 +118,7 @@ class RestartPlanTest {
         assertThat(plan("m1", "m2").hash()).isEqualTo(plan("m1", "m2").hash()).matches("[0-9a-f]{64}");
         assertThat(plan("m1", "m2").hash()).isNotEqualTo(plan("m2", "m1").hash());
         RestartPlan withMachine =
-                RestartPlan.of(cluster, Optional.of(before(List.of("m1", "m2"), new Machine("e1", "web01"))));
+                RestartPlan.of(cluster, Optional.of(before(List.of("m1", "m2"), new MachineToStart("e1", "web01"))));
         assertThat(withMachine.hash()).isNotEqualTo(plan("m1", "m2").hash());
     }
 
@@ -141,7 +140,7 @@ class RestartPlanTest {
         assertThat(findings(Optional.empty(), Optional.empty(), Map.of()))
                 .singleElement()
                 .satisfies(finding -> {
-                    assertThat(finding.severity()).isEqualTo(Severity.NEEDS_CONSENT);
+                    assertThat(finding.severity()).isEqualTo(FindingSeverity.NEEDS_CONSENT);
                     assertThat(finding.text()).contains("no record of a shutdown");
                 });
     }
@@ -152,21 +151,22 @@ class RestartPlanTest {
                         Optional.of(before(List.of("m1", "m2", "m3"))), Optional.of("the run of yesterday"), Map.of()))
                 .singleElement()
                 .satisfies(finding -> {
-                    assertThat(finding.severity()).isEqualTo(Severity.NEEDS_CONSENT);
+                    assertThat(finding.severity()).isEqualTo(FindingSeverity.NEEDS_CONSENT);
                     assertThat(finding.text()).contains("the run of yesterday");
                 });
     }
 
     @Test
     void aMachineOfANodeThatIsGoneIsNotStartedAndNeedsConsent() {
-        PastShutdown before =
-                before(List.of("m1", "m2", "m3"), new Machine("gone", "web01"), new Machine("e1", "db01"));
+        PastShutdown before = before(
+                List.of("m1", "m2", "m3"), new MachineToStart("gone", "web01"), new MachineToStart("e1", "db01"));
 
-        assertThat(RestartPlan.of(cluster, Optional.of(before)).machines()).containsExactly(new Machine("e1", "db01"));
+        assertThat(RestartPlan.of(cluster, Optional.of(before)).machines())
+                .containsExactly(new MachineToStart("e1", "db01"));
         assertThat(findings(Optional.of(before), Optional.empty(), Map.of()))
                 .singleElement()
                 .satisfies(finding -> {
-                    assertThat(finding.severity()).isEqualTo(Severity.NEEDS_CONSENT);
+                    assertThat(finding.severity()).isEqualTo(FindingSeverity.NEEDS_CONSENT);
                     assertThat(finding.text()).contains("web01");
                 });
     }
@@ -176,7 +176,7 @@ class RestartPlanTest {
         roles.keySet().removeIf(node -> node.startsWith("m"));
 
         assertThat(findings(Optional.of(before(List.of())), Optional.empty(), Map.of()))
-                .anyMatch(finding -> finding.severity() == Severity.BLOCKS);
+                .anyMatch(finding -> finding.severity() == FindingSeverity.BLOCKS);
     }
 
     @Test
@@ -184,8 +184,12 @@ class RestartPlanTest {
         assertThat(findings(
                         Optional.of(before(List.of("m1", "m2", "m3"))),
                         Optional.empty(),
-                        Map.of("m1", new State(NodePresence.DOWN, "down"), "b1", new State(NodePresence.UP, "up"))))
+                        Map.of(
+                                "m1",
+                                new PresenceBeforeRestart(NodePresence.DOWN, "down"),
+                                "b1",
+                                new PresenceBeforeRestart(NodePresence.UP, "up"))))
                 .extracting(Finding::subject, Finding::severity)
-                .containsExactly(tuple("b1", Severity.INFORMS), tuple("m1", Severity.INFORMS));
+                .containsExactly(tuple("b1", FindingSeverity.INFORMS), tuple("m1", FindingSeverity.INFORMS));
     }
 }

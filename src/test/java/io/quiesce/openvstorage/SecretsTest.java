@@ -45,14 +45,14 @@ class SecretsTest {
                 "root:$6$abcdefgh$ijklmnopqrstuv:19000: | root:$6$****:19000:"
             })
     void areRemoved(String text, String without) {
-        assertThat(Secrets.without(text)).isEqualTo(without);
+        assertThat(Secrets.redact(text)).isEqualTo(without);
     }
 
     @Test
     void aPrivateKeyIsRemoved() {
         String key = "-----BEGIN RSA PRIVATE KEY-----\nMIIE\nabc=\n-----END RSA PRIVATE KEY-----";
 
-        assertThat(Secrets.without("key:\n" + key))
+        assertThat(Secrets.redact("key:\n" + key))
                 .isEqualTo("key:\n-----BEGIN RSA PRIVATE KEY-----****-----END RSA PRIVATE KEY-----");
     }
 
@@ -61,7 +61,7 @@ class SecretsTest {
     void aLogOfAMillionLettersTakesNoLongerThanAMoment(String part) {
         String log = part.repeat(1_000_000 / part.length());
 
-        assertThatCode(() -> assertTimeoutPreemptively(Duration.ofSeconds(20), () -> Secrets.without(log)))
+        assertThatCode(() -> assertTimeoutPreemptively(Duration.ofSeconds(20), () -> Secrets.redact(log)))
                 .doesNotThrowAnyException();
     }
 
@@ -84,7 +84,7 @@ class SecretsTest {
                 "2026-03-01 10:00:00 error: [Errno 98] Address already in use"
             })
     void nothingElseIsTouched(String text) {
-        assertThat(Secrets.without(text)).isEqualTo(text);
+        assertThat(Secrets.redact(text)).isEqualTo(text);
     }
 
     /** OpenSSL writes these headers into a key that has a passphrase. */
@@ -94,7 +94,7 @@ class SecretsTest {
         String end = "-----END RSA PRIVATE KEY-----\nnext line";
         String body = "\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,0A1B\n\nMIIE\n";
 
-        assertThat(Secrets.without(begin + body + end)).isEqualTo(begin + "****" + end);
-        assertThat(Secrets.without(begin + body)).isEqualTo(begin + "****");
+        assertThat(Secrets.redact(begin + body + end)).isEqualTo(begin + "****" + end);
+        assertThat(Secrets.redact(begin + body)).isEqualTo(begin + "****");
     }
 }

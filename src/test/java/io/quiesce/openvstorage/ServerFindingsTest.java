@@ -9,12 +9,9 @@ import static io.quiesce.openvstorage.Fixtures.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.openvstorage.Fixtures.SurveyBuilder;
-import io.quiesce.openvstorage.QuorumGuard.Count;
-import io.quiesce.openvstorage.QuorumGuard.Verdict;
-import io.quiesce.openvstorage.VirtualMachine.State;
-import io.quiesce.openvstorage.Volumes.Seen;
+import io.quiesce.openvstorage.QuorumGuard.MemberCount;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Finding.Severity;
+import io.quiesce.plan.FindingSeverity;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,11 +19,12 @@ import org.junit.jupiter.api.Test;
 
 class ServerFindingsTest {
 
-    private static final Verdict ALLOWED = new Verdict.Allowed(List.of(new Count("ovsdb", 3, 3, 2, 2)), Set.of());
+    private static final QuorumVerdict ALLOWED =
+            new QuorumVerdict.Allowed(List.of(new MemberCount("ovsdb", 3, 3, 2, 2)), Set.of());
 
     private final SurveyBuilder survey = new SurveyBuilder();
     private boolean stopMachines = true;
-    private Verdict quorum = ALLOWED;
+    private QuorumVerdict quorum = ALLOWED;
     private Set<String> engineHostIds = Set.of();
 
     private List<Finding> findings(String server) {
@@ -35,7 +33,7 @@ class ServerFindingsTest {
 
     private List<String> blocking(String server) {
         return findings(server).stream()
-                .filter(finding -> finding.severity() == Severity.BLOCKS)
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
                 .map(finding -> finding.subject() + ": " + finding.text())
                 .toList();
     }
@@ -51,7 +49,8 @@ class ServerFindingsTest {
 
     @Test
     void keepsAMasterOnlineWithTheNumbersWhenTheQuorumNeedsIt() {
-        quorum = new Verdict.Refused(List.of(new Count("ovsdb", 3, 2, 1, 2)), "Without m1, 1 of 3 would be healthy.");
+        quorum = new QuorumVerdict.MustStayOn(
+                List.of(new MemberCount("ovsdb", 3, 2, 1, 2)), "Without m1, 1 of 3 would be healthy.");
 
         assertThat(blocking("m1")).containsExactly("m1: Without m1, 1 of 3 would be healthy.");
     }
@@ -70,7 +69,7 @@ class ServerFindingsTest {
 
         assertThat(blocking("e1")).isEmpty();
         assertThat(findings("e1"))
-                .filteredOn(finding -> finding.severity() == Severity.NEEDS_CONSENT)
+                .filteredOn(finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT)
                 .extracting(Finding::subject)
                 .containsExactly("e2");
     }
@@ -97,8 +96,8 @@ class ServerFindingsTest {
 
     @Test
     void keepsAServerWithRunningMachinesOnlineOnlyIfNoneMayBeStopped() {
-        survey.machines("e1", machine("web01", State.RUNNING), machine("old", State.SHUT_OFF));
-        survey.machines("e2", machine("web02", State.RUNNING));
+        survey.machines("e1", machine("web01", DomainState.RUNNING), machine("old", DomainState.SHUT_OFF));
+        survey.machines("e2", machine("web02", DomainState.RUNNING));
         assertThat(blocking("e1")).isEmpty();
 
         stopMachines = false;
@@ -110,7 +109,7 @@ class ServerFindingsTest {
 
     @Test
     void countsAPausedMachineAsRunning() {
-        survey.machines("e1", machine("web01", State.PAUSED));
+        survey.machines("e1", machine("web01", DomainState.PAUSED));
         stopMachines = false;
 
         assertThat(blocking("e1")).hasSize(1);
@@ -149,7 +148,7 @@ class ServerFindingsTest {
     @Test
     void namesTheVolumesForWhichNobodyAnswersThoughAllNodesDo() {
         List<Volume> volumes = List.of(volume("vp1", "v1", "", VolumeState.UNREACHABLE));
-        Seen report = new Seen(
+        VolumeReport report = new VolumeReport(
                 Set.of("vp1", "vp2"), volumes, List.of(), List.of(), Set.of(), Map.of("vp1/v1", "root.raw of db01"));
         survey.volumes.put(at("m1"), read(report));
 
@@ -180,7 +179,7 @@ class ServerFindingsTest {
     @Test
     void saysThatAnotherNodeMayTakeOverWhatIsUsedOverTheNetwork() {
         List<Volume> volumes = List.of(withLog("v1", "vp1id-m1", "OK_SYNC"), withLog("v2", "vp1id-m1", "OK_SYNC"));
-        Seen report = new Seen(
+        VolumeReport report = new VolumeReport(
                 Set.of("vp1", "vp2"),
                 volumes,
                 List.of(),
@@ -202,10 +201,11 @@ class ServerFindingsTest {
 
     @Test
     void membersThatCannotSayWhetherTheyCatchUpNeedConsent() {
-        Verdict unproved = new Verdict.Allowed(List.of(new Count("ovsdb", 3, 3, 2, 2)), Set.of("m2", "m1"));
+        QuorumVerdict unproved =
+                new QuorumVerdict.Allowed(List.of(new MemberCount("ovsdb", 3, 3, 2, 2)), Set.of("m2", "m1"));
 
         assertThat(ServerFindings.of(survey.build(), at("m3"), true, unproved, Set.of()))
-                .filteredOn(finding -> finding.severity() == Severity.NEEDS_CONSENT)
+                .filteredOn(finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT)
                 .extracting(Finding::text)
                 .containsExactly(
                         "Arakoon is too old to say whether a member still catches up: m1, m2. Make sure that none was started lately.");

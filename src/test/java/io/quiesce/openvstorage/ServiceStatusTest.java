@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Unreadable;
-import io.quiesce.openvstorage.ServiceStatus.State;
+import io.quiesce.openvstorage.ServiceStatus.ServiceState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,7 +45,7 @@ class ServiceStatusTest {
         "sysv-rabbitmq-status-waiting-for-last-node, STOPPED",
         "sysv-unknown-service-status, NOT_INSTALLED"
     })
-    void readsWhatScriptsOfSystemVPrint(String name, State state) {
+    void readsWhatScriptsOfSystemVPrint(String name, ServiceState state) {
         assertThat(recorded(name).state()).isEqualTo(state);
     }
 
@@ -72,7 +72,7 @@ class ServiceStatusTest {
         "sysd-systemctl-status-ssh-running, RUNNING",
         "sysd-systemctl-status-unknown, NOT_INSTALLED"
     })
-    void readsWhatSystemdPrints(String name, State state) {
+    void readsWhatSystemdPrints(String name, ServiceState state) {
         assertThat(recorded(name).state()).isEqualTo(state);
     }
 
@@ -83,7 +83,7 @@ class ServiceStatusTest {
         "rabbit-diag-check_running-stopped, STOPPED",
         "rabbit-check_running-waiting-for-last-node, STOPPED"
     })
-    void readsWhatRabbitSaysOfItsBroker(String name, State state) {
+    void readsWhatRabbitSaysOfItsBroker(String name, ServiceState state) {
         assertThat(recorded(name).state()).isEqualTo(state);
     }
 
@@ -152,7 +152,7 @@ class ServiceStatusTest {
                 "3| Active: activating (start-pre) since Sun 2026-11-22 08:31:41 UTC; 2s ago| STARTING",
                 "3| Active: activating (auto-restart) (Result: exit-code) since Sun 2026-11-22 08:31:41 UTC; 2s ago| RESTARTS_LATER"
             })
-    void readsTheDialectsOfOlderHosts(int code, String text, State state) {
+    void readsTheDialectsOfOlderHosts(int code, String text, ServiceState state) {
         assertThat(said(code, text).state()).isEqualTo(state);
     }
 
@@ -160,7 +160,7 @@ class ServiceStatusTest {
     void aJobOfUpstartWithMoreProcessesIsReadByItsFirstLine() {
         assertThat(said(0, "x start/running, process 12\n\tpre-stop process 13\n")
                         .state())
-                .isEqualTo(State.RUNNING);
+                .isEqualTo(ServiceState.RUNNING);
     }
 
     @Test
@@ -183,20 +183,20 @@ class ServiceStatusTest {
                 DIAGNOSTICS
                 """;
 
-        assertThat(said(0, up).state()).isEqualTo(State.RUNNING);
-        assertThat(said(0, withoutBroker).state()).isEqualTo(State.STOPPED);
+        assertThat(said(0, up).state()).isEqualTo(ServiceState.RUNNING);
+        assertThat(said(0, withoutBroker).state()).isEqualTo(ServiceState.STOPPED);
         assertThat(said(3, down))
                 .isEqualTo(new ServiceStatus(
-                        "x", State.STOPPED, "Error: unable to connect to node 'rabbit@ctl01': nodedown"));
+                        "x", ServiceState.STOPPED, "Error: unable to connect to node 'rabbit@ctl01': nodedown"));
     }
 
     @Test
     void keepsTheLineThatTells() {
-        assertThat(recorded("sysv-memcached-status-dead-pidfile").said())
+        assertThat(recorded("sysv-memcached-status-dead-pidfile").statusLine())
                 .isEqualTo("memcached: memcached is not running thro' the pid file exists");
-        assertThat(recorded("sysd-systemctl-status-nginx-failed").said())
+        assertThat(recorded("sysd-systemctl-status-nginx-failed").statusLine())
                 .startsWith("Active: failed (Result: exit-code)");
-        assertThat(recorded("sysd-systemctl-status-masked").said()).contains("Loaded: masked");
+        assertThat(recorded("sysd-systemctl-status-masked").statusLine()).contains("Loaded: masked");
     }
 
     @Test
@@ -205,7 +205,7 @@ class ServiceStatusTest {
                 + "Nov 22 08:32:04 node4 x[1]: Unit foo could not be found.\n"
                 + "Nov 22 08:32:04 node4 x[1]: rabbit@a nodedown\n";
 
-        assertThat(said(0, status).state()).isEqualTo(State.RUNNING);
+        assertThat(said(0, status).state()).isEqualTo(ServiceState.RUNNING);
     }
 
     @ParameterizedTest

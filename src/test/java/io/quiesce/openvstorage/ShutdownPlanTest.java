@@ -10,11 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.json.Json;
 import io.quiesce.openvstorage.Fixtures.SurveyBuilder;
-import io.quiesce.openvstorage.ShutdownPlan.Machine;
-import io.quiesce.openvstorage.ShutdownPlan.NodeEntry;
-import io.quiesce.openvstorage.ShutdownPlan.Pool;
 import io.quiesce.openvstorage.ShutdownPlan.Unflushed;
-import io.quiesce.openvstorage.VirtualMachine.State;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,8 +37,9 @@ class ShutdownPlanTest {
 
     @Test
     void putsExtrasBeforeMastersAndTheLeadingMasterLast() {
-        assertThat(plan().extras()).containsExactly(new NodeEntry("e1", "id-e1"), new NodeEntry("e2", "id-e2"));
-        assertThat(plan().masters()).extracting(NodeEntry::node).containsExactly("m2", "m3", "m1");
+        assertThat(plan().extras())
+                .containsExactly(new NodeToPowerOff("e1", "id-e1"), new NodeToPowerOff("e2", "id-e2"));
+        assertThat(plan().masters()).extracting(NodeToPowerOff::node).containsExactly("m2", "m3", "m1");
         assertThat(plan().backends()).isEmpty();
     }
 
@@ -50,14 +47,14 @@ class ShutdownPlanTest {
     void theMasterThatLeadsMostGoesLast() {
         leads("m2", "m2", "m1");
 
-        assertThat(plan().masters()).extracting(NodeEntry::node).containsExactly("m3", "m1", "m2");
+        assertThat(plan().masters()).extracting(NodeToPowerOff::node).containsExactly("m3", "m1", "m2");
     }
 
     @Test
     void keepsTheInventorysOrderWhenNobodyLeads() {
         survey.arakoon.clear();
 
-        assertThat(plan().masters()).extracting(NodeEntry::node).containsExactly("m1", "m2", "m3");
+        assertThat(plan().masters()).extracting(NodeToPowerOff::node).containsExactly("m1", "m2", "m3");
     }
 
     @Test
@@ -65,27 +62,30 @@ class ShutdownPlanTest {
         survey.nodes.get("m3").role(OpenVStorage.EXTRA);
         survey.nodes.get("e1").role(OpenVStorage.MASTER);
 
-        assertThat(plan().extras()).extracting(NodeEntry::node).containsExactly("m3", "e2");
-        assertThat(plan().masters()).extracting(NodeEntry::node).containsExactly("m2", "e1", "m1");
+        assertThat(plan().extras()).extracting(NodeToPowerOff::node).containsExactly("m3", "e2");
+        assertThat(plan().masters()).extracting(NodeToPowerOff::node).containsExactly("m2", "e1", "m1");
     }
 
     @Test
     void addsBackendsOnlyWhenAsked() {
         assertThat(ShutdownPlan.of(survey.build(), true).backends())
-                .containsExactly(new NodeEntry("b1", "id-b1"), new NodeEntry("b2", "id-b2"));
+                .containsExactly(new NodeToPowerOff("b1", "id-b1"), new NodeToPowerOff("b2", "id-b2"));
     }
 
     @Test
     void recordsMachinesThatRunWithWhatTheRestartNeeds() {
         survey.machines(
-                "e1", machine("web", State.RUNNING), machine("off", State.SHUT_OFF), machine("db", State.PAUSED));
-        survey.machines("m1", new VirtualMachine("a", "", State.RUNNING, false, false));
+                "e1",
+                machine("web", DomainState.RUNNING),
+                machine("off", DomainState.SHUT_OFF),
+                machine("db", DomainState.PAUSED));
+        survey.machines("m1", new VirtualMachine("a", "", DomainState.RUNNING, false, false));
 
         assertThat(plan().machines())
                 .containsExactly(
-                        new Machine("m1", "a", "running", false),
-                        new Machine("e1", "db", "paused", true),
-                        new Machine("e1", "web", "running", true));
+                        new MachineToStop("m1", "a", "running", false),
+                        new MachineToStop("e1", "db", "paused", true),
+                        new MachineToStop("e1", "web", "running", true));
     }
 
     @Test
@@ -102,8 +102,8 @@ class ShutdownPlanTest {
         assertThat(plan().pools())
                 .hasSize(10)
                 .startsWith(
-                        new Pool("m1", "vp1", "/conf/vp1.json", "vp1id-m1", List.of("a", "b")),
-                        new Pool("m1", "vp2", "/conf/vp2.json", "vp2id-m1", List.of()));
+                        new PoolToFlush("m1", "vp1", "/conf/vp1.json", "vp1id-m1", List.of("a", "b")),
+                        new PoolToFlush("m1", "vp2", "/conf/vp2.json", "vp2id-m1", List.of()));
         assertThat(plan().notFlushed())
                 .containsExactly(new Unflushed("vp2/h", "halted"), new Unflushed("vp2/x", "unowned"));
     }
@@ -114,7 +114,7 @@ class ShutdownPlanTest {
         survey.nodes.get("m2").machineId = Optional.empty();
 
         assertThat(plan().unknown()).containsExactly("m2", "e1");
-        assertThat(plan().extras()).extracting(NodeEntry::node).containsExactly("e2");
+        assertThat(plan().extras()).extracting(NodeToPowerOff::node).containsExactly("e2");
     }
 
     @Test
@@ -126,7 +126,7 @@ class ShutdownPlanTest {
 
     @Test
     void survivesJsonWithTheSameHash() {
-        survey.machines("e1", machine("it's \"odd\" ü", State.RUNNING));
+        survey.machines("e1", machine("it's \"odd\" ü", DomainState.RUNNING));
         ShutdownPlan plan = plan();
 
         ShutdownPlan again = Json.read("the plan", Json.write(plan), ShutdownPlan.class);
@@ -149,30 +149,31 @@ class ShutdownPlanTest {
 
     @Test
     void noTwoPlansShareAText() {
-        ShutdownPlan one = withExtras(new NodeEntry("a", "b1:c"));
-        ShutdownPlan two = withExtras(new NodeEntry("ab", "1:c"));
+        ShutdownPlan one = withExtras(new NodeToPowerOff("a", "b1:c"));
+        ShutdownPlan two = withExtras(new NodeToPowerOff("ab", "1:c"));
 
         assertThat(one.hash()).isNotEqualTo(two.hash());
     }
 
-    private static ShutdownPlan withExtras(NodeEntry entry) {
+    private static ShutdownPlan withExtras(NodeToPowerOff entry) {
         return new ShutdownPlan(
                 "ovs", "", List.of(), List.of(), List.of(), List.of(entry), List.of(), List.of(), List.of(), Map.of());
     }
 
     @Test
     void aPlanForOneServerIsAboutNoOtherNode() {
-        survey.machines("e1", machine("web01", State.RUNNING)).machines("e2", machine("web02", State.RUNNING));
+        survey.machines("e1", machine("web01", DomainState.RUNNING))
+                .machines("e2", machine("web02", DomainState.RUNNING));
         survey.volumes.put(at("e1"), read(seen(volume("vp1", "v1", "vp1id-e1", VolumeState.PRESENT))));
         survey.volumes.put(at("e2"), read(seen(volume("vp1", "v2", "vp1id-e2", VolumeState.HALTED))));
 
         ShutdownPlan plan = ShutdownPlan.ofServer(survey.build(), at("e1"));
 
         assertThat(plan.ofOneServer()).isTrue();
-        assertThat(plan.machines()).extracting(ShutdownPlan.Machine::name).containsExactly("web01");
+        assertThat(plan.machines()).extracting(MachineToStop::name).containsExactly("web01");
         assertThat(plan.pools()).allSatisfy(pool -> assertThat(pool.node()).isEqualTo("e1"));
         assertThat(plan.notFlushed()).isEmpty();
-        assertThat(plan.extras()).containsExactly(new NodeEntry("e1", "id-e1"));
+        assertThat(plan.extras()).containsExactly(new NodeToPowerOff("e1", "id-e1"));
         assertThat(plan.masters()).isEmpty();
         assertThat(plan.backends()).isEmpty();
         assertThat(plan.hash()).isNotEqualTo(plan().hash());

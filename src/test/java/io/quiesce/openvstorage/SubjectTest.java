@@ -3,7 +3,6 @@ package io.quiesce.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.openvstorage.Subject.Kind;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +24,7 @@ class SubjectTest {
         "services behind ovs-watcher-framework, BEHIND, ovs-watcher-framework",
         "ovs-workers, SERVICE, ovs-workers"
     })
-    void isReadFromTheTextThatItIsKeptAs(String text, Kind kind, String name) {
+    void isReadFromTheTextThatItIsKeptAs(String text, SubjectKind kind, String name) {
         assertThat(Subject.of(text)).isEqualTo(new Subject(kind, name)).hasToString(text);
     }
 
@@ -38,9 +37,9 @@ class SubjectTest {
 
     @Test
     void hasANameWhereThereAreSeveralAndOnlyThere() {
-        assertThatThrownBy(() -> new Subject(Kind.VPOOL, ""))
+        assertThatThrownBy(() -> new Subject(SubjectKind.VPOOL, ""))
                 .hasMessage("the subject 'vPool ' is called '', expected a name");
-        assertThatThrownBy(() -> new Subject(Kind.CLOCK, "m1")).hasMessageEndingWith("expected none");
+        assertThatThrownBy(() -> new Subject(SubjectKind.CLOCK, "m1")).hasMessageEndingWith("expected none");
         assertThatThrownBy(() -> Subject.of("")).hasMessageContaining("expected a text");
     }
 }

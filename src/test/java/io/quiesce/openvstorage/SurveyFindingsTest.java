@@ -14,14 +14,8 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.openvstorage.Fixtures.SurveyBuilder;
-import io.quiesce.openvstorage.NodeFacts.Era;
-import io.quiesce.openvstorage.NodeFacts.Mount;
-import io.quiesce.openvstorage.NodeFacts.Service;
-import io.quiesce.openvstorage.VirtualMachine.State;
-import io.quiesce.openvstorage.VirtualMachines.Listed;
-import io.quiesce.openvstorage.Volumes.Seen;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Finding.Severity;
+import io.quiesce.plan.FindingSeverity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +34,7 @@ class SurveyFindingsTest {
         return SurveyFindings.of(survey.build(), Set.of("engine-host"));
     }
 
-    private void says(Severity severity, String subject, String... parts) {
+    private void says(FindingSeverity severity, String subject, String... parts) {
         assertThat(findings()).singleElement().satisfies(f -> {
             assertThat(f.severity()).isEqualTo(severity);
             assertThat(f.subject()).isEqualTo(subject);
@@ -57,7 +51,7 @@ class SurveyFindingsTest {
     void aNodeThatDoesNotAnswerBlocks() {
         survey.readings.put(at("e1"), unreachable());
 
-        says(Severity.BLOCKS, "e1", "could not be looked at", "no route");
+        says(FindingSeverity.BLOCKS, "e1", "could not be looked at", "no route");
     }
 
     @Test
@@ -65,24 +59,24 @@ class SurveyFindingsTest {
         survey.readings.put(at("e1"), unreachable());
         survey.off.add(at("e1"));
 
-        says(Severity.NEEDS_CONSENT, "e1", "is off already", "not flushed");
+        says(FindingSeverity.NEEDS_CONSENT, "e1", "is off already", "not flushed");
         ShutdownPlan plan = ShutdownPlan.of(survey.build(), false);
         assertThat(plan.unknown()).isEmpty();
-        assertThat(plan.extras()).extracting(ShutdownPlan.NodeEntry::node).containsExactly("e2");
+        assertThat(plan.extras()).extracting(NodeToPowerOff::node).containsExactly("e2");
     }
 
     @Test
     void aNodeThatWasForgottenBlocks() {
         survey.nodes.remove("b2");
 
-        says(Severity.BLOCKS, "b2", "was not looked at");
+        says(FindingSeverity.BLOCKS, "b2", "was not looked at");
     }
 
     @Test
     void twoNamesForOneMachineBlock() {
         survey.nodes.get("e2").machineId = Optional.of("id-e1");
 
-        says(Severity.BLOCKS, "e1, e2", "one and the same machine", "id-e1");
+        says(FindingSeverity.BLOCKS, "e1, e2", "one and the same machine", "id-e1");
     }
 
     @Test
@@ -98,46 +92,46 @@ class SurveyFindingsTest {
     void aNodeWithoutAnIdentityBlocks() {
         survey.nodes.get("m2").machineId = Optional.empty();
 
-        says(Severity.BLOCKS, "m2", "does not say who it is");
+        says(FindingSeverity.BLOCKS, "m2", "does not say who it is");
     }
 
     @Test
     void theEnginesOwnMachineBlocksByEitherIdentity() {
         survey.nodes.get("e1").osId = Optional.of("engine-host");
 
-        says(Severity.BLOCKS, "e1", "Quiesce itself runs on this node");
+        says(FindingSeverity.BLOCKS, "e1", "Quiesce itself runs on this node");
 
         survey.nodes.get("e1").osId = Optional.empty();
         survey.nodes.get("e1").machineId = Optional.of("engine-host");
-        says(Severity.BLOCKS, "e1", "Quiesce itself runs on this node");
+        says(FindingSeverity.BLOCKS, "e1", "Quiesce itself runs on this node");
     }
 
     @Test
     void anUnknownReleaseBlocks() {
-        survey.nodes.get("m1").era = Era.UNKNOWN;
+        survey.nodes.get("m1").era = ReleaseEra.UNKNOWN;
 
-        says(Severity.BLOCKS, "m1", "release of Open vStorage is not known");
+        says(FindingSeverity.BLOCKS, "m1", "release of Open vStorage is not known");
     }
 
     @Test
     void aReleaseThatKeepsItsConfigurationInEtcdBlocks() {
-        survey.nodes.get("m1").services("ovs-etcd-config").era = Era.UNKNOWN;
+        survey.nodes.get("m1").services("ovs-etcd-config").era = ReleaseEra.UNKNOWN;
 
-        says(Severity.BLOCKS, "m1", "configuration lies in etcd", "2.7.0 to 2.7.2");
+        says(FindingSeverity.BLOCKS, "m1", "configuration lies in etcd", "2.7.0 to 2.7.2");
     }
 
     @Test
     void aRoleThatDiffersFromTheInventoryNeedsConsent() {
         survey.nodes.get("e1").role(OpenVStorage.MASTER);
 
-        says(Severity.NEEDS_CONSENT, "e1", "inventory says extra", "node says master", "ovs.json");
+        says(FindingSeverity.NEEDS_CONSENT, "e1", "inventory says extra", "node says master", "ovs.json");
     }
 
     @Test
     void anUnknownRoleBlocks() {
         survey.nodes.get("e1").role = Optional.empty();
 
-        says(Severity.BLOCKS, "e1", "role of the node is not known");
+        says(FindingSeverity.BLOCKS, "e1", "role of the node is not known");
     }
 
     @Test
@@ -150,37 +144,37 @@ class SurveyFindingsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PAUSED", "PMSUSPENDED", "CRASHED", "IDLE", "NO_STATE"})
-    void aMachineThatCannotHearNeedsConsent(State state) {
+    void aMachineThatCannotHearNeedsConsent(DomainState state) {
         survey.machines("e1", machine("db", state));
 
         assertThat(findings()).anySatisfy(f -> {
-            assertThat(f.severity()).isEqualTo(Severity.NEEDS_CONSENT);
+            assertThat(f.severity()).isEqualTo(FindingSeverity.NEEDS_CONSENT);
             assertThat(f.text()).contains("db", state.word(), "cannot be asked");
         });
     }
 
     @Test
     void runningMachinesAreCountedWithTheWarningThatTheyMayBeDeaf() {
-        survey.machines("e1", machine("a", State.RUNNING), machine("b", State.SHUT_OFF));
-        survey.machines("m1", machine("c", State.RUNNING));
+        survey.machines("e1", machine("a", DomainState.RUNNING), machine("b", DomainState.SHUT_OFF));
+        survey.machines("m1", machine("c", DomainState.RUNNING));
 
-        says(Severity.INFORMS, "ovs", "2 virtual machines are running");
+        says(FindingSeverity.INFORMS, "ovs", "2 virtual machines are running");
     }
 
     @Test
     void aMachineThatWasSavedToDiskNeedsConsent() {
-        survey.machines("e1", new VirtualMachine("db", "", State.SHUT_OFF, true, true));
+        survey.machines("e1", new VirtualMachine("db", "", DomainState.SHUT_OFF, true, true));
 
-        says(Severity.NEEDS_CONSENT, "e1", "saved to disk");
+        says(FindingSeverity.NEEDS_CONSENT, "e1", "saved to disk");
     }
 
     @Test
     void aDeadLibvirtBlocksAndAMissingOneInforms() {
         survey.machines.put(at("e1"), unreachable());
-        says(Severity.BLOCKS, "e1", "is not known");
+        says(FindingSeverity.BLOCKS, "e1", "is not known");
 
-        survey.machines.put(at("e1"), read(new Listed(false, List.of())));
-        says(Severity.INFORMS, "e1", "no virsh");
+        survey.machines.put(at("e1"), read(new MachineListing(false, List.of())));
+        says(FindingSeverity.INFORMS, "e1", "no virsh");
     }
 
     @ParameterizedTest
@@ -188,14 +182,14 @@ class SurveyFindingsTest {
     void aVolumeThatCannotBeFlushedNeedsConsent(VolumeState state) {
         survey.volumes.put(at("m1"), read(seen(volume("vp1", "a", "vp1id-m1", state))));
 
-        says(Severity.NEEDS_CONSENT, "vp1", "1 volume cannot be flushed", state.word(), "a");
+        says(FindingSeverity.NEEDS_CONSENT, "vp1", "1 volume cannot be flushed", state.word(), "a");
     }
 
     @Test
     void aVolumeOfAnAbsentOwnerNeedsConsent() {
         survey.volumes.put(at("m1"), read(seen(volume("vp1", "a", "vp1id-m9", VolumeState.NOT_LOCAL))));
 
-        says(Severity.NEEDS_CONSENT, "vp1", "unowned");
+        says(FindingSeverity.NEEDS_CONSENT, "vp1", "unowned");
     }
 
     @Test
@@ -219,14 +213,14 @@ class SurveyFindingsTest {
         }
         survey.volumes.put(at("m1"), read(seen(many.toArray(Volume[]::new))));
 
-        says(Severity.NEEDS_CONSENT, "vp1", "1000 volumes", "and 995 more");
+        says(FindingSeverity.NEEDS_CONSENT, "vp1", "1000 volumes", "and 995 more");
     }
 
     @Test
     void aVolumedriverThatIsDownNeedsConsent() {
         survey.volumes.put(at("m1"), read(fault("vp1", VolumeState.VOLUMEDRIVER_DOWN)));
 
-        says(Severity.NEEDS_CONSENT, "m1", "vp1", "volumedriver-down");
+        says(FindingSeverity.NEEDS_CONSENT, "m1", "vp1", "volumedriver-down");
     }
 
     @Test
@@ -235,20 +229,20 @@ class SurveyFindingsTest {
         survey.volumes.put(at("m1"), read(fault("vp1", VolumeState.VOLUMEDRIVER_DOWN)));
 
         assertThat(findings()).extracting(Finding::subject).containsExactlyInAnyOrder("m1", "vp1");
-        assertThat(findings()).extracting(Finding::severity).containsOnly(Severity.NEEDS_CONSENT);
+        assertThat(findings()).extracting(Finding::severity).containsOnly(FindingSeverity.NEEDS_CONSENT);
     }
 
     @Test
     void volumesThatCouldNotBeListedNeedConsent() {
         survey.volumes.put(at("e1"), unreachable());
 
-        says(Severity.NEEDS_CONSENT, "e1", "volumes of the node could not be listed");
+        says(FindingSeverity.NEEDS_CONSENT, "e1", "volumes of the node could not be listed");
     }
 
     @Test
     void whoUsesTheStorageFromElsewhereNeedsConsent() {
         // 127.0.0.1 is a guest on the node itself
-        Seen used = new Seen(
+        VolumeReport used = new VolumeReport(
                 Set.of("vp1"),
                 List.of(),
                 List.of(),
@@ -256,7 +250,7 @@ class SurveyFindingsTest {
                 Set.of(),
                 Map.of());
         survey.volumes.put(at("e1"), read(used));
-        survey.machines.put(at("e2"), read(new Listed(true, List.of(), read(Set.of("10.0.0.9")))));
+        survey.machines.put(at("e2"), read(new MachineListing(true, List.of(), read(Set.of("10.0.0.9")))));
 
         assertThat(findings())
                 .contains(
@@ -272,14 +266,14 @@ class SurveyFindingsTest {
 
     @Test
     void whereNobodyCanTellWhoUsesTheStorageAPersonHasToKnow() {
-        survey.machines.put(at("e2"), read(new Listed(true, List.of(), unreachable())));
-        says(Severity.NEEDS_CONSENT, "e2", "over NFS is not known", "no route");
+        survey.machines.put(at("e2"), read(new MachineListing(true, List.of(), unreachable())));
+        says(FindingSeverity.NEEDS_CONSENT, "e2", "over NFS is not known", "no route");
 
-        survey.machines.put(at("e2"), read(new Listed(true, List.of())));
-        Seen old = new Seen(Set.of("vp1"), List.of(), List.of(), List.of(), Set.of("vp1"), Map.of());
+        survey.machines.put(at("e2"), read(new MachineListing(true, List.of())));
+        VolumeReport old = new VolumeReport(Set.of("vp1"), List.of(), List.of(), List.of(), Set.of("vp1"), Map.of());
         survey.volumes.put(at("e1"), read(old));
         survey.volumes.put(at("m1"), read(old));
-        says(Severity.INFORMS, "vp1", "Nobody can know", "older than 6.1");
+        says(FindingSeverity.INFORMS, "vp1", "Nobody can know", "older than 6.1");
     }
 
     @Test
@@ -292,14 +286,14 @@ class SurveyFindingsTest {
                 .containsExactlyInAnyOrder(
                         "Snapshots of earlier runs were left behind: a: quiesce-1-x.",
                         "The distributed transaction log is not in step: a DEGRADED.");
-        assertThat(findings()).extracting(Finding::severity).containsOnly(Severity.INFORMS);
+        assertThat(findings()).extracting(Finding::severity).containsOnly(FindingSeverity.INFORMS);
     }
 
     @Test
     void servicesThatAreDownInform() {
-        survey.nodes.get("m1").services.add(new Service("ovs-workers", "stop/waiting", 0));
+        survey.nodes.get("m1").services.add(new ServiceUnit("ovs-workers", "stop/waiting", 0));
 
-        says(Severity.INFORMS, "m1", "Not running: ovs-workers (stop/waiting)");
+        says(FindingSeverity.INFORMS, "m1", "Not running: ovs-workers (stop/waiting)");
     }
 
     /** No step would probe that vPool's volumes, and the nodes would power off with unflushed writes. */
@@ -307,13 +301,13 @@ class SurveyFindingsTest {
     void aVPoolThatTheInventoryLacksNeedsConsent() {
         survey.nodes.get("e1").services("ovs-volumedriver_vp3");
 
-        says(Severity.NEEDS_CONSENT, "e1", "vp3", "inventory does not have");
+        says(FindingSeverity.NEEDS_CONSENT, "e1", "vp3", "inventory does not have");
     }
 
     @Test
     void aVPoolThatIsNotMountedInforms() {
-        survey.nodes.get("m1").vpools = Map.of("vp1", Mount.STALE, "vp2", Mount.NOT_MOUNTED);
-        survey.nodes.get("b1").vpools = Map.of("vp1", Mount.NOT_MOUNTED);
+        survey.nodes.get("m1").vpools = Map.of("vp1", MountStatus.STALE, "vp2", MountStatus.NOT_MOUNTED);
+        survey.nodes.get("b1").vpools = Map.of("vp1", MountStatus.NOT_MOUNTED);
 
         assertThat(findings())
                 .extracting(Finding::text)
@@ -326,28 +320,28 @@ class SurveyFindingsTest {
                 .forEach(m -> survey.arakoon.put(
                         at(m), read(Map.of("ovsdb", Fixtures.SEEKS, "voldrv", Fixtures.led(m, "m1")))));
 
-        says(Severity.NEEDS_CONSENT, "arakoon ovsdb", "has no master", "m1 seeks a master");
+        says(FindingSeverity.NEEDS_CONSENT, "arakoon ovsdb", "has no master", "m1 seeks a master");
     }
 
     @Test
     void severalMembersThatLeadNeedConsent() {
         survey.arakoon.put(at("m2"), read(Map.of("ovsdb", Fixtures.LEADS, "voldrv", Fixtures.FOLLOWS)));
 
-        says(Severity.NEEDS_CONSENT, "arakoon ovsdb", "several that lead: m1, m2");
+        says(FindingSeverity.NEEDS_CONSENT, "arakoon ovsdb", "several that lead: m1, m2");
     }
 
     @Test
     void oneMemberThatCatchesUpInforms() {
         survey.arakoon.put(at("m2"), read(Map.of("ovsdb", Fixtures.CATCHES_UP, "voldrv", Fixtures.FOLLOWS)));
 
-        says(Severity.INFORMS, "arakoon ovsdb", "m2 still catches up");
+        says(FindingSeverity.INFORMS, "arakoon ovsdb", "m2 still catches up");
     }
 
     @Test
     void anArakoonThatWasNotReadNeedsConsent() {
         survey.arakoon.put(at("m2"), unreachable());
 
-        says(Severity.NEEDS_CONSENT, "m2", "not known here");
+        says(FindingSeverity.NEEDS_CONSENT, "m2", "not known here");
     }
 
     @Test
@@ -365,12 +359,12 @@ class SurveyFindingsTest {
         rabbit(new RabbitState.Answering(nodes, nodes, Set.of(), Map.of(), List.of("disk")), "alarm: disk");
 
         survey.rabbit.put(at("m1"), unreachable());
-        says(Severity.INFORMS, "m1", "did not answer");
+        says(FindingSeverity.INFORMS, "m1", "did not answer");
     }
 
     private void rabbit(RabbitState state, String part) {
         survey.rabbit.put(at("m1"), read(state));
-        says(Severity.INFORMS, "m1", part);
+        says(FindingSeverity.INFORMS, "m1", part);
     }
 
     @Test
@@ -379,7 +373,7 @@ class SurveyFindingsTest {
         assertThat(findings()).isEmpty();
 
         survey.nodes.get("e1").skew = Duration.ofMillis(5001);
-        says(Severity.NEEDS_CONSENT, "e1", "clock");
+        says(FindingSeverity.NEEDS_CONSENT, "e1", "clock");
     }
 
     @Test
@@ -388,7 +382,7 @@ class SurveyFindingsTest {
         assertThat(findings()).isEmpty();
 
         survey.nodes.get("e1").rootFree = 9;
-        says(Severity.INFORMS, "e1", "9%");
+        says(FindingSeverity.INFORMS, "e1", "9%");
     }
 
     @Test
@@ -399,14 +393,14 @@ class SurveyFindingsTest {
 
         assertThat(findings())
                 .extracting(Finding::severity)
-                .containsExactly(Severity.BLOCKS, Severity.NEEDS_CONSENT, Severity.INFORMS);
+                .containsExactly(FindingSeverity.BLOCKS, FindingSeverity.NEEDS_CONSENT, FindingSeverity.INFORMS);
     }
 
     /** Addresses from the kernel are written in full, while people shorten them. */
     @Test
     void ownIpv6AddressesAreNoClientsFromElsewhere() {
         Set<String> clients = Set.of("0:0:0:0:0:0:0:1", "2001:db8:0:0:0:0:0:7", "2001:db8:0:0:0:0:0:9");
-        survey.machines.put(at("e2"), read(new Listed(true, List.of(), read(clients))));
+        survey.machines.put(at("e2"), read(new MachineListing(true, List.of(), read(clients))));
         Survey s = survey.build();
         List<Node> nodes = s.cluster().nodes().stream()
                 .map(n -> new Node(n.name(), "2001:DB8::7", n.port(), n.roles(), n.ssh()))

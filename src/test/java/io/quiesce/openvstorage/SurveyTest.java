@@ -12,8 +12,6 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.Role;
 import io.quiesce.openvstorage.Fixtures.NodeBuilder;
 import io.quiesce.openvstorage.Fixtures.SurveyBuilder;
-import io.quiesce.openvstorage.HealthLook.Quick;
-import io.quiesce.openvstorage.NodeFacts.Service;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -47,16 +45,16 @@ class SurveyTest {
     }
 
     private static Reading<ServiceStatus> running(String daemon) {
-        return read(new ServiceStatus(daemon, ServiceStatus.State.RUNNING, "is running"));
+        return read(new ServiceStatus(daemon, ServiceStatus.ServiceState.RUNNING, "is running"));
     }
 
     private Set<String> known() {
-        return survey.build().known();
+        return survey.build().problemKeys();
     }
 
     private void down(String node, String service) {
         survey.nodes.get(node).services.removeIf(s -> s.name().equals(service));
-        survey.nodes.get(node).services.add(new Service(service, "stop/waiting", 0));
+        survey.nodes.get(node).services.add(new ServiceUnit(service, "stop/waiting", 0));
     }
 
     @Test
@@ -86,7 +84,7 @@ class SurveyTest {
                         "memcached",
                         running("memcached"),
                         "nginx",
-                        read(new ServiceStatus("nginx", ServiceStatus.State.STOPPED, "is not running"))));
+                        read(new ServiceStatus("nginx", ServiceStatus.ServiceState.STOPPED, "is not running"))));
 
         assertThat(known()).containsExactly("m1/nginx");
     }
@@ -113,10 +111,10 @@ class SurveyTest {
         Set<String> known = known();
         survey.nodes.get("e1").up = Optional.of(Duration.ofSeconds(10));
         Survey after = survey.build();
-        Quick basics = new Quick(after.facts().get(at("e1")), Map.of(), Map.of());
-        Map<Target, NodeCheck> checks = Map.of(at("e1"), Fixtures.basicsOnly(read(basics)));
+        NodeBasics basics = new NodeBasics(after.facts().get(at("e1")), Map.of(), Map.of());
+        Map<Target, NodeAnswers> checks = Map.of(at("e1"), Fixtures.basicsOnly(read(basics)));
 
-        Health health = new Health(ServiceHealth.of(new Checkup(after.cluster(), checks)));
+        Diagnosis health = new Diagnosis(ServiceProblems.of(new ClusterAnswers(after.cluster(), checks)));
 
         assertThat(health.healthy()).isFalse();
         assertThat(health.excusing(known).healthy()).isTrue();

@@ -13,7 +13,6 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
 import io.quiesce.inventory.VPool;
-import io.quiesce.openvstorage.VPoolProbe.Outcome;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,11 +65,11 @@ class VPoolProbeTest {
         return IN_THE_TREE.formatted(program) + body;
     }
 
-    private Outcome probe() {
+    private VPoolProbeOutcome probe() {
         return probe(Duration.ofSeconds(30));
     }
 
-    private Outcome probe(Duration patience) {
+    private VPoolProbeOutcome probe(Duration patience) {
         return answerOf(new VPoolProbe(host, patience).probe(M1, VP, "r1"));
     }
 
@@ -80,8 +79,8 @@ class VPoolProbeTest {
 
     @Test
     void makesWritesAndRemovesAVolumeAndAFile() {
-        assertThat(probe()).isEqualTo(new Outcome.Works());
-        assertThat(probe().left()).isEmpty();
+        assertThat(probe()).isEqualTo(new VPoolProbeOutcome.Works());
+        assertThat(probe().remainingFiles()).isEmpty();
 
         assertThat(host.read("/effects").lines().limit(5))
                 .containsExactly(
@@ -98,7 +97,7 @@ class VPoolProbeTest {
     void writesNothingWhereNothingIsMounted(int code) {
         host.program("mountpoint", "exit " + code);
 
-        assertThat(probe()).isEqualTo(new Outcome.NotMounted());
+        assertThat(probe()).isEqualTo(new VPoolProbeOutcome.NotMounted());
         assertThat(host.read("/effects")).isEmpty();
     }
 
@@ -106,7 +105,8 @@ class VPoolProbeTest {
     void writesNothingWhereTheFuseProcessIsGone() {
         host.program("mountpoint", "echo \"mountpoint: $1: Transport endpoint is not connected\" >&2; exit 1");
 
-        assertThat(probe()).isEqualTo(new Outcome.Stale("mountpoint: /mnt/vp1: Transport endpoint is not connected"));
+        assertThat(probe())
+                .isEqualTo(new VPoolProbeOutcome.Stale("mountpoint: /mnt/vp1: Transport endpoint is not connected"));
         assertThat(host.read("/effects")).isEmpty();
     }
 
@@ -115,7 +115,8 @@ class VPoolProbeTest {
     void saysWhatFailedAndCleansUpAllTheSame(String program, String step) {
         host.program(program, "echo '" + program + ": Input/output error' >&2; exit 1");
 
-        assertThat(probe()).isEqualTo(new Outcome.Failed(step, program + ": Input/output error", List.of()));
+        assertThat(probe())
+                .isEqualTo(new VPoolProbeOutcome.ProbeStepFailed(step, program + ": Input/output error", List.of()));
         assertThat(onTheVPool()).containsExactly("vm.raw");
         assertThat(host.read("/effects")).contains("rm -f");
     }
@@ -126,7 +127,7 @@ class VPoolProbeTest {
                 "dd",
                 "echo \"" + RecordedOutputs.text("mount-dd-full-ext4.stderr").strip() + "\" >&2; exit 1");
 
-        assertThat(probe()).isInstanceOfSatisfying(Outcome.Failed.class, f -> {
+        assertThat(probe()).isInstanceOfSatisfying(VPoolProbeOutcome.ProbeStepFailed.class, f -> {
             assertThat(f.what()).isEqualTo("write");
             assertThat(f.text()).contains("No space left on device");
         });
@@ -147,7 +148,7 @@ class VPoolProbeTest {
                         "cat /said >&2; exit "
                                 + RecordedOutputs.text(recorded + ".rc").strip());
 
-        assertThat(probe()).isInstanceOfSatisfying(Outcome.Failed.class, f -> {
+        assertThat(probe()).isInstanceOfSatisfying(VPoolProbeOutcome.ProbeStepFailed.class, f -> {
             assertThat(f.what()).isEqualTo(step);
             assertThat(f.text()).contains(text);
         });
@@ -159,14 +160,14 @@ class VPoolProbeTest {
                 "mountpoint",
                 "exit " + RecordedOutputs.text("mount-mountpoint-unmounted.rc").strip());
 
-        assertThat(probe()).isEqualTo(new Outcome.NotMounted());
+        assertThat(probe()).isEqualTo(new VPoolProbeOutcome.NotMounted());
     }
 
     @Test
     void killsAStepThatHangsAndGoesNoFurther() {
         host.program("touch", "exec /usr/bin/sleep 60");
 
-        assertThat(probe(Duration.ofSeconds(3))).isEqualTo(new Outcome.Hung("touch", List.of()));
+        assertThat(probe(Duration.ofSeconds(3))).isEqualTo(new VPoolProbeOutcome.Hung("touch", List.of()));
         assertThat(host.read("/effects")).contains("rm -f").doesNotContain("dd ");
         assertThat(onTheVPool()).containsExactly("vm.raw");
     }
@@ -175,8 +176,8 @@ class VPoolProbeTest {
     void saysWhichFilesCouldNotBeRemoved() {
         host.program("rm", "echo 'rm: cannot remove: Device or resource busy' >&2; exit 1");
 
-        assertThat(probe()).isInstanceOfSatisfying(Outcome.LeftBehind.class, l -> {
-            assertThat(l.left()).containsExactlyInAnyOrder(RAW, XML);
+        assertThat(probe()).isInstanceOfSatisfying(VPoolProbeOutcome.LeftBehind.class, l -> {
+            assertThat(l.remainingFiles()).containsExactlyInAnyOrder(RAW, XML);
             assertThat(l.text()).contains("Device or resource busy");
         });
     }
@@ -185,30 +186,32 @@ class VPoolProbeTest {
     void aRemovalThatOnlySaysSoIsNotBelieved() {
         host.program("rm", "exit 0");
 
-        assertThat(probe().left()).containsExactlyInAnyOrder(RAW, XML);
+        assertThat(probe().remainingFiles()).containsExactlyInAnyOrder(RAW, XML);
     }
 
     @Test
     void aLookThatFailsHasNotSeenThatTheFilesAreGone() {
         host.program("find", "echo 'find: Input/output error' >&2; exit 1");
 
-        assertThat(probe()).isInstanceOf(Outcome.LeftBehind.class);
-        assertThat(probe().left()).containsExactly(RAW, XML);
+        assertThat(probe()).isInstanceOf(VPoolProbeOutcome.LeftBehind.class);
+        assertThat(probe().remainingFiles()).containsExactly(RAW, XML);
     }
 
     @Test
     void aFailedProbeSaysWhatItLeftToo() {
         host.program("rm", "exit 1").program("dd", "echo no >&2; exit 1");
 
-        assertThat(probe()).isInstanceOf(Outcome.Failed.class);
-        assertThat(probe().left()).containsExactlyInAnyOrder(RAW, XML);
+        assertThat(probe()).isInstanceOf(VPoolProbeOutcome.ProbeStepFailed.class);
+        assertThat(probe().remainingFiles()).containsExactlyInAnyOrder(RAW, XML);
     }
 
     @Test
     void noticesThatTheVPoolWentAwayMeanwhile() {
         host.program("mountpoint", "if [ -e \"$root/asked\" ]; then exit 32; fi; : > \"$root/asked\"");
 
-        assertThat(probe()).isEqualTo(new Outcome.Failed("mountpoint", "it was unmounted during the probe", List.of()));
+        assertThat(probe())
+                .isEqualTo(new VPoolProbeOutcome.ProbeStepFailed(
+                        "mountpoint", "it was unmounted during the probe", List.of()));
     }
 
     @Test
@@ -216,10 +219,10 @@ class VPoolProbeTest {
         ScriptedRunner hung = ScriptedRunner.answering(
                 new CommandResult.TimedOut(Duration.ofSeconds(185), Output.EMPTY, Output.EMPTY, -1));
 
-        Outcome outcome = answerOf(new VPoolProbe(hung).probe(M1, VP, "r1"));
+        VPoolProbeOutcome outcome = answerOf(new VPoolProbe(hung).probe(M1, VP, "r1"));
 
-        assertThat(outcome).isInstanceOf(Outcome.Hung.class);
-        assertThat(outcome.left()).containsExactly(RAW, XML);
+        assertThat(outcome).isInstanceOf(VPoolProbeOutcome.Hung.class);
+        assertThat(outcome.remainingFiles()).containsExactly(RAW, XML);
         assertThat(hung.sent.get(0).kind()).isEqualTo(Command.Kind.ACT);
         assertThat(hung.sent.get(0).deadline()).isEqualTo(Duration.ofSeconds(185));
         assertThat(hung.sent.get(0).line()).contains("timeout -s KILL 30 truncate");
@@ -270,7 +273,7 @@ class VPoolProbeTest {
         host.program("mountpoint", "echo \"$1\" >> \"$root/effects\"; exit 32");
         VPool odd = new VPool("odd", "/mnt/it's; touch /tmp/x", "x");
 
-        new VPoolProbe(new Noting(host, sent)).probe(M1, odd, "r1");
+        new VPoolProbe(new CommandRecorder(host, sent)).probe(M1, odd, "r1");
 
         assertThat(host.read("/effects")).isEqualTo("/mnt/it's; touch /tmp/x\n");
     }
@@ -278,7 +281,7 @@ class VPoolProbeTest {
     @Test
     void everyNameIsOfThisRunAndNode() {
         List<Command> sent = new ArrayList<>();
-        VPoolProbe probe = new VPoolProbe(new Noting(host, sent));
+        VPoolProbe probe = new VPoolProbe(new CommandRecorder(host, sent));
         probe.probe(M1, VP, "r1");
         probe.probe(new Target("ovs", "m2"), VP, "r1");
         probe.probe(M1, VP, "r2");

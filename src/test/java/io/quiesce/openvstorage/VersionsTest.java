@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.PretendedHost;
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.Versions.Installed;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -31,14 +30,14 @@ class VersionsTest {
                                 + " echo 'dpkg-query: no packages found matching arakoon*' >&2; exit 1");
     }
 
-    private Installed look() {
+    private InstalledSoftware look() {
         return answerOf(new Versions(host).look(new Target("ovs", "m1")));
     }
 
     @Test
     void readsSystemKernelAndPackages() {
         assertThat(look())
-                .isEqualTo(new Installed(
+                .isEqualTo(new InstalledSoftware(
                         Optional.of("Ubuntu 14.04.3 LTS"),
                         Optional.of("3.13.0-71-generic"),
                         Map.of("openvstorage-core", "2.6.0-eugene.30", "rabbitmq-server", "3.2.4-1"),
@@ -63,7 +62,7 @@ class VersionsTest {
     void saysWhyPackagesAreNotKnown() {
         host.without("/bin/dpkg-query").without("/etc/os-release").program("uname", "exit 1");
 
-        Installed installed = look();
+        InstalledSoftware installed = look();
 
         assertThat(installed.packages()).isEmpty();
         assertThat(installed.fault()).hasValueSatisfying(f -> assertThat(f).contains("exit code 127"));

@@ -14,9 +14,7 @@ import io.quiesce.command.PretendedHost;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
-import io.quiesce.openvstorage.VirtualMachine.State;
-import io.quiesce.openvstorage.VirtualMachines.Listed;
-import io.quiesce.openvstorage.VirtualMachines.Outcome;
+import io.quiesce.openvstorage.VirtualMachines.MachineStopOutcome;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -70,11 +68,11 @@ class VirtualMachinesTest {
         machines = new VirtualMachines(host);
     }
 
-    private Listed list() {
+    private MachineListing list() {
         return answerOf(machines.list(N1));
     }
 
-    private void startLeadsTo(int code, State state, String said) {
+    private void startLeadsTo(int code, DomainState state, String said) {
         host.file("/vms/web01", "shut off|enable|no\n")
                 .file("/start", code + "|" + state.word() + "\n")
                 .file("/said", said);
@@ -84,7 +82,7 @@ class VirtualMachinesTest {
         return answerOf(machines.start(N1, name));
     }
 
-    private VirtualMachines.Answer ask(String name) {
+    private VirtualMachines.MachineStopReply ask(String name) {
         return answerOf(machines.askToStop(N1, name));
     }
 
@@ -94,16 +92,16 @@ class VirtualMachinesTest {
 
         assertThat(list().machines())
                 .containsExactlyInAnyOrder(
-                        new VirtualMachine("web01", "", State.RUNNING, true, false),
-                        new VirtualMachine("it's $(id) \"odd\"", "", State.SHUT_OFF, false, true),
-                        new VirtualMachine("-x *", "", State.PAUSED, false, false));
+                        new VirtualMachine("web01", "", DomainState.RUNNING, true, false),
+                        new VirtualMachine("it's $(id) \"odd\"", "", DomainState.SHUT_OFF, false, true),
+                        new VirtualMachine("-x *", "", DomainState.PAUSED, false, false));
     }
 
     @Test
     void anEmptyListIsAFact() {
         host.without("/vms/web01").program("virsh", "echo");
 
-        assertThat(list()).isEqualTo(new Listed(true, List.of()));
+        assertThat(list()).isEqualTo(new MachineListing(true, List.of()));
     }
 
     /** Redirects /proc to the pretended host, or the probe would read the test machine's connections. */
@@ -145,7 +143,7 @@ class VirtualMachinesTest {
     void aNodeWithoutVirshSaysSo() {
         host.without("/bin/virsh");
 
-        assertThat(list()).isEqualTo(new Listed(false, List.of()));
+        assertThat(list()).isEqualTo(new MachineListing(false, List.of()));
     }
 
     @Test
@@ -187,27 +185,27 @@ class VirtualMachinesTest {
         String bars =
                 text("virsh-dominfo.stdout").lines().map(l -> "|" + l + "\n").reduce("", String::concat);
 
-        Reading<Listed> reading = VirtualMachines.listed(
+        Reading<MachineListing> reading = VirtualMachines.parseListing(
                 ScriptedRunner.exited(0, "@nfs 0\n@list 0\n|web01\n@domain 0\n|web01\n" + bars + "@end 0\n", ""));
 
         assertThat(reading.asOptional().orElseThrow().machines())
                 .containsExactly(new VirtualMachine(
-                        "web01", "e41e3fe3-08ea-4360-aeb0-511315a5bb8e", State.RUNNING, false, false));
+                        "web01", "e41e3fe3-08ea-4360-aeb0-511315a5bb8e", DomainState.RUNNING, false, false));
     }
 
     @Test
     void leavesOutADomainThatVanishedMeanwhile() {
         String gone = "|gone\n|" + text("virsh-domstate-nosuch.stderr");
 
-        assertThat(VirtualMachines.listed(
+        assertThat(VirtualMachines.parseListing(
                                 ScriptedRunner.exited(0, "@nfs 0\n@list 0\n|gone\n@domain 1\n" + gone + "@end 0\n", ""))
                         .asOptional())
-                .contains(new Listed(true, List.of()));
+                .contains(new MachineListing(true, List.of()));
     }
 
     @Test
     void asksARunningMachine() {
-        assertThat(ask("web01").outcome()).isEqualTo(Outcome.ASKED);
+        assertThat(ask("web01").outcome()).isEqualTo(MachineStopOutcome.ASKED);
         assertThat(host.read("/effects")).isEqualTo("shutdown web01\n");
     }
 
@@ -215,9 +213,9 @@ class VirtualMachinesTest {
     void doesNothingToAMachineThatIsOff() {
         host.file("/vms/web01", "shut off|enable|no\n");
 
-        assertThat(ask("web01").outcome()).isEqualTo(Outcome.ALREADY_OFF);
+        assertThat(ask("web01").outcome()).isEqualTo(MachineStopOutcome.ALREADY_OFF);
         assertThat(machines.destroy(N1, "web01").asOptional().orElseThrow().outcome())
-                .isEqualTo(Outcome.ALREADY_OFF);
+                .isEqualTo(MachineStopOutcome.ALREADY_OFF);
         assertThat(host.read("/effects")).isEmpty();
     }
 
@@ -225,7 +223,7 @@ class VirtualMachinesTest {
     void doesNotAskAgainWhoIsShuttingDown() {
         host.file("/vms/web01", "in shutdown|enable|no\n");
 
-        assertThat(ask("web01").outcome()).isEqualTo(Outcome.ASKED);
+        assertThat(ask("web01").outcome()).isEqualTo(MachineStopOutcome.ASKED);
         assertThat(host.read("/effects")).isEmpty();
     }
 
@@ -233,7 +231,7 @@ class VirtualMachinesTest {
     void saysThatAPausedMachineCannotHear() {
         host.file("/vms/web01", "paused|enable|no\n");
 
-        assertThat(ask("web01")).isEqualTo(new VirtualMachines.Answer(Outcome.ASLEEP, "paused"));
+        assertThat(ask("web01")).isEqualTo(new VirtualMachines.MachineStopReply(MachineStopOutcome.ASLEEP, "paused"));
         assertThat(host.read("/effects")).isEmpty();
     }
 
@@ -241,18 +239,18 @@ class VirtualMachinesTest {
     void reportsARefusalInTheWordsOfLibvirt() {
         host.file("/vms/web01", "crashed|enable|no\n");
 
-        assertThat(ask("web01").outcome()).isEqualTo(Outcome.REFUSED);
+        assertThat(ask("web01").outcome()).isEqualTo(MachineStopOutcome.REFUSED);
         assertThat(ask("web01").said()).contains("domain is not running");
     }
 
     @Test
     void saysThatAMachineIsGone() {
-        assertThat(ask("nosuch").outcome()).isEqualTo(Outcome.GONE);
+        assertThat(ask("nosuch").outcome()).isEqualTo(MachineStopOutcome.GONE);
     }
 
     @Test
     void touchesNoOtherMachineWhenANameIsAnotherOnesNumber() {
-        assertThat(ask("7").outcome()).isEqualTo(Outcome.REFUSED);
+        assertThat(ask("7").outcome()).isEqualTo(MachineStopOutcome.REFUSED);
         assertThat(ask("7").said()).contains("web01");
         assertThat(host.read("/effects")).isEmpty();
     }
@@ -262,7 +260,7 @@ class VirtualMachinesTest {
         host.file("/vms/7", "running|enable|no\n");
 
         assertThat(list().machines()).extracting(VirtualMachine::name).containsExactlyInAnyOrder("7", "web01");
-        assertThat(ask("7").outcome()).isEqualTo(Outcome.ASKED);
+        assertThat(ask("7").outcome()).isEqualTo(MachineStopOutcome.ASKED);
         assertThat(host.read("/effects")).isEqualTo("shutdown 7\n");
     }
 
@@ -271,7 +269,7 @@ class VirtualMachinesTest {
         host.file("/vms/web01", "paused|enable|no\n");
 
         assertThat(machines.destroy(N1, "web01").asOptional().orElseThrow().outcome())
-                .isEqualTo(Outcome.DESTROYED);
+                .isEqualTo(MachineStopOutcome.DESTROYED);
         assertThat(host.read("/effects")).isEqualTo("destroy web01\n");
     }
 
@@ -280,30 +278,30 @@ class VirtualMachinesTest {
         String name = "x'; echo pwned > effects; '";
         host.file("/vms/" + name.replace("/", ""), "running|enable|no\n");
 
-        assertThat(ask(name).outcome()).isEqualTo(Outcome.ASKED);
+        assertThat(ask(name).outcome()).isEqualTo(MachineStopOutcome.ASKED);
         assertThat(host.read("/effects")).isEqualTo("shutdown " + name + "\n");
     }
 
     @Test
     void startsAMachineThatIsOffAndSeesItRun() {
-        startLeadsTo(0, State.RUNNING, text("virsh-start.stdout"));
+        startLeadsTo(0, DomainState.RUNNING, text("virsh-start.stdout"));
 
-        assertThat(start("web01")).isEqualTo(new MachineStart.Started());
+        assertThat(start("web01")).isEqualTo(new MachineStart.MachineStarted());
         assertThat(host.read("/effects")).isEqualTo("start web01\n");
     }
 
     @Test
     void startsAMachineWhoseMemoryWasSaved() {
-        startLeadsTo(0, State.RUNNING, "");
+        startLeadsTo(0, DomainState.RUNNING, "");
         host.file("/vms/web01", "shut off|enable|yes\n");
 
-        assertThat(start("web01")).isEqualTo(new MachineStart.Started());
+        assertThat(start("web01")).isEqualTo(new MachineStart.MachineStarted());
     }
 
     @Test
     void leavesAMachineThatRunsAlone() {
         assertThat(start("web01")).isEqualTo(new MachineStart.AlreadyRunning());
-        assertThat(start("web01").whyNot()).isEmpty();
+        assertThat(start("web01").obstacle()).isEmpty();
         assertThat(host.read("/effects")).isEmpty();
     }
 
@@ -318,57 +316,57 @@ class VirtualMachinesTest {
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
             names = {"RUNNING", "IDLE", "SHUT_OFF"})
-    void startsNoMachineThatIsNeitherOffNorRunning(State state) {
+    void startsNoMachineThatIsNeitherOffNorRunning(DomainState state) {
         host.file("/vms/web01", state.word() + "|enable|no\n");
 
         assertThat(start("web01")).isEqualTo(new MachineStart.NotOff(state));
-        assertThat(start("web01").whyNot()).contains("is " + state.word() + ", so it cannot be started");
+        assertThat(start("web01").obstacle()).contains("is " + state.word() + ", so it cannot be started");
         assertThat(host.read("/effects")).isEmpty();
     }
 
     @Test
     void aMachineThatLibvirtOrAnotherPersonStartedMeanwhileRuns() {
-        startLeadsTo(1, State.RUNNING, text("virsh-start-already.stderr"));
+        startLeadsTo(1, DomainState.RUNNING, text("virsh-start-already.stderr"));
 
         assertThat(start("web01")).isEqualTo(new MachineStart.AlreadyRunning());
     }
 
     @Test
     void aMachineThatBecameActiveMeanwhileWithoutRunningIsNotStarted() {
-        startLeadsTo(1, State.PAUSED, text("virsh-start-already.stderr"));
+        startLeadsTo(1, DomainState.PAUSED, text("virsh-start-already.stderr"));
 
-        assertThat(start("web01")).isEqualTo(new MachineStart.NotOff(State.PAUSED));
+        assertThat(start("web01")).isEqualTo(new MachineStart.NotOff(DomainState.PAUSED));
     }
 
     @Test
     void saysInTheWordsOfLibvirtThatTheStorageIsNotThere() {
         startLeadsTo(
                 1,
-                State.SHUT_OFF,
+                DomainState.SHUT_OFF,
                 "error: Failed to start domain web01\n"
                         + "error: Failed to open file '/mnt/vm-vpool/ubuntu.raw': No such file or directory\n");
 
         assertThat(start("web01"))
-                .isEqualTo(new MachineStart.Refused("Failed to start domain web01;"
+                .isEqualTo(new MachineStart.LibvirtRefused("Failed to start domain web01;"
                         + " Failed to open file '/mnt/vm-vpool/ubuntu.raw': No such file or directory"));
         host.file("/vms/web01", "shut off|enable|no\n");
-        assertThat(start("web01").whyNot().orElseThrow())
+        assertThat(start("web01").obstacle().orElseThrow())
                 .startsWith("was not started: ")
                 .doesNotContain("\n");
     }
 
     @Test
     void seesThatAMachineDidNotSurviveItsStart() {
-        startLeadsTo(0, State.CRASHED, text("virsh-start.stdout"));
+        startLeadsTo(0, DomainState.CRASHED, text("virsh-start.stdout"));
 
-        assertThat(start("web01")).isEqualTo(new MachineStart.Fell(State.CRASHED));
+        assertThat(start("web01")).isEqualTo(new MachineStart.Fell(DomainState.CRASHED));
         host.file("/vms/web01", "shut off|enable|no\n");
-        assertThat(start("web01").whyNot()).contains("was started and is crashed again");
+        assertThat(start("web01").obstacle()).contains("was started and is crashed again");
     }
 
     @Test
     void doesNotKnowWhatCameOfAStartThatWasKilled() {
-        startLeadsTo(137, State.SHUT_OFF, "");
+        startLeadsTo(137, DomainState.SHUT_OFF, "");
 
         assertThat(machines.start(N1, "web01")).isInstanceOfSatisfying(Reading.NotRead.class, r -> assertThat(r.why())
                 .isEqualTo("libvirt did not finish the start within 120 s; the machine is shut off"));
@@ -376,16 +374,17 @@ class VirtualMachinesTest {
 
     @Test
     void believesTheStateOfAMachineWhoseStartWasKilled() {
-        startLeadsTo(137, State.RUNNING, "");
+        startLeadsTo(137, DomainState.RUNNING, "");
 
-        assertThat(start("web01")).isEqualTo(new MachineStart.Started());
+        assertThat(start("web01")).isEqualTo(new MachineStart.MachineStarted());
     }
 
     @Test
     void startsNothingThatIsNotThereOrIsMeantForAnother() {
-        assertThat(start("nosuch")).isEqualTo(new MachineStart.Gone());
-        assertThat(start("7")).isInstanceOfSatisfying(MachineStart.Refused.class, refused -> assertThat(refused.said())
-                .contains("web01"));
+        assertThat(start("nosuch")).isEqualTo(new MachineStart.MachineGone());
+        assertThat(start("7"))
+                .isInstanceOfSatisfying(MachineStart.LibvirtRefused.class, refused -> assertThat(refused.said())
+                        .contains("web01"));
         assertThat(host.read("/effects")).isEmpty();
     }
 
@@ -394,8 +393,8 @@ class VirtualMachinesTest {
         String old =
                 "unknown error: failed to get domain 'x'\nerror: Domain not found: no domain with matching name 'x'\n";
 
-        assertThat(Starting.read(ScriptedRunner.exited(0, old, "")).asOptional())
-                .contains(new MachineStart.Gone());
+        assertThat(MachineStartScript.read(ScriptedRunner.exited(0, old, "")).asOptional())
+                .contains(new MachineStart.MachineGone());
     }
 
     @Test
@@ -409,7 +408,7 @@ class VirtualMachinesTest {
     @Test
     void refusesAnAnswerToAStartThatItDoesNotKnow() {
         for (String odd : List.of("", "hello", "tried", "tried 0\n", "tried x\nrunning\n", "tried 0\ndreaming\n")) {
-            assertThatThrownBy(() -> Starting.read(ScriptedRunner.exited(0, odd, "")))
+            assertThatThrownBy(() -> MachineStartScript.read(ScriptedRunner.exited(0, odd, "")))
                     .as(odd)
                     .isInstanceOf(Unreadable.class);
         }
@@ -447,12 +446,12 @@ class VirtualMachinesTest {
 
     @Test
     void onlyShutOffIsStopped() {
-        List<VirtualMachine> all = Arrays.stream(State.values())
+        List<VirtualMachine> all = Arrays.stream(DomainState.values())
                 .map(s -> new VirtualMachine(s.name(), "", s, false, false))
                 .toList();
 
         assertThat(VirtualMachines.notStopped(all))
-                .hasSize(State.values().length - 1)
-                .noneMatch(m -> m.state() == State.SHUT_OFF);
+                .hasSize(DomainState.values().length - 1)
+                .noneMatch(m -> m.state() == DomainState.SHUT_OFF);
     }
 }

@@ -15,10 +15,8 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
 import io.quiesce.inventory.VPool;
-import io.quiesce.openvstorage.Volumes.Access;
 import io.quiesce.openvstorage.Volumes.Client;
 import io.quiesce.openvstorage.Volumes.PoolFault;
-import io.quiesce.openvstorage.Volumes.Seen;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -46,8 +44,8 @@ class VolumesTest {
 
     private static final Target N1 = new Target("ovs", "n1");
     private static final String SNAPSHOT = "quiesce-4711-flush";
-    private static final Access VP1 = new Access("vp1", "/conf/vp1.json", "vp1M1");
-    private static final Access VP2 = new Access("vp2", "/conf/vp2.json", "vp2M1");
+    private static final VPoolAccess VP1 = new VPoolAccess("vp1", "/conf/vp1.json", "vp1M1");
+    private static final VPoolAccess VP2 = new VPoolAccess("vp2", "/conf/vp2.json", "vp2M1");
 
     @TempDir
     Path directory;
@@ -89,7 +87,7 @@ class VolumesTest {
         host.file("/volumes.json", "{\"/conf/vp1.json\": {" + json.replace('\'', '"') + "}}");
     }
 
-    private static Map<String, VolumeState> states(Reading<Seen> reading) {
+    private static Map<String, VolumeState> states(Reading<VolumeReport> reading) {
         Map<String, VolumeState> states = new TreeMap<>();
         reading.asOptional().orElseThrow().volumes().forEach(v -> states.put(v.id(), v.state()));
         return states;
@@ -119,7 +117,8 @@ class VolumesTest {
                         .formatted("x".repeat(299) + "üü")
                 + " 'b': {'owner': 'vp1M1', 'snapshots': []}");
 
-        Reading<Seen> seen = new Volumes(host, Duration.ofSeconds(5), "/nowhere").begin(N1, List.of(VP1), SNAPSHOT);
+        Reading<VolumeReport> seen =
+                new Volumes(host, Duration.ofSeconds(5), "/nowhere").begin(N1, List.of(VP1), SNAPSHOT);
 
         assertThat(states(seen)).isEqualTo(Map.of("a", VolumeState.ERROR, "b", VolumeState.BEGUN));
         assertThat(seen.asOptional().orElseThrow().volumes().get(0).why())
@@ -140,7 +139,7 @@ class VolumesTest {
                 """
                         .formatted(stopped.formatted(""), refused));
 
-        Reading<Seen> seen = volumes.restart(N1, List.of(VP1), Set.of("excepted"));
+        Reading<VolumeReport> seen = volumes.restart(N1, List.of(VP1), Set.of("excepted"));
 
         assertThat(states(seen))
                 .isEqualTo(Map.of(
@@ -168,7 +167,8 @@ class VolumesTest {
                 .file("/domains/networks/default.xml", "<network/>");
         Volumes named = new Volumes(host, Duration.ofSeconds(10), directory + "/domains");
 
-        Seen seen = answerOf(named.list(N1, List.of(new Access("vp1", "/conf/vp1.json", "vp1M1", "/mnt/vp1"))));
+        VolumeReport seen =
+                answerOf(named.list(N1, List.of(new VPoolAccess("vp1", "/conf/vp1.json", "vp1M1", "/mnt/vp1"))));
 
         assertThat(seen.disks()).isEqualTo(Map.of("vp1/a", "db.raw of db & co"));
         assertThat(seen.volumes()).extracting(Volume::id).containsExactly("a", "b");
@@ -185,7 +185,7 @@ class VolumesTest {
                 'h': {'owner': 'vp1M1', 'snapshots': [], 'halted': true}
                 """);
 
-        Seen seen = answerOf(volumes.list(N1, List.of(VP1)));
+        VolumeReport seen = answerOf(volumes.list(N1, List.of(VP1)));
 
         assertThat(seen.listed()).containsExactly("vp1");
         assertThat(seen.volumes().get(0))
@@ -213,7 +213,7 @@ class VolumesTest {
         assertThat(states(volumes.begin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.BEGUN);
         assertThat(stored().path("a").path("snapshots")).hasSize(2);
 
-        Seen pending = answerOf(volumes.poll(N1, List.of(VP1), SNAPSHOT));
+        VolumeReport pending = answerOf(volumes.poll(N1, List.of(VP1), SNAPSHOT));
         assertThat(pending.volumes().get(0).state()).isEqualTo(VolumeState.PENDING);
         assertThat(pending.volumes().get(0).waitingBytes()).hasValue(4096);
 
@@ -253,7 +253,7 @@ class VolumesTest {
                 "'a': {'owner': 'vp1M1', 'snapshots': [], 'faults': {'%s': ['%s', '%s']}}, 'b': {'owner': 'vp1M1', 'snapshots': []}"
                         .formatted(call, exception, text));
 
-        Reading<Seen> reading = volumes.begin(N1, List.of(VP1), SNAPSHOT);
+        Reading<VolumeReport> reading = volumes.begin(N1, List.of(VP1), SNAPSHOT);
 
         assertThat(states(reading)).containsEntry("a", state).containsEntry("b", VolumeState.BEGUN);
         assertThat(reading.asOptional().orElseThrow().volumes().get(0).why())
@@ -267,7 +267,8 @@ class VolumesTest {
                 "'a': %s, 'b': {'owner': 'vp1M1', 'snapshots': []}, 'c': %s, 'd': %s, 'e': {'owner': 'vp1M1', 'snapshots': []}"
                         .formatted(hung, hung, hung));
 
-        Reading<Seen> reading = new Volumes(host, Duration.ofSeconds(1), "/nowhere").begin(N1, List.of(VP1), SNAPSHOT);
+        Reading<VolumeReport> reading =
+                new Volumes(host, Duration.ofSeconds(1), "/nowhere").begin(N1, List.of(VP1), SNAPSHOT);
 
         assertThat(states(reading))
                 .isEqualTo(Map.of(
@@ -304,7 +305,7 @@ class VolumesTest {
                   "b": {"owner": "vp1M2", "snapshots": [], "faults": {"info": ["RuntimeError", "it was asked"]}}}}
                 """);
 
-        Seen seen = answerOf(volumes.begin(N1, List.of(VP1), SNAPSHOT));
+        VolumeReport seen = answerOf(volumes.begin(N1, List.of(VP1), SNAPSHOT));
 
         assertThat(states(new Reading.Read<>(seen)))
                 .isEqualTo(Map.of("a", VolumeState.BEGUN, "b", VolumeState.NOT_LOCAL));
@@ -312,14 +313,14 @@ class VolumesTest {
     }
 
     /** Runs the script with this initial and this maximum time limit, in seconds. */
-    private Reading<Seen> listWithin(int seconds, int longest, int patience) {
+    private Reading<VolumeReport> listWithin(int seconds, int longest, int patience) {
         String request =
                 "{\"patience\": %d, \"seconds\": %d, \"longest\": %d, \"pools\": [{\"vpool\": \"vp1\", \"config\": \"/conf/vp1.json\", \"storagedriver\": \"vp1M1\", \"mount\": \"\"}]}"
                         .formatted(patience, seconds, longest);
         Command command = Command.read(
                         "volumes", CommandLine.of("python2.7", "-", "list", request), Duration.ofMinutes(1))
                 .withInput(Volumes.SCRIPT);
-        return Reading.of(host.run(N1, command), Volumes::seen);
+        return Reading.of(host.run(N1, command), Volumes::parse);
     }
 
     @Test
@@ -387,7 +388,7 @@ class VolumesTest {
         vp1(
                 "'a': {'owner': 'vp1M1', 'snapshots': [{'name': 'quiesce-1-x', 'in_backend': true}, {'name': 'y', 'in_backend': true}]}");
 
-        Seen seen = answerOf(volumes.leftovers(N1, List.of(VP1), Volumes.PREFIX, Set.of()));
+        VolumeReport seen = answerOf(volumes.leftovers(N1, List.of(VP1), Volumes.PREFIX, Set.of()));
 
         assertThat(seen.volumes().get(0).snapshots()).containsExactly("quiesce-1-x");
     }
@@ -411,7 +412,7 @@ class VolumesTest {
     @Test
     void namesWhoUsesVolumesOverTheNetworkWhereTheClientCanTell() {
         vp1("'a': {'owner': 'vp1M1', 'snapshots': []}");
-        Seen old = answerOf(volumes.list(N1, List.of(VP1)));
+        VolumeReport old = answerOf(volumes.list(N1, List.of(VP1)));
         assertThat(old.clients()).isEmpty();
         assertThat(old.tooOld()).containsExactly("vp1");
 
@@ -429,7 +430,7 @@ class VolumesTest {
                             Client('10.0.0.7', 'a'), Client('10.0.0.8', None), Client('10.0.0.7', 'a')]
                         """);
 
-        Seen known = answerOf(volumes.list(N1, List.of(VP1)));
+        VolumeReport known = answerOf(volumes.list(N1, List.of(VP1)));
         assertThat(known.tooOld()).isEmpty();
         assertThat(known.clients())
                 .containsExactly(new Client("vp1", "10.0.0.7", "a"), new Client("vp1", "10.0.0.8", ""));
@@ -439,7 +440,7 @@ class VolumesTest {
     void oneVPoolsFaultDoesNotHideAnother() {
         vp1("'a': {'owner': 'vp1M1', 'snapshots': []}");
 
-        Seen seen = answerOf(volumes.list(N1, List.of(VP2, VP1)));
+        VolumeReport seen = answerOf(volumes.list(N1, List.of(VP2, VP1)));
 
         assertThat(seen.faults())
                 .containsExactly(
@@ -460,7 +461,7 @@ class VolumesTest {
     void aVPoolWithoutVolumesIsAFact() {
         vp1("");
 
-        Seen seen = answerOf(volumes.list(N1, List.of(VP1)));
+        VolumeReport seen = answerOf(volumes.list(N1, List.of(VP1)));
 
         assertThat(seen.listed()).containsExactly("vp1");
         assertThat(seen.volumes()).isEmpty();
@@ -537,8 +538,8 @@ class VolumesTest {
     void fillsTheStoragedriverIntoAConfigurationUrl() {
         VPool vpool = new VPool("vp", "/mnt/vp", "arakoon://config/ovs/vpools/g/hosts/{storagedriver}/config?ini=x");
 
-        assertThat(Access.of(vpool, "M1"))
-                .isEqualTo(
-                        new Access("vp", "arakoon://config/ovs/vpools/g/hosts/vpM1/config?ini=x", "vpM1", "/mnt/vp"));
+        assertThat(VPoolAccess.of(vpool, "M1"))
+                .isEqualTo(new VPoolAccess(
+                        "vp", "arakoon://config/ovs/vpools/g/hosts/vpM1/config?ini=x", "vpM1", "/mnt/vp"));
     }
 }

@@ -31,7 +31,7 @@ class NamingTest {
 
     @Test
     void namesAFewOfManyAndHowManyMore() {
-        assertThat(Naming.some(List.of("a", "b"), 2)).isEqualTo("a, b");
-        assertThat(Naming.some(List.of("a", "b", "c", "d"), 2)).isEqualTo("a, b and 2 more");
+        assertThat(Naming.firstFew(List.of("a", "b"), 2)).isEqualTo("a, b");
+        assertThat(Naming.firstFew(List.of("a", "b", "c", "d"), 2)).isEqualTo("a, b and 2 more");
     }
 }

@@ -2,8 +2,6 @@ package io.quiesce.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.plan.Remainder.Look;
-import io.quiesce.plan.Remainder.Thing;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,19 +13,20 @@ class RemainderTest {
     private static final Instant BEGUN = Instant.parse("2026-03-14T03:00:00Z");
     private static final long MIB = 1024 * 1024;
 
-    private static Look look(int second, long left) {
-        return new Look(BEGUN.plusSeconds(second), left);
+    private static RemainingCount look(int second, long left) {
+        return new RemainingCount(BEGUN.plusSeconds(second), left);
     }
 
-    private static Thing disk(@Nullable String disk, @Nullable Long bytes) {
-        return new Thing("vpool1/5e1c3f0a", disk, null, bytes);
+    private static RemainingItem disk(@Nullable String disk, @Nullable Long bytes) {
+        return new RemainingItem("vpool1/5e1c3f0a", disk, null, bytes);
     }
 
-    private static Thing program(String name, String disk) {
-        return new Thing(name, disk, "program", null);
+    private static RemainingItem program(String name, String disk) {
+        return new RemainingItem(name, disk, "program", null);
     }
 
-    private static String sentence(String unit, long total, int now, List<Look> looks, Thing... things) {
+    private static String sentence(
+            String unit, long total, int now, List<RemainingCount> looks, RemainingItem... things) {
         return new Remainder(unit, total, looks, List.of(things)).sentence(BEGUN.plusSeconds(now));
     }
 
@@ -57,9 +56,9 @@ class RemainderTest {
 
     @Test
     void namesAFewAndCountsTheOthersAndThoseThatNobodyCanName() {
-        Thing[] many = IntStream.range(0, 5)
-                .mapToObj(no -> new Thing("vm" + no, null, null, null))
-                .toArray(Thing[]::new);
+        RemainingItem[] many = IntStream.range(0, 5)
+                .mapToObj(no -> new RemainingItem("vm" + no, null, null, null))
+                .toArray(RemainingItem[]::new);
 
         assertThat(sentence("virtual machines", 9, 0, List.of(look(0, 5)), many))
                 .isEqualTo("5 of 9 virtual machines left, vm0, vm1, vm2 and 2 more");
@@ -77,7 +76,7 @@ class RemainderTest {
 
     @Test
     void saysForHowLongNoneHasFinishedAndNotInTheFirstMinute() {
-        List<Look> looks = List.of(look(0, 1), look(30, 1));
+        List<RemainingCount> looks = List.of(look(0, 1), look(30, 1));
 
         assertThat(sentence("volumes", 1, 59, looks)).isEqualTo("1 volume left");
         assertThat(sentence("volumes", 1, 720, looks)).isEqualTo("1 volume left; none has finished in 12 min");
@@ -85,7 +84,7 @@ class RemainderTest {
 
     @Test
     void whatFinishedAtTheLastLookFinishedJustNow() {
-        List<Look> looks = List.of(look(0, 2), look(30, 1));
+        List<RemainingCount> looks = List.of(look(0, 2), look(30, 1));
 
         assertThat(sentence("volumes", 2, 30, looks)).isEqualTo("1 of 2 volumes left; the last one finished just now");
         assertThat(sentence("volumes", 2, 20, looks)).endsWith("finished just now");
@@ -100,7 +99,7 @@ class RemainderTest {
 
     @Test
     void saysWhoStillUsesADiskAndCountsEachOnce() {
-        List<Look> one = List.of(look(0, 1));
+        List<RemainingCount> one = List.of(look(0, 1));
 
         assertThat(sentence("holders", 1, 0, one, program("pid 42 (rman, user oracle)", "oradg/oravol")))
                 .isEqualTo("1 program still uses oradg/oravol");
@@ -111,7 +110,7 @@ class RemainderTest {
                         List.of(look(0, 3), look(60, 3)),
                         program("pid 42 (rman, user oracle)", "oradg/archvol"),
                         program("pid 42 (rman, user oracle)", "oradg/oravol"),
-                        new Thing("/weblogs", "webdg/logvol", "NFS export", null)))
+                        new RemainingItem("/weblogs", "webdg/logvol", "NFS export", null)))
                 .isEqualTo("1 NFS export and 1 program still use oradg/archvol, oradg/oravol, webdg/logvol;"
                         + " none has let go in 12 min");
     }

@@ -7,7 +7,7 @@ import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.inventory.PowerControl.Redfish;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.power.PowerState.Off;
-import io.quiesce.power.PowerState.Unknown;
+import io.quiesce.power.PowerState.PowerUnknown;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -110,8 +110,8 @@ class CertificateTest {
                     Nodes.controls(Map.of("BMC", "s3cret")));
 
             assertThat(new Power(runner).forceOff(Nodes.N1))
-                    .isInstanceOfSatisfying(
-                            Switched.Refused.class, it -> assertThat(it.why()).contains("is not trusted"));
+                    .isInstanceOfSatisfying(Switched.SwitchRefused.class, it -> assertThat(it.why())
+                            .contains("is not trusted"));
             assertThat(controller.asked).isEmpty();
         }
     }
@@ -241,7 +241,7 @@ class CertificateTest {
     }
 
     private static String why(PowerState state) {
-        assertThat(state).isInstanceOf(Unknown.class);
-        return ((Unknown) state).why();
+        assertThat(state).isInstanceOf(PowerUnknown.class);
+        return ((PowerUnknown) state).why();
     }
 }

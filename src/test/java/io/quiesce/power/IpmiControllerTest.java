@@ -98,7 +98,7 @@ class IpmiControllerTest {
         assertThat(ask(request, exited("ipmi-wrong-password"), Duration.ofMillis(102)))
                 .isInstanceOfSatisfying(Exited.class, it -> {
                     assertThat(Power.state(it))
-                            .isEqualTo(new PowerState.Unknown(it.err().text(), true));
+                            .isEqualTo(new PowerState.PowerUnknown(it.err().text(), true));
                     assertThat(it.err().text())
                             .isEqualTo(
                                     "the controller at 10.1.1.1 refused the login of 'adm' as administrator, or is not there; after"
@@ -135,7 +135,7 @@ class IpmiControllerTest {
 
         assertThat(ask(PowerRequest.ON, failed)).isInstanceOfSatisfying(ConnectionLost.class, it -> assertThat(it.why())
                 .contains("ended with 1", printed));
-        assertThat(Power.state(ask(PowerRequest.STATE, failed))).isInstanceOf(PowerState.Unknown.class);
+        assertThat(Power.state(ask(PowerRequest.STATE, failed))).isInstanceOf(PowerState.PowerUnknown.class);
     }
 
     @ParameterizedTest

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.inventory.PowerControl.WakeOnLan;
-import io.quiesce.power.PowerState.Unknown;
-import io.quiesce.power.Switched.Accepted;
+import io.quiesce.power.PowerState.PowerUnknown;
 import io.quiesce.power.Switched.NotSent;
-import io.quiesce.power.Switched.Refused;
+import io.quiesce.power.Switched.SwitchAccepted;
+import io.quiesce.power.Switched.SwitchRefused;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -41,7 +41,7 @@ class MagicPacketTest {
 
     @Test
     void wakesANodeByOnePacket() throws IOException {
-        assertThat(power.on(N1)).isEqualTo(new Accepted());
+        assertThat(power.on(N1)).isEqualTo(new SwitchAccepted());
 
         DatagramPacket heard = new DatagramPacket(new byte[200], 200);
         card.receive(heard);
@@ -51,9 +51,9 @@ class MagicPacketTest {
 
     @Test
     void canDoNothingElse() {
-        assertThat(power.read(N1)).isEqualTo(new Unknown("wake-on-lan cannot be read"));
-        assertThat(power.askOff(N1)).isEqualTo(new Refused("wake-on-lan only switches on"));
-        assertThat(power.forceOff(N1)).isEqualTo(new Refused("wake-on-lan only switches on"));
+        assertThat(power.read(N1)).isEqualTo(new PowerUnknown("wake-on-lan cannot be read"));
+        assertThat(power.askOff(N1)).isEqualTo(new SwitchRefused("wake-on-lan only switches on"));
+        assertThat(power.forceOff(N1)).isEqualTo(new SwitchRefused("wake-on-lan only switches on"));
     }
 
     @Test

@@ -14,13 +14,13 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
+import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.PowerControl.Ipmi;
 import io.quiesce.inventory.PowerControl.Redfish;
 import io.quiesce.inventory.PowerControl.WakeOnLan;
 import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource;
-import io.quiesce.inventory.SshAccess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -126,7 +126,7 @@ class NoSecretTest {
 
     @Test
     void overIpmiOnAManagementHost() {
-        Ipmi control = new Ipmi("10.1.1.1", "admin", password(), 3, Optional.of(new SshAccess.Jump("ops", "mgmt", 22)));
+        Ipmi control = new Ipmi("10.1.1.1", "admin", password(), 3, Optional.of(new JumpHost("ops", "mgmt", 22)));
 
         askEverything(control);
         onTheManagementHost = () -> said("IPMI_PASSWORD=s3cret");
@@ -152,7 +152,7 @@ class NoSecretTest {
     @Test
     void ofTheOtherControlsWhichHaveNone() {
         askEverything(new WakeOnLan("52:54:00:12:34:5a", "127.0.0.1", 9));
-        askEverything(new PowerControl.ByHand());
+        askEverything(new PowerControl.PowerButton());
 
         nothingSecretWasSeen("s3cret");
     }

@@ -14,9 +14,9 @@ import io.quiesce.inventory.PowerControl.Ipmi;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.power.PowerState.Off;
 import io.quiesce.power.PowerState.On;
-import io.quiesce.power.PowerState.Unknown;
-import io.quiesce.power.Switched.Accepted;
-import io.quiesce.power.Switched.Refused;
+import io.quiesce.power.PowerState.PowerUnknown;
+import io.quiesce.power.Switched.SwitchAccepted;
+import io.quiesce.power.Switched.SwitchRefused;
 import io.quiesce.power.Switched.Unclear;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,11 +51,11 @@ class OwnIpmitoolTest {
     @Test
     void readsAndSwitches() {
         assertThat(power.read(N1)).isEqualTo(new Off());
-        assertThat(power.on(N1)).isEqualTo(new Accepted());
+        assertThat(power.on(N1)).isEqualTo(new SwitchAccepted());
         assertThat(power.read(N1)).isEqualTo(new On());
-        assertThat(power.askOff(N1)).isEqualTo(new Accepted());
+        assertThat(power.askOff(N1)).isEqualTo(new SwitchAccepted());
         assertThat(power.read(N1)).as("still on until it has shut itself down").isEqualTo(new On());
-        assertThat(power.forceOff(N1)).isEqualTo(new Accepted());
+        assertThat(power.forceOff(N1)).isEqualTo(new SwitchAccepted());
         assertThat(power.read(N1)).isEqualTo(new Off());
         assertThat(ipmitool.calls())
                 .startsWith(
@@ -81,11 +81,12 @@ class OwnIpmitoolTest {
 
     @Test
     void aWrongPasswordIsARefusal() {
-        assertThat(new Power(runner("wr0ng")).on(N1)).isInstanceOfSatisfying(Refused.class, it -> assertThat(it.why())
-                .contains(
-                        "the controller at 10.1.1.1 refused the login of 'adm' as administrator, or is not there",
-                        "likelier")
-                .doesNotContain("wr0ng"));
+        assertThat(new Power(runner("wr0ng")).on(N1))
+                .isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
+                        .contains(
+                                "the controller at 10.1.1.1 refused the login of 'adm' as administrator, or is not there",
+                                "likelier")
+                        .doesNotContain("wr0ng"));
     }
 
     @Test
@@ -143,9 +144,10 @@ class OwnIpmitoolTest {
     void saysPlainlyThatThereIsNoSuchProgram() {
         Power without = new Power(runner("s3cret", folder.resolve("nowhere")));
 
-        assertThat(without.on(N1)).isEqualTo(new Refused("there is no program ipmitool on the host that runs Quiesce"));
+        assertThat(without.on(N1))
+                .isEqualTo(new SwitchRefused("there is no program ipmitool on the host that runs Quiesce"));
         assertThat(without.read(N1))
-                .isEqualTo(new Unknown("there is no program ipmitool on the host that runs Quiesce"));
+                .isEqualTo(new PowerUnknown("there is no program ipmitool on the host that runs Quiesce"));
     }
 
     @Test
@@ -153,7 +155,7 @@ class OwnIpmitoolTest {
         Path noProgram = Files.writeString(folder.resolve("text"), "no program");
 
         assertThat(new Power(runner("s3cret", noProgram)).on(N1))
-                .isInstanceOfSatisfying(Refused.class, it -> assertThat(it.why())
+                .isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
                         .contains("ipmitool cannot be started on the host that runs Quiesce"));
     }
 

@@ -10,8 +10,8 @@ import io.quiesce.inventory.SecretSource;
 import io.quiesce.power.PowerState.Changing;
 import io.quiesce.power.PowerState.Off;
 import io.quiesce.power.PowerState.On;
+import io.quiesce.power.PowerState.PowerUnknown;
 import io.quiesce.power.PowerState.Towards;
-import io.quiesce.power.PowerState.Unknown;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -155,7 +155,7 @@ class PowerControlsTest {
         PowerState state = reading(redfish(null)).get();
 
         assertThat(why(state)).contains("refused the login of 'admin' (401)").doesNotContain("wr0ng");
-        assertThat(state).isEqualTo(new Unknown(why(state), true));
+        assertThat(state).isEqualTo(new PowerUnknown(why(state), true));
     }
 
     @Test
@@ -347,7 +347,7 @@ class PowerControlsTest {
     }
 
     private static String why(PowerState state) {
-        assertThat(state).isInstanceOf(Unknown.class);
-        return ((Unknown) state).why();
+        assertThat(state).isInstanceOf(PowerUnknown.class);
+        return ((PowerUnknown) state).why();
     }
 }

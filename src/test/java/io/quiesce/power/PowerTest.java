@@ -11,11 +11,11 @@ import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.power.PowerState.Changing;
 import io.quiesce.power.PowerState.Off;
 import io.quiesce.power.PowerState.On;
+import io.quiesce.power.PowerState.PowerUnknown;
 import io.quiesce.power.PowerState.Towards;
-import io.quiesce.power.PowerState.Unknown;
-import io.quiesce.power.Switched.Accepted;
 import io.quiesce.power.Switched.NotSent;
-import io.quiesce.power.Switched.Refused;
+import io.quiesce.power.Switched.SwitchAccepted;
+import io.quiesce.power.Switched.SwitchRefused;
 import io.quiesce.power.Switched.Unclear;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -56,37 +56,37 @@ class PowerTest {
     @Test
     void takesNoOtherWordForAState() {
         assertThat(saying("accepted\n"))
-                .isEqualTo(new Unknown(
+                .isEqualTo(new PowerUnknown(
                         "the power control said 'accepted', expected on or off or powering-on or powering-off"));
-        assertThat(saying("")).isInstanceOf(Unknown.class);
-        assertThat(saying("OFF\n")).isInstanceOf(Unknown.class);
+        assertThat(saying("")).isInstanceOf(PowerUnknown.class);
+        assertThat(saying("OFF\n")).isInstanceOf(PowerUnknown.class);
     }
 
     @Test
     void doesNotKnowAStateThatWasNotRead() {
         nodes.when("power state").exits(1, "", "wake-on-lan cannot be read");
-        assertThat(power.read(N1)).isEqualTo(new Unknown("wake-on-lan cannot be read"));
+        assertThat(power.read(N1)).isEqualTo(new PowerUnknown("wake-on-lan cannot be read"));
 
         nodes.when("power state").isNotStarted(Reason.UNREACHABLE);
-        assertThat(power.read(N1)).isEqualTo(new Unknown("scripted: UNREACHABLE"));
+        assertThat(power.read(N1)).isEqualTo(new PowerUnknown("scripted: UNREACHABLE"));
 
         nodes.when("power state").isNotStarted(Reason.LOGIN_REFUSED);
-        assertThat(power.read(N1)).isEqualTo(new Unknown("scripted: LOGIN_REFUSED", true));
+        assertThat(power.read(N1)).isEqualTo(new PowerUnknown("scripted: LOGIN_REFUSED", true));
 
         nodes.when("power state").losesTheLine();
-        assertThat(power.read(N1)).isEqualTo(new Unknown("scripted: the line was cut"));
+        assertThat(power.read(N1)).isEqualTo(new PowerUnknown("scripted: the line was cut"));
 
         nodes.when("power state").hangs();
-        assertThat(power.read(N1)).isEqualTo(new Unknown("no answer within 30 s"));
+        assertThat(power.read(N1)).isEqualTo(new PowerUnknown("no answer within 30 s"));
     }
 
     @Test
     void whatWasTakenIsAcceptedAlsoWhereNobodyAnswers() {
         nodes.when("power on").prints("accepted\n");
-        assertThat(power.on(N1)).isEqualTo(new Accepted());
+        assertThat(power.on(N1)).isEqualTo(new SwitchAccepted());
 
         nodes.when("power on").prints("sent\n");
-        assertThat(power.on(N1)).isEqualTo(new Accepted());
+        assertThat(power.on(N1)).isEqualTo(new SwitchAccepted());
     }
 
     @Test
@@ -126,10 +126,10 @@ class PowerTest {
     @Test
     void tellsARefusalFromWhatWasNotSent() {
         nodes.when("power soft-off").exits(1, "", "the controller does not know 'GracefulShutdown'\n");
-        assertThat(power.askOff(N1)).isEqualTo(new Refused("the controller does not know 'GracefulShutdown'"));
+        assertThat(power.askOff(N1)).isEqualTo(new SwitchRefused("the controller does not know 'GracefulShutdown'"));
 
         nodes.when("power soft-off").exits(2, "", "");
-        assertThat(power.askOff(N1)).isEqualTo(new Refused("exit code 2"));
+        assertThat(power.askOff(N1)).isEqualTo(new SwitchRefused("exit code 2"));
 
         nodes.when("power soft-off").isNotStarted(Reason.REFUSED);
         assertThat(power.askOff(N1)).isEqualTo(new NotSent("scripted: REFUSED"));

@@ -14,8 +14,8 @@ import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.PowerControl;
-import io.quiesce.power.PowerState.Unknown;
-import io.quiesce.power.Switched.Refused;
+import io.quiesce.power.PowerState.PowerUnknown;
+import io.quiesce.power.Switched.SwitchRefused;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,13 +76,13 @@ final class PoweredRunnerTest extends CommandRunnerContract {
     @Test
     void aNodeWithoutPowerControlNeedsAPerson() {
         for (Optional<PowerControl> power :
-                List.of(Optional.<PowerControl>empty(), Optional.<PowerControl>of(new PowerControl.ByHand()))) {
+                List.of(Optional.<PowerControl>empty(), Optional.<PowerControl>of(new PowerControl.PowerButton()))) {
             Power verbs = new Power(with(power));
 
-            assertThat(verbs.on(N1)).isInstanceOfSatisfying(Refused.class, it -> assertThat(it.why())
+            assertThat(verbs.on(N1)).isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
                     .contains("n1", "a person"));
-            assertThat(verbs.forceOff(N1)).isInstanceOf(Refused.class);
-            assertThat(verbs.read(N1)).isInstanceOfSatisfying(Unknown.class, it -> assertThat(it.why())
+            assertThat(verbs.forceOff(N1)).isInstanceOf(SwitchRefused.class);
+            assertThat(verbs.read(N1)).isInstanceOfSatisfying(PowerUnknown.class, it -> assertThat(it.why())
                     .contains("n1", "a person"));
         }
     }

@@ -25,10 +25,10 @@ import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.power.PowerState.Off;
 import io.quiesce.power.PowerState.On;
-import io.quiesce.power.PowerState.Unknown;
-import io.quiesce.power.Switched.Accepted;
+import io.quiesce.power.PowerState.PowerUnknown;
 import io.quiesce.power.Switched.NotSent;
-import io.quiesce.power.Switched.Refused;
+import io.quiesce.power.Switched.SwitchAccepted;
+import io.quiesce.power.Switched.SwitchRefused;
 import io.quiesce.power.Switched.Unclear;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -70,11 +70,11 @@ class RedfishSwitchTest {
         controller.takesResets("1", "On", "ForceOff", "GracefulShutdown");
         Power power = new Power(runner(login));
 
-        assertThat(power.on(N1)).isEqualTo(new Accepted());
+        assertThat(power.on(N1)).isEqualTo(new SwitchAccepted());
         assertThat(power.read(N1)).isEqualTo(new On());
-        assertThat(power.askOff(N1)).isEqualTo(new Accepted());
+        assertThat(power.askOff(N1)).isEqualTo(new SwitchAccepted());
         assertThat(power.read(N1)).as("still on until it has shut itself down").isEqualTo(new On());
-        assertThat(power.forceOff(N1)).isEqualTo(new Accepted());
+        assertThat(power.forceOff(N1)).isEqualTo(new SwitchAccepted());
         assertThat(power.read(N1)).isEqualTo(new Off());
         assertThat(controller.resets).containsExactly("On", "GracefulShutdown", "ForceOff");
         assertThat(controller.sessions).isEmpty();
@@ -89,7 +89,7 @@ class RedfishSwitchTest {
                 .handles(target, exchange -> exchange.sendResponseHeaders(204, -1));
 
         assertThat(new Power(runner(redfish(controller.url(), null, RedfishLogin.BASIC), PLENTY)).on(N1))
-                .isEqualTo(new Accepted());
+                .isEqualTo(new SwitchAccepted());
         assertThat(controller.asked)
                 .containsExactly("GET " + SYSTEMS, "GET " + SYSTEMS + "/" + WEB01, "POST " + target);
     }
@@ -98,14 +98,14 @@ class RedfishSwitchTest {
     void sendsATypeThatIsNotSaidToBeForbidden() {
         controller.takesResets("1");
 
-        assertThat(power().on(N1)).isEqualTo(new Accepted());
+        assertThat(power().on(N1)).isEqualTo(new SwitchAccepted());
     }
 
     @Test
     void sendsNoTypeThatIsNotAllowedAndNamesThoseThatAre() {
         controller.takesResets("1", "On", "ForceOff", "PushPowerButton");
 
-        assertThat(power().askOff(N1)).isInstanceOfSatisfying(Refused.class, it -> assertThat(it.why())
+        assertThat(power().askOff(N1)).isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
                 .contains("'GracefulShutdown'", "it allows On, ForceOff, PushPowerButton"));
         assertThat(controller.resets).isEmpty();
     }
@@ -124,8 +124,8 @@ class RedfishSwitchTest {
                         info,
                         "{\"Parameters\": [{\"Name\": \"Other\"}, {\"Name\": \"ResetType\", \"AllowableValues\": [\"On\", \"ForceOff\"]}]}");
 
-        assertThat(power().on(N1)).isEqualTo(new Accepted());
-        assertThat(power().askOff(N1)).isInstanceOfSatisfying(Refused.class, it -> assertThat(it.why())
+        assertThat(power().on(N1)).isEqualTo(new SwitchAccepted());
+        assertThat(power().askOff(N1)).isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
                 .contains("'GracefulShutdown'", "it allows On, ForceOff"));
         assertThat(controller.resets).containsExactly("On");
     }
@@ -142,7 +142,7 @@ class RedfishSwitchTest {
     void showsWhatTheControllerSaysWhenItForbidsSomething(String body, String shown) {
         controller.answers(SYSTEMS + "/1", 403, body);
 
-        assertThat(power().read(N1)).isInstanceOfSatisfying(Unknown.class, it -> assertThat(it.why())
+        assertThat(power().read(N1)).isInstanceOfSatisfying(PowerUnknown.class, it -> assertThat(it.why())
                 .endsWith("forbids this to 'admin' (403): " + shown));
     }
 
@@ -158,7 +158,7 @@ class RedfishSwitchTest {
         controller.answers(
                 SYSTEMS + "/1", "{\"Actions\": {\"#ComputerSystem.Reset\": {\"target\": \"" + target + "\"}}}");
 
-        assertThat(power().forceOff(N1)).isInstanceOfSatisfying(Refused.class, it -> assertThat(it.why())
+        assertThat(power().forceOff(N1)).isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
                 .contains(target, "expected a path below " + SYSTEMS + "/1/"));
         assertThat(controller.asked).containsExactly("GET " + SYSTEMS + "/1");
     }
@@ -167,7 +167,7 @@ class RedfishSwitchTest {
     void saysThatASystemTakesNoReset() {
         controller.answers(SYSTEMS + "/1", "{\"PowerState\": \"Off\"}");
 
-        assertThat(power().on(N1)).isInstanceOfSatisfying(Refused.class, it -> assertThat(it.why())
+        assertThat(power().on(N1)).isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
                 .contains("offers no reset"));
     }
 
@@ -178,7 +178,7 @@ class RedfishSwitchTest {
 
         assertThat(new Power(runner(wrong, PLENTY)).on(N1))
                 .isInstanceOfSatisfying(
-                        Refused.class, it -> assertThat(it.why()).contains("refused the login of 'admin' (401)"));
+                        SwitchRefused.class, it -> assertThat(it.why()).contains("refused the login of 'admin' (401)"));
         assertThat(controller.resets).isEmpty();
     }
 
@@ -205,7 +205,7 @@ class RedfishSwitchTest {
                  [{"MessageId": "iLO.2.14.InvalidOperationForSystemState"}]}}
                 """));
 
-        assertThat(power().on(N1)).isInstanceOfSatisfying(Refused.class, it -> assertThat(it.why())
+        assertThat(power().on(N1)).isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
                 .endsWith("answered %d to %s: See @Message.ExtendedInfo iLO.2.14.InvalidOperationForSystemState"
                         .formatted(status, RESET)));
         assertThat(controller.resets).hasSize(1);
@@ -230,7 +230,7 @@ class RedfishSwitchTest {
                 })
                 .handles(RESET + "/", exchange -> exchange.sendResponseHeaders(204, -1));
 
-        assertThat(power().on(N1)).isInstanceOf(Refused.class);
+        assertThat(power().on(N1)).isInstanceOf(SwitchRefused.class);
         assertThat(controller.asked).containsExactly("GET " + SYSTEMS + "/1", "POST " + RESET);
     }
 
@@ -264,7 +264,7 @@ class RedfishSwitchTest {
 
         CommandRunner runner = runner(redfish(controller.url(), "1", RedfishLogin.BASIC), SHORT);
 
-        assertThat(runner.run(N1, on())).isEqualTo(Word.ACCEPTED.answer());
+        assertThat(runner.run(N1, on())).isEqualTo(PowerWord.ACCEPTED.answer());
     }
 
     @Test
@@ -326,7 +326,7 @@ class RedfishSwitchTest {
 
             Switched switched = new Power(runner(redfish(controller.url(), null, RedfishLogin.SESSION), PLENTY)).on(N1);
 
-            assertThat(switched).isEqualTo(new Accepted());
+            assertThat(switched).isEqualTo(new SwitchAccepted());
             assertThat(controller.asked)
                     .containsExactly(
                             "GET " + ROOT,
@@ -344,7 +344,7 @@ class RedfishSwitchTest {
             String elsewhere = ROOT + "Sessions";
             controller.hasSessionsAt(elsewhere).takesResets("1");
 
-            assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isEqualTo(new Accepted());
+            assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isEqualTo(new SwitchAccepted());
             assertThat(controller.asked).contains("POST " + elsewhere, "DELETE " + elsewhere + "/1");
         }
 
@@ -355,7 +355,7 @@ class RedfishSwitchTest {
         void areOpenedAtTheUsualPlaceIfTheServiceNamesOneThatIsNotItsOwn(String place) {
             controller.hasSessionsAt(place).takesResets("1");
 
-            assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isNotEqualTo(new Accepted());
+            assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isNotEqualTo(new SwitchAccepted());
             assertThat(controller.asked).containsExactly("GET " + ROOT, "POST " + SESSIONS);
         }
 
@@ -367,12 +367,12 @@ class RedfishSwitchTest {
                     exchange -> exchange.sendResponseHeaders(500, -1))) {
                 controller.takesResets("1", trouble);
 
-                assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isNotEqualTo(new Accepted());
+                assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isNotEqualTo(new SwitchAccepted());
                 assertThat(controller.sessions).isEmpty();
             }
             controller.answers(SYSTEMS + "/1", "{}");
 
-            assertThat(new Power(runner(RedfishLogin.SESSION)).read(N1)).isInstanceOf(Unknown.class);
+            assertThat(new Power(runner(RedfishLogin.SESSION)).read(N1)).isInstanceOf(PowerUnknown.class);
             assertThat(controller.sessions).isEmpty();
         }
 
@@ -384,7 +384,7 @@ class RedfishSwitchTest {
                 PretendedController.json(exchange, 201, "{\"@odata.id\": \"" + SESSIONS + "/a%20b\"}");
             });
 
-            assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isEqualTo(new Accepted());
+            assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isEqualTo(new SwitchAccepted());
             assertThat(controller.sessions).isEmpty();
         }
 
@@ -398,7 +398,7 @@ class RedfishSwitchTest {
                     exchange.sendResponseHeaders(201, -1);
                 });
 
-                assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isEqualTo(new Accepted());
+                assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isEqualTo(new SwitchAccepted());
                 assertThat(other.asked).isEmpty();
                 assertThat(controller.asked).noneMatch(it -> it.startsWith("DELETE"));
             }
@@ -408,7 +408,7 @@ class RedfishSwitchTest {
         void areNotWaitedForWhenTheControllerIsSlowToCloseThem() {
             controller.takesResets("1").handles(SESSIONS + "/1", RedfishSwitchTest.this::hang);
 
-            assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isEqualTo(new Accepted());
+            assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isEqualTo(new SwitchAccepted());
             assertThat(controller.asked).endsWith("DELETE " + SESSIONS + "/1");
         }
 
@@ -417,8 +417,8 @@ class RedfishSwitchTest {
             Redfish wrong = withPasswordIn("WRONG", RedfishLogin.SESSION);
 
             assertThat(new Power(runner(wrong, PLENTY)).on(N1))
-                    .isInstanceOfSatisfying(
-                            Refused.class, it -> assertThat(it.why()).contains("refused the login of 'admin' (401)"));
+                    .isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
+                            .contains("refused the login of 'admin' (401)"));
             assertThat(controller.asked).containsExactly("GET " + ROOT, "POST " + SESSIONS);
         }
 
@@ -427,11 +427,11 @@ class RedfishSwitchTest {
             controller.handles(SESSIONS, exchange -> exchange.sendResponseHeaders(201, -1));
             assertThat(new Power(runner(RedfishLogin.SESSION)).read(N1))
                     .isInstanceOfSatisfying(
-                            Unknown.class, it -> assertThat(it.why()).contains("gave no token"));
+                            PowerUnknown.class, it -> assertThat(it.why()).contains("gave no token"));
 
             controller.answers(SESSIONS, 503, "{\"error\": {\"message\": \"all seats are taken\"}}");
             assertThat(new Power(runner(RedfishLogin.SESSION)).read(N1))
-                    .isInstanceOfSatisfying(Unknown.class, it -> assertThat(it.why())
+                    .isInstanceOfSatisfying(PowerUnknown.class, it -> assertThat(it.why())
                             .contains("opened no session", "503", "all seats are taken"));
         }
 
@@ -445,7 +445,7 @@ class RedfishSwitchTest {
                 exchange.sendResponseHeaders(201, -1);
             });
 
-            assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isEqualTo(new Accepted());
+            assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isEqualTo(new SwitchAccepted());
             assertThat(controller.sessions).isEmpty();
         }
 

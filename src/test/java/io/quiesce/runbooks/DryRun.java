@@ -54,7 +54,7 @@ final class DryRun implements AutoCloseable {
     private static final class TellingEnds extends AbstractBpmnParseListener {
         @Override
         public void parseEndEvent(Element element, ScopeImpl scope, ActivityImpl activity) {
-            ReachedEnd.tell(element, scope, activity);
+            ReachedEnd.addListener(element, scope, activity);
         }
     }
 

@@ -3,7 +3,6 @@ package io.quiesce.runbooks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.runbooks.FolderFiles.Content;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,7 +59,7 @@ class FolderFilesTest {
         Files.write(folder.resolve("x.bpmn"), new byte[6 * 1024 * 1024]);
 
         assertThat(FolderFiles.in(folder).contents().get("x.bpmn"))
-                .isInstanceOfSatisfying(Content.Unusable.class, large -> assertThat(large.why())
+                .isInstanceOfSatisfying(FolderFileContent.Unusable.class, large -> assertThat(large.why())
                         .startsWith("It has 6291456 bytes, expected at most 5242880."));
     }
 
@@ -83,10 +82,10 @@ class FolderFilesTest {
         FolderFiles files = FolderFiles.in(folder);
 
         assertThat(files.contents().get("good.bpmn"))
-                .isInstanceOfSatisfying(
-                        Content.Text.class, good -> assertThat(good.text()).isEqualTo("<ü/>"));
+                .isInstanceOfSatisfying(FolderFileContent.DecodedText.class, good -> assertThat(good.text())
+                        .isEqualTo("<ü/>"));
         assertThat(files.contents().get("latin.bpmn"))
-                .isInstanceOfSatisfying(Content.Unusable.class, latin -> assertThat(latin.why())
+                .isInstanceOfSatisfying(FolderFileContent.Unusable.class, latin -> assertThat(latin.why())
                         .startsWith("It should be written in UTF-8, and line 1 is not: the byte FC ")
                         .endsWith(" Save it as UTF-8."));
     }
@@ -97,7 +96,7 @@ class FolderFilesTest {
         Files.createSymbolicLink(link, link);
 
         assertThat(FolderFiles.in(folder).contents().get("x.bpmn"))
-                .isInstanceOfSatisfying(Content.Unusable.class, loop -> assertThat(loop.why())
+                .isInstanceOfSatisfying(FolderFileContent.Unusable.class, loop -> assertThat(loop.why())
                         .startsWith("It cannot be read: ")
                         .contains(link.toString()));
     }

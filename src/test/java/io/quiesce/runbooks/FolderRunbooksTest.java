@@ -2,9 +2,6 @@ package io.quiesce.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.runbooks.FolderFiles.Content;
-import io.quiesce.runbooks.FolderRunbooks.Found;
-import io.quiesce.runbooks.NotDeployed.Refusal;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.rules.Breach;
 import io.quiesce.runbooks.rules.Rule;
@@ -22,13 +19,13 @@ class FolderRunbooksTest {
             RunbookFiles.in(Path.of("forms"), "forms", FileKind.FORM).texts();
     private static final String ASSESS = "vxvm-assess-recovery";
 
-    private final Map<String, Content> folder = new TreeMap<>();
+    private final Map<String, FolderFileContent> folder = new TreeMap<>();
 
     @Test
     void areThoseWhoseDiagramLiesThereWithWhatTheyNeedFromElsewhere() {
         put("night.bpmn", diagram(ASSESS).replace("\"" + ASSESS + "\"", "\"" + ASSESS + "-night\""));
 
-        Found found = only();
+        FolderRunbook found = only();
 
         assertThat(found.runbook().id()).isEqualTo(ASSESS + "-night");
         assertThat(found.runbook().resources())
@@ -47,7 +44,7 @@ class FolderRunbooksTest {
         put("watch.bpmn", diagram("watch-recovery").replace("Watch recovery", "Look on"));
         put("forms/decide-long-recovery.form", FORMS.get("decide-long-recovery.form") + " ");
 
-        Found found = only();
+        FolderRunbook found = only();
 
         assertThat(found.files())
                 .containsOnlyKeys(
@@ -86,8 +83,8 @@ class FolderRunbooksTest {
     @Test
     void doNotFallBackToWhatIsShippedWhereAFileCannotBeRead() {
         put(ASSESS + ".bpmn", diagram(ASSESS));
-        folder.put("watch-recovery.bpmn", new Content.Unusable("It is late.", "1"));
-        folder.put("forms/vxvm-assess-recovery-start.form", new Content.Unusable("It is early.", "2"));
+        folder.put("watch-recovery.bpmn", new FolderFileContent.Unusable("It is late.", "1"));
+        folder.put("forms/vxvm-assess-recovery-start.form", new FolderFileContent.Unusable("It is early.", "2"));
 
         assertThat(found().runbooks()).hasSize(1);
         assertThat(broken(found(), ASSESS)).containsExactlyInAnyOrder(Rule.MISSING_PROCESS, Rule.MISSING_FORM);
@@ -144,7 +141,7 @@ class FolderRunbooksTest {
         DIAGRAMS.forEach((name, text) -> put("processes/" + name, text));
         FORMS.forEach((name, text) -> put("forms/" + name, text));
 
-        assertThat(found().runbooks()).extracting(Found::runbook).isEqualTo(Shipped.RUNBOOKS);
+        assertThat(found().runbooks()).extracting(FolderRunbook::runbook).isEqualTo(Shipped.RUNBOOKS);
         assertThat(found().runbooks()).allSatisfy(one -> assertThat(one.files())
                 .isEqualTo(one.runbook().resources()));
         assertThat(faults()).isEmpty();
@@ -159,7 +156,7 @@ class FolderRunbooksTest {
     }
 
     private void put(String path, String text) {
-        folder.put(path, new Content.Text(text, text));
+        folder.put(path, new FolderFileContent.DecodedText(text, text));
     }
 
     private static String diagram(String process) {
@@ -170,7 +167,7 @@ class FolderRunbooksTest {
         return FolderRunbooks.of(new FolderFiles(Path.of("/runbooks"), folder), DIAGRAMS, FORMS);
     }
 
-    private Found only() {
+    private FolderRunbook only() {
         assertThat(found().runbooks()).hasSize(1);
         return found().runbooks().get(0);
     }
@@ -179,7 +176,7 @@ class FolderRunbooksTest {
         return found().faults().stream().map(FolderRunbooksTest::sentence).toList();
     }
 
-    private static String sentence(Refusal refusal) {
+    private static String sentence(FolderRefusal refusal) {
         return refusal.what() + ": " + String.join(" ", refusal.why());
     }
 }

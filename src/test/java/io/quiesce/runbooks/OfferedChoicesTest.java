@@ -2,8 +2,7 @@ package io.quiesce.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.runbooks.TaskQuestion.Choice;
-import io.quiesce.runbooks.forms.AskedForm;
+import io.quiesce.runbooks.forms.FormChoice;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +14,7 @@ class OfferedChoicesTest {
             "Task_Decide",
             Map.of("choices", "wait,destroy", "commentFor", "destroy", "forceful", "destroy", "cost", "It is lost."));
 
-    private static List<Choice> offered(Optional<Choices> drawn, AskedForm.Choice... said) {
+    private static List<OfferedChoice> offered(Optional<Choices> drawn, FormChoice... said) {
         return new OfferedChoices(drawn, List.of(said)).all();
     }
 
@@ -23,31 +22,31 @@ class OfferedChoicesTest {
     void sayWhatTheFormSaysAndNeedWhatTheDiagramNeeds() {
         assertThat(offered(
                         Optional.of(DRAWN),
-                        new AskedForm.Choice("destroy", "Force off", "Disks are kept."),
-                        new AskedForm.Choice("wait", "Wait", "")))
+                        new FormChoice("destroy", "Force off", "Disks are kept."),
+                        new FormChoice("wait", "Wait", "")))
                 .containsExactly(
-                        new Choice("destroy", "Force off", "Disks are kept.", true, true),
-                        new Choice("wait", "Wait", "", false, false));
+                        new OfferedChoice("destroy", "Force off", "Disks are kept.", true, true),
+                        new OfferedChoice("wait", "Wait", "", false, false));
     }
 
     @Test
     void areThoseOfTheDiagramWhereThereIsNoForm() {
         assertThat(offered(Optional.of(DRAWN)))
                 .containsExactly(
-                        new Choice("wait", "wait", "", false, false),
-                        new Choice("destroy", "destroy", "It is lost.", true, true));
+                        new OfferedChoice("wait", "wait", "", false, false),
+                        new OfferedChoice("destroy", "destroy", "It is lost.", true, true));
     }
 
     @Test
     void areNoneThatTheDiagramRefuses() {
-        assertThat(offered(Optional.of(DRAWN), new AskedForm.Choice("explode", "Explode", "")))
-                .extracting(Choice::value)
+        assertThat(offered(Optional.of(DRAWN), new FormChoice("explode", "Explode", "")))
+                .extracting(OfferedChoice::value)
                 .containsExactly("wait", "destroy");
     }
 
     @Test
     void areThoseOfTheFormWhereTheDiagramNamesNone() {
-        assertThat(offered(Optional.empty(), new AskedForm.Choice("yes", "Yes", "It goes on.")))
-                .containsExactly(new Choice("yes", "Yes", "It goes on.", false, false));
+        assertThat(offered(Optional.empty(), new FormChoice("yes", "Yes", "It goes on.")))
+                .containsExactly(new OfferedChoice("yes", "Yes", "It goes on.", false, false));
     }
 }

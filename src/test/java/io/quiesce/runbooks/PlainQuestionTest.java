@@ -2,9 +2,8 @@ package io.quiesce.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.runbooks.TaskQuestion.Choice;
-import io.quiesce.runbooks.forms.AskedForm.Kind;
-import io.quiesce.runbooks.forms.AskedForm.Part;
+import io.quiesce.runbooks.forms.FormPart;
+import io.quiesce.runbooks.forms.FormPartKind;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -14,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the text of a question that people read in a notification, before they see the form. */
 class PlainQuestionTest {
 
-    private static TaskQuestion form(String title, List<Part> parts, String... choices) {
+    private static TaskQuestion form(String title, List<FormPart> parts, String... choices) {
         return new TaskQuestion(
                 "Task_Ask",
                 true,
@@ -22,7 +21,7 @@ class PlainQuestionTest {
                 title,
                 parts,
                 Stream.of(choices)
-                        .map(label -> new Choice(label, label, "", false, false))
+                        .map(label -> new OfferedChoice(label, label, "", false, false))
                         .toList(),
                 "",
                 List.of());
@@ -49,7 +48,7 @@ class PlainQuestionTest {
                 "",
                 "Plan: shut down ovs-lab",
                 List.of(),
-                List.of(new Choice("approve", "Approve", "", false, false, "Something must be fixed first.")),
+                List.of(new OfferedChoice("approve", "Approve", "", false, false, "Something must be fixed first.")),
                 "",
                 List.of());
 
@@ -77,9 +76,11 @@ class PlainQuestionTest {
 
     @Test
     void saysFirstWhatTheFormSaysFirst() {
-        Part text = new Part(Kind.text, "", List.of("What it costs: new data", "Is it?"), List.of(), List.of());
+        FormPart text =
+                new FormPart(FormPartKind.text, "", List.of("What it costs: new data", "Is it?"), List.of(), List.of());
         List<String> row = List.of("db7.raw", "", "ovs-e1", "vpool1/5e1c3f0a");
-        Part table = new Part(Kind.table, "At stake", List.of(), List.of(), List.of(row, row, row, row, row));
+        FormPart table =
+                new FormPart(FormPartKind.table, "At stake", List.of(), List.of(), List.of(row, row, row, row, row));
 
         assertThat(PlainQuestion.of("ovs-lab", "", form("x", List.of(text, table, text)))
                         .detail())

@@ -20,7 +20,7 @@ class ProcessFilesTest {
 
         assertThat(files.diagrams()).containsOnlyKeys("night.bpmn");
         assertThat(files.faults())
-                .extracting(NotDeployed.Refusal::what, NotDeployed.Refusal::why)
+                .extracting(FolderRefusal::what, FolderRefusal::why)
                 .containsExactly(org.assertj.core.groups.Tuple.tuple(
                         "The file try.bpmn in /runbooks is not deployed",
                         List.of("It holds the process night, and so does night.bpmn."

@@ -26,7 +26,7 @@ class RunbookFilesTest {
 
         assertThat(files.texts()).containsOnlyKeys("good.bpmn");
         assertThat(files.faults())
-                .extracting(NotDeployed.Refusal::what)
+                .extracting(FolderRefusal::what)
                 .containsExactly(
                         "The file gone.bpmn in %s is not deployed".formatted(folder),
                         "The file latin.bpmn in %s is not deployed".formatted(folder));

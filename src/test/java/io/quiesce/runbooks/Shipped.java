@@ -7,8 +7,8 @@ import io.quiesce.inventory.InventoryFile;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.Breach;
-import io.quiesce.runbooks.rules.Originals.Start;
 import io.quiesce.runbooks.rules.RunbookRules;
+import io.quiesce.runbooks.rules.RunbookStartVariables;
 import io.quiesce.runbooks.rules.Submission;
 import io.quiesce.work.StepCatalogue;
 import java.io.ByteArrayInputStream;
@@ -50,10 +50,13 @@ final class Shipped {
 
     private Shipped() {}
 
-    private static Map<String, Start> starts() {
-        Start ofCluster = new Start(Set.of("cluster", "reason"), Set.of("drainLimit", "leaveOut", "powerOffBackend"));
-        Start ofNode = new Start(Set.of("cluster", "reason", "node"), Set.of("drainLimit", "serviceGroups", "vms"));
-        Start ofAnyStack = new Start(Set.of("cluster", "reason"), Set.of("drainLimit", "leaveOut", "node"));
+    private static Map<String, RunbookStartVariables> starts() {
+        RunbookStartVariables ofCluster = new RunbookStartVariables(
+                Set.of("cluster", "reason"), Set.of("drainLimit", "leaveOut", "powerOffBackend"));
+        RunbookStartVariables ofNode = new RunbookStartVariables(
+                Set.of("cluster", "reason", "node"), Set.of("drainLimit", "serviceGroups", "vms"));
+        RunbookStartVariables ofAnyStack =
+                new RunbookStartVariables(Set.of("cluster", "reason"), Set.of("drainLimit", "leaveOut", "node"));
         Set<String> forOneNode = Set.of("open-vstorage-stop-server", "vxvm-clean-leave", "vxvm-rejoin");
         return RUNBOOKS.stream().map(Runbook::id).collect(Collectors.toMap(id -> id, id -> {
             if (id.matches("(ceph|hosts)-.*")) {
@@ -106,7 +109,7 @@ final class Shipped {
     }
 
     static List<Breach> broken(Submission submission) {
-        return RULES.broken(submission);
+        return RULES.breaches(submission);
     }
 
     /** Replaces a text that must occur exactly once in the file. */

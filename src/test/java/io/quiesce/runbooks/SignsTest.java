@@ -42,7 +42,7 @@ class SignsTest {
                         SpinValues.jsonValue("{\"rows\":[{\"what\":\"\\u202edb\"}],\"left\":3}")
                                 .create());
 
-        FormValues.shown(values);
+        FormValues.withSigns(values);
 
         assertThat(values.getValueTyped("reason").getValue()).isEqualTo("x[U+202E]y");
         assertThat(values.getValueTyped("left").getValue()).isEqualTo(3);

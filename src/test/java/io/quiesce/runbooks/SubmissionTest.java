@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.Breach;
-import io.quiesce.runbooks.rules.Fault;
+import io.quiesce.runbooks.rules.DeploymentFault;
 import io.quiesce.runbooks.rules.Rule;
 import io.quiesce.runbooks.rules.Submission;
 import java.nio.charset.Charset;
@@ -142,8 +142,8 @@ class SubmissionTest {
     }
 
     private static List<String> faults(Map<String, FileText> files) {
-        return Fault.behind(Shipped.broken(new Submission(files, Optional.empty()))).stream()
-                .map(Fault::sentence)
+        return DeploymentFault.behind(Shipped.broken(new Submission(files, Optional.empty()))).stream()
+                .map(DeploymentFault::sentence)
                 .toList();
     }
 }

@@ -10,9 +10,9 @@ import io.quiesce.inventory.SshAccess;
 import io.quiesce.inventory.Stack;
 import io.quiesce.openvstorage.OpenVStorage;
 import io.quiesce.runbooks.rules.Breach;
-import io.quiesce.runbooks.rules.Originals.Start;
 import io.quiesce.runbooks.rules.Rule;
 import io.quiesce.runbooks.rules.RunbookRules;
+import io.quiesce.runbooks.rules.RunbookStartVariables;
 import io.quiesce.vxvm.Vxvm;
 import io.quiesce.work.StepCatalogue;
 import java.nio.file.Path;
@@ -94,13 +94,13 @@ class UnknownNodesTest {
                 StepCatalogue.in("io.quiesce.**.steps"),
                 new Inventory(clusters),
                 () -> Map.of(
-                        "open-vstorage-shutdown", new Start(Set.of("cluster", "reason"), Set.of()),
-                        "vxvm-rejoin", new Start(Set.of("cluster", "reason", "node"), Set.of())));
+                        "open-vstorage-shutdown", new RunbookStartVariables(Set.of("cluster", "reason"), Set.of()),
+                        "vxvm-rejoin", new RunbookStartVariables(Set.of("cluster", "reason", "node"), Set.of())));
         Map<String, String> resources = new TreeMap<>();
         for (BpmnModelInstance diagram : diagrams) {
             resources.put(resources.size() + ".bpmn", Bpmn.convertToString(diagram));
         }
-        return rules.broken(Shipped.submission(resources)).stream()
+        return rules.breaches(Shipped.submission(resources)).stream()
                 .filter(breach -> breach.rule() == Rule.UNKNOWN_NODES)
                 .map(Breach::problem)
                 .toList();

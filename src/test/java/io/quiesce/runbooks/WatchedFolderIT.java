@@ -7,8 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.quiesce.InEngine;
 import io.quiesce.Runs;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.runbooks.NotDeployed.Refusal;
-import io.quiesce.runbooks.RunbookDeployments.Outcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -229,13 +227,14 @@ class WatchedFolderIT {
     void aFaultOfTheProgramIsToldOfTheRunbookThatMeetsIt() {
         StartForms broken = new StartForms(null);
 
-        Outcome outcome = new RunbookDeployments(repository, broken, memory, transactions)
+        DeploymentOutcome outcome = new RunbookDeployments(repository, broken, memory, transactions)
                 .deploy(Door.SHIPPED, Shipped.RUNBOOKS.get(0), Map.of());
 
-        assertThat(outcome).isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.why())
-                .singleElement()
-                .asString()
-                .startsWith("Quiesce itself failed: java.lang.NullPointerException"));
+        assertThat(outcome)
+                .isInstanceOfSatisfying(DeploymentOutcome.Undeployable.class, refused -> assertThat(refused.why())
+                        .singleElement()
+                        .asString()
+                        .startsWith("Quiesce itself failed: java.lang.NullPointerException"));
     }
 
     @Test
@@ -293,7 +292,7 @@ class WatchedFolderIT {
         new RunbookDeployer(shipped, look, deployments, notDeployed, new Inventory(List.of())).deployAll();
         assertThat(active(ASSESS).getName()).isEqualTo("Assess an unclean leave");
         assertThat(notDeployed.now())
-                .extracting(Refusal::what)
+                .extracting(FolderRefusal::what)
                 .containsExactly("The runbook " + ASSESS + " in " + folder + " is not deployed");
 
         write(folder, ASSESS + ".bpmn", named(text(ASSESS), "Mended"));
@@ -314,7 +313,7 @@ class WatchedFolderIT {
         Files.delete(mount);
         looks(look, 2);
         assertThat(notDeployed.now())
-                .extracting(Refusal::what)
+                .extracting(FolderRefusal::what)
                 .containsExactly("The folder " + mount + " (quiesce.runbooks) cannot be read");
         Files.createDirectory(mount);
         write(mount, "x.bpmn", copy(ASSESS, id));
@@ -325,9 +324,9 @@ class WatchedFolderIT {
     }
 
     private static boolean deployed(RunbookDeployments by, Runbook runbook) {
-        Outcome outcome = by.deploy(Door.SHIPPED, runbook, runbook.resources());
-        assertThat(outcome).isInstanceOf(Outcome.Settled.class);
-        return ((Outcome.Settled) outcome).deployed();
+        DeploymentOutcome outcome = by.deploy(Door.SHIPPED, runbook, runbook.resources());
+        assertThat(outcome).isInstanceOf(DeploymentOutcome.Settled.class);
+        return ((DeploymentOutcome.Settled) outcome).deployed();
     }
 
     /** Scans the folder as a starting engine does. */

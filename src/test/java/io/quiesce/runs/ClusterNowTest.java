@@ -5,12 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.command.NodePresence;
 import io.quiesce.inventory.Stack;
 import io.quiesce.runbooks.UndrawnAbort;
-import io.quiesce.runs.ClusterNodes.NodeSeen;
-import io.quiesce.runs.ClusterNow.Start;
-import io.quiesce.runs.LiveRun.Facts;
-import io.quiesce.runs.LiveRun.State;
-import io.quiesce.runs.SearchChoices.End;
-import io.quiesce.runs.SearchChoices.Runbook;
+import io.quiesce.runs.ClusterNow.StartOffer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,25 +20,25 @@ class ClusterNowTest {
 
     private static final Instant THEN = Instant.parse("2026-03-14T03:00:00Z");
 
-    private static final List<Runbook> RUNBOOKS = List.of(
-            new Runbook("x-check", "Check", "", List.of(), false),
-            new Runbook("x-down", "Shut down", "", List.of(), true),
-            new Runbook("x-up", "Restart", "", List.of(), false),
-            new Runbook("y-up", "Of another storage", "", List.of(), false));
+    private static final List<StartableRunbook> RUNBOOKS = List.of(
+            new StartableRunbook("x-check", "Check", "", List.of(), false),
+            new StartableRunbook("x-down", "Shut down", "", List.of(), true),
+            new StartableRunbook("x-up", "Restart", "", List.of(), false),
+            new StartableRunbook("y-up", "Of another storage", "", List.of(), false));
 
-    private static Map<String, String> notNow(@Nullable Facts last, Tone tone, NodePresence... nodes) {
+    private static Map<String, String> notNow(@Nullable RunFacts last, Tone tone, NodePresence... nodes) {
         return notNow(THEN, last, tone, nodes);
     }
 
-    private static Map<String, String> notNow(Instant now, @Nullable Facts last, Tone tone, NodePresence... nodes) {
+    private static Map<String, String> notNow(Instant now, @Nullable RunFacts last, Tone tone, NodePresence... nodes) {
         List<NodeSeen> seen =
                 Stream.of(nodes).map(node -> new NodeSeen("n", node, THEN)).toList();
-        Optional<End> end = Optional.ofNullable(last)
-                .map(run -> new End(
+        Optional<RunbookEnd> end = Optional.ofNullable(last)
+                .map(run -> new RunbookEnd(
                         "End_Off", "Off", Optional.empty(), Optional.of(tone), Optional.of("x-up"), Optional.empty()));
         ClusterNow cluster = new ClusterNow("lab", Stack.called("x"), seen, null, null, false, null, last, end);
         Map<String, String> starts = new TreeMap<>();
-        for (Start start : cluster.starts(RUNBOOKS, now)) {
+        for (StartOffer start : cluster.starts(RUNBOOKS, now)) {
             starts.put(start.runbook().name(), start.notNow().orElse(""));
         }
         return starts;
@@ -53,14 +48,14 @@ class ClusterNowTest {
         return notNow(null, Tone.over, nodes);
     }
 
-    private static Facts shutdown(String node) {
-        return shutdown(node, "End_Off", State.ended);
+    private static RunFacts shutdown(String node) {
+        return shutdown(node, "End_Off", RunState.ended);
     }
 
-    private static Facts shutdown(String node, String outcome, State state) {
-        return new Facts(
+    private static RunFacts shutdown(String node, String outcome, RunState state) {
+        return new RunFacts(
                 "r1",
-                new LiveRun.Runbook("x-down:1:1", "x-down", "Shut down", 1),
+                new RunbookVersion("x-down:1:1", "x-down", "Shut down", 1),
                 "lab",
                 node,
                 "olga",
@@ -117,7 +112,7 @@ class ClusterNowTest {
     @Test
     void anAbortWithoutAHandlerIsNotCalledADeletion() {
         // the engine records such an abort as a deletion
-        Facts aborted = shutdown("", UndrawnAbort.OUTCOME, State.deleted);
+        RunFacts aborted = shutdown("", UndrawnAbort.OUTCOME, RunState.deleted);
 
         ClusterNow cluster =
                 new ClusterNow("lab", Stack.called("x"), List.of(), null, null, false, null, aborted, Optional.empty());

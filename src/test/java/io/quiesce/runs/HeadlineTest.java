@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.command.NodePresence;
 import io.quiesce.inventory.Stack;
 import io.quiesce.lease.Lease;
-import io.quiesce.runs.ClusterNodes.NodeSeen;
-import io.quiesce.runs.LiveRun.Kept;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,7 +19,7 @@ class HeadlineTest {
 
     private static final Instant THEN = Instant.parse("2026-03-14T03:00:00Z");
 
-    private static ClusterNow cluster(@Nullable Kept kept, NodePresence... nodes) {
+    private static ClusterNow cluster(@Nullable KeptReason kept, NodePresence... nodes) {
         List<NodeSeen> seen = new ArrayList<>();
         for (NodePresence presence : nodes) {
             seen.add(new NodeSeen("n" + (seen.size() + 1), presence, THEN));
@@ -44,7 +42,7 @@ class HeadlineTest {
 
     @Test
     void namesAClusterInTrouble() {
-        Headline headline = Headline.of(0, null, 1, List.of(cluster(Kept.unknown, NodePresence.UP)));
+        Headline headline = Headline.of(0, null, 1, List.of(cluster(KeptReason.unknown, NodePresence.UP)));
 
         assertThat(headline.tone()).isEqualTo(Tone.bad);
         assertThat(headline.sentence()).isEqualTo("1 step is stuck. ovs: Effect unknown.");

@@ -2,11 +2,6 @@ package io.quiesce.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.runs.LiveRun.Facts;
-import io.quiesce.runs.LiveRun.State;
-import io.quiesce.runs.SearchChoices.End;
-import io.quiesce.runs.SearchChoices.Ends;
-import io.quiesce.runs.SearchChoices.Runbook;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,20 +11,20 @@ class LastRunsTest {
 
     private static final Instant THEN = Instant.parse("2026-03-14T03:00:00Z");
 
-    private static final Facts OFF = run("stop", "n1", "End_Off");
-    private static final Facts BACK = run("start", "", "End_Back");
-    private static final Facts CHECK_BROKEN_OFF = run("check", "", "End_Aborted");
-    private static final Facts LEFT = run("leave", "n1", "End_Left");
+    private static final RunFacts OFF = run("stop", "n1", "End_Off");
+    private static final RunFacts BACK = run("start", "", "End_Back");
+    private static final RunFacts CHECK_BROKEN_OFF = run("check", "", "End_Aborted");
+    private static final RunFacts LEFT = run("leave", "n1", "End_Left");
 
-    private static final Ends ENDS = new Ends(List.of(
-            new Runbook("stop", "Stop", "", List.of(end("End_Off", Tone.good, "start")), false),
-            new Runbook("start", "Start", "", List.of(end("End_Back", Tone.good, "")), false),
-            new Runbook("check", "Check", "", List.of(end("End_Aborted", Tone.bad, "")), false),
-            new Runbook("leave", "Leave", "", List.of(end("End_Left", Tone.good, "join")), false),
-            new Runbook("join", "Join", "", List.of(end("End_Joined", Tone.good, "")), false)));
+    private static final RunbookEnds ENDS = new RunbookEnds(List.of(
+            new StartableRunbook("stop", "Stop", "", List.of(end("End_Off", Tone.good, "start")), false),
+            new StartableRunbook("start", "Start", "", List.of(end("End_Back", Tone.good, "")), false),
+            new StartableRunbook("check", "Check", "", List.of(end("End_Aborted", Tone.bad, "")), false),
+            new StartableRunbook("leave", "Leave", "", List.of(end("End_Left", Tone.good, "join")), false),
+            new StartableRunbook("join", "Join", "", List.of(end("End_Joined", Tone.good, "")), false)));
 
-    private static End end(String id, Tone tone, String next) {
-        return new End(
+    private static RunbookEnd end(String id, Tone tone, String next) {
+        return new RunbookEnd(
                 id,
                 id,
                 Optional.empty(),
@@ -38,10 +33,10 @@ class LastRunsTest {
                 Optional.empty());
     }
 
-    private static Facts run(String runbook, String node, String end) {
-        return new Facts(
+    private static RunFacts run(String runbook, String node, String end) {
+        return new RunFacts(
                 runbook + node,
-                new LiveRun.Runbook(runbook + ":1:1", runbook, runbook, 1),
+                new RunbookVersion(runbook + ":1:1", runbook, runbook, 1),
                 "ovs",
                 node,
                 "olga",
@@ -51,11 +46,11 @@ class LastRunsTest {
                 end,
                 end,
                 List.of(),
-                State.ended);
+                RunState.ended);
     }
 
-    private static Optional<Facts> telling(Facts... latestFirst) {
-        return LastRuns.telling(List.of(latestFirst), ENDS);
+    private static Optional<RunFacts> telling(RunFacts... latestFirst) {
+        return LastRuns.decisive(List.of(latestFirst), ENDS);
     }
 
     @Test

@@ -149,10 +149,10 @@ interface LiveRunCases extends TidyUpRuns {
     default void showsTheLatestDrainAndTheNamesOfTheEarlierOnes() {
         String run = start("because");
         Instant begin = Instant.parse("2026-03-01T10:00:00Z");
-        transcript().sampled(run, "virtual-machines", new Sample(begin, 2, 6, "virtual machines", "[]"));
-        transcript().sampled(run, "flush", new Sample(begin.plusSeconds(60), 12, 12, "volumes", "[]"));
+        transcript().recordSample(run, "virtual-machines", new Sample(begin, 2, 6, "virtual machines", "[]"));
+        transcript().recordSample(run, "flush", new Sample(begin.plusSeconds(60), 12, 12, "volumes", "[]"));
         transcript()
-                .sampled(
+                .recordSample(
                         run,
                         "flush",
                         new Sample(
@@ -195,7 +195,7 @@ interface LiveRunCases extends TidyUpRuns {
     @Test
     default void showsWhatWasShownWhenAPersonDecided() {
         String run = start("because");
-        transcript().decided(run, "t", "Task_Ask", "arno", "skip", "", "{\"drain\":{\"left\":3}}");
+        transcript().recordDecision(run, "t", "Task_Ask", "arno", "skip", "", "{\"drain\":{\"left\":3}}");
         String other = start("because");
         String number = live("olga", run).at("/decisions/0/no").asText();
 
@@ -257,7 +257,7 @@ interface LiveRunCases extends TidyUpRuns {
     @Test
     default void showsDecisionsAndNotes() {
         String run = start("because");
-        transcript().decided(run, "4711", "Task_Ask", "arno", "approve", "looks fine", "{}");
+        transcript().recordDecision(run, "4711", "Task_Ask", "arno", "approve", "looks fine", "{}");
         transcript().note(run, "The lease was taken over.");
 
         JsonNode live = live("aude", run);
@@ -287,7 +287,7 @@ interface LiveRunCases extends TidyUpRuns {
         for (int number = 1; number <= 201; number++) {
             transcript().note(run, "note " + number);
         }
-        transcript().decided(run, "t", "Task_Ask", "arno", "skip", "", "{}");
+        transcript().recordDecision(run, "t", "Task_Ask", "arno", "skip", "", "{}");
 
         JsonNode live = live("aude", run);
 

@@ -6,9 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.quiesce.command.NodePresence;
 import io.quiesce.plan.PlannedAct;
-import io.quiesce.plan.PlannedAct.Power;
-import io.quiesce.runs.ClusterNodes.NodeSeen;
-import io.quiesce.runs.LiveRun.Drain;
+import io.quiesce.plan.PlannedPower;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -20,19 +18,19 @@ class NodesAheadTest {
     private static final Instant THEN = Instant.parse("2026-03-14T03:00:00Z");
     private static final List<PlannedAct> DOWN = List.of(
             new PlannedAct("m1", "flush the volume p/1"),
-            new PlannedAct("e1", "power off", Power.OFF),
-            new PlannedAct("m1", "power off as master no. 1", Power.OFF));
+            new PlannedAct("e1", "power off", PlannedPower.OFF),
+            new PlannedAct("m1", "power off as master no. 1", PlannedPower.OFF));
 
     private static NodeSeen node(String name, NodePresence presence) {
         return new NodeSeen(name, presence, THEN);
     }
 
-    private static Drain flush(String... nodes) {
+    private static DrainChart flush(String... nodes) {
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         for (String node : nodes) {
             rows.addObject().put("what", "p/1").put("node", node);
         }
-        return new Drain("flush", "volumes", 5, nodes.length, THEN, List.of(), rows);
+        return new DrainChart("flush", "volumes", 5, nodes.length, THEN, List.of(), rows);
     }
 
     @Test
@@ -47,7 +45,7 @@ class NodesAheadTest {
                         Optional.empty()))
                 .containsExactlyInAnyOrderEntriesOf(Map.of("m1", "planned: off", "e1", "", "b1", "stays on", "b2", ""));
         assertThat(NodesAhead.of(
-                        List.of(new PlannedAct("m1", "switch on", Power.ON)),
+                        List.of(new PlannedAct("m1", "switch on", PlannedPower.ON)),
                         List.of(node("m1", NodePresence.DOWN), node("e1", NodePresence.DOWN)),
                         Optional.empty()))
                 .containsExactlyInAnyOrderEntriesOf(Map.of("m1", "planned: on", "e1", "stays off"));

@@ -9,9 +9,9 @@ import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.transcript.MemoKind;
 import io.quiesce.transcript.Origin;
-import io.quiesce.transcript.RunRecords;
-import io.quiesce.transcript.RunRecords.Kind;
+import io.quiesce.transcript.RunMemos;
 import io.quiesce.transcript.Transcript;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,7 +55,7 @@ class OldRunsIT {
     Transcript transcript;
 
     @Autowired
-    RunRecords records;
+    RunMemos records;
 
     @Autowired
     Leases leases;
@@ -91,13 +91,13 @@ class OldRunsIT {
     private String ended(String cluster) {
         String run = start(cluster);
         transcript
-                .recorded(
+                .runner(
                         new ScriptedCommandRunner().when("df").prints("/mnt/brick_a 87%\n"),
                         new Origin(run, "work-of-" + run, "Task_Ask", "olga"),
                         () -> true)
                 .run(new Target(cluster, "n1"), Command.read("df", "df", Duration.ofSeconds(5)));
         transcript.note(run, "olga", "Swept with a broom.");
-        transcript.decided(run, "t", "Task_Ask", "olga", "go", "", "{}");
+        transcript.recordDecision(run, "t", "Task_Ask", "olga", "go", "", "{}");
         for (String task : List.of("Task_Ask", "Task_Broom", "Task_After")) {
             tasks.createTaskQuery().taskDefinitionKey(task).list().stream()
                     .filter(open -> run.equals(rootOf(open)))
@@ -230,14 +230,14 @@ class OldRunsIT {
                 """
                 {"machines": [], "roles": {"m1": "master"}, "services": {}, "known": [], "flushed": false, "failed": [],
                 "leftOut": [], "stopped": []}""";
-        records.change(Kind.SHUTDOWN, runs.get(0), "needed", shutdown, text -> text);
-        records.change(Kind.SHUTDOWN, runs.get(1), "needed", shutdown, text -> text);
+        records.change(MemoKind.SHUTDOWN, runs.get(0), "needed", shutdown, text -> text);
+        records.change(MemoKind.SHUTDOWN, runs.get(1), "needed", shutdown, text -> text);
         String leave =
                 """
                 {"node": "vx-1", "groups": [], "applications": [], "mounts": [], "primaries": [], "force": "",
                 "leave": "OUT", "failed": "", "recovered": {}}""";
-        records.change(Kind.LEAVE, runs.get(2), "needed", leave, text -> text);
-        records.change(Kind.LEAVE, runs.get(3), "needed", leave, text -> text);
+        records.change(MemoKind.LEAVE, runs.get(2), "needed", leave, text -> text);
+        records.change(MemoKind.LEAVE, runs.get(3), "needed", leave, text -> text);
         for (int i = 0; i < 4; i++) {
             for (String table : List.of("shutdown_record", "leave_record")) {
                 jdbc.sql("update " + table + " set made_at = ? where root_id = ?")

@@ -3,7 +3,7 @@ package io.quiesce.runs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.basics.Sha256;
-import io.quiesce.transcript.BugReports.Form;
+import io.quiesce.transcript.BugReportText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 class ReportArchiveTest {
 
     private static final Instant MADE = Instant.parse("2026-03-29T01:30:10Z");
-    private static final Form REPORT =
-            new Form("m1 is ill", "# m1 is ill\n", Map.of("logs/m1/b.log", "b", "logs/m1/a.log", "é\n"));
+    private static final BugReportText REPORT =
+            new BugReportText("m1 is ill", "# m1 is ill\n", Map.of("logs/m1/b.log", "b", "logs/m1/a.log", "é\n"));
 
     @Test
     void holdsTheReportAndItsLogsWithTheTimeOfTheReport() throws IOException {

@@ -2,9 +2,6 @@ package io.quiesce.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.runs.LiveRun.Facts;
-import io.quiesce.runs.LiveRun.Runbook;
-import io.quiesce.runs.LiveRun.State;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.time.Instant;
@@ -23,9 +20,9 @@ class RunCsvTest {
         StringWriter out = new StringWriter();
         new RunCsv(out, ZoneId.of("Europe/Brussels"))
                 .add(
-                        List.of(new Facts(
+                        List.of(new RunFacts(
                                 "r-1",
-                                new Runbook("d-1", "vxvm-rejoin", "Rejoin node", 3),
+                                new RunbookVersion("d-1", "vxvm-rejoin", "Rejoin node", 3),
                                 "vx-lab",
                                 "vx-3",
                                 "olga",
@@ -35,7 +32,7 @@ class RunCsvTest {
                                 "End_NodeIsBack",
                                 "Node is back",
                                 List.of(),
-                                State.ended)),
+                                RunState.ended)),
                         Map.of("r-1", "arno"));
         return out.toString();
     }
@@ -59,12 +56,12 @@ class RunCsvTest {
     @ParameterizedTest
     @ValueSource(strings = {"=HYPERLINK(1)", "+1", "-1", "@SUM(A1)", "\t=1", "\r=1", "\n=1"})
     void noCellIsAFormula(String reason) {
-        assertThat(RunCsv.safe(reason)).isEqualTo("'" + reason);
+        assertThat(RunCsv.withoutFormula(reason)).isEqualTo("'" + reason);
     }
 
     @Test
     void anOrdinaryCellStaysAsItIs() {
-        assertThat(RunCsv.safe("1 - 2 = 3")).isEqualTo("1 - 2 = 3");
-        assertThat(RunCsv.safe("")).isEmpty();
+        assertThat(RunCsv.withoutFormula("1 - 2 = 3")).isEqualTo("1 - 2 = 3");
+        assertThat(RunCsv.withoutFormula("")).isEmpty();
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.basics.Sha256;
+import io.quiesce.transcript.BugReportText;
 import io.quiesce.transcript.BugReports;
 import io.quiesce.transcript.Sample;
 import java.io.ByteArrayInputStream;
@@ -219,9 +220,9 @@ interface RunDownloadCases extends TidyUpRuns {
         String run = start(HOSTILE);
         recordInput(run, "</script><script>alert(2)</script>");
         recordOutput(run, "show", "</script><script>alert(1)</script>" + "x".repeat(9000));
-        transcript().decided(run, "t", "Task_Ask", "arno", "skip", HOSTILE, "{\"failure\":\"<b>\"}");
+        transcript().recordDecision(run, "t", "Task_Ask", "arno", "skip", HOSTILE, "{\"failure\":\"<b>\"}");
         for (int left = 3; left >= 0; left--) {
-            transcript().sampled(run, "flush", new Sample(Instant.now(), left, 3, "volumes", "[]"));
+            transcript().recordSample(run, "flush", new Sample(Instant.now(), left, 3, "volumes", "[]"));
         }
         complete(run, "Task_Ask");
         return run;
@@ -232,8 +233,8 @@ interface RunDownloadCases extends TidyUpRuns {
                 .keep(
                         run,
                         Instant.EPOCH.plusSeconds(bean(BugReports.class).of(run).size()),
-                        new BugReports.Form(asItIs, asItIs, Map.of("logs/a.log", "log of " + asItIs)),
-                        new BugReports.Form(masked, masked, Map.of("logs/a.log", "log of " + masked)),
+                        new BugReportText(asItIs, asItIs, Map.of("logs/a.log", "log of " + asItIs)),
+                        new BugReportText(masked, masked, Map.of("logs/a.log", "log of " + masked)),
                         number -> "report " + number);
     }
 }

@@ -3,7 +3,6 @@ package io.quiesce.runs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.runs.LiveRun.State;
 import io.quiesce.runs.RunQuery.Order;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -44,7 +43,7 @@ class RunQueryTest {
         assertThat(query.words()).containsExactly("fan", "ovs-m1");
         assertThat(query.cluster()).isEqualTo("ovs-lab");
         assertThat(query.version()).isEqualTo(12);
-        assertThat(query.state()).contains(State.deleted);
+        assertThat(query.state()).contains(RunState.deleted);
         assertThat(query.order()).isEqualTo(Order.TOOK);
         assertThat(query.descending()).isFalse();
         assertThat(query.page()).isEqualTo(3);

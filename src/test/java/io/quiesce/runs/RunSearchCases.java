@@ -6,7 +6,6 @@ import io.quiesce.command.Command;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
 import io.quiesce.lease.Leases;
-import io.quiesce.runs.RunsByWord.Wanted;
 import io.quiesce.transcript.Origin;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -25,12 +24,12 @@ interface RunSearchCases extends TidyUpRuns {
     @Test
     default void findsRunsByTheBeginningsOfWords() {
         String run = start("Change the fan");
-        transcript().began(run, "", "Change the fan of rack-9");
+        transcript().indexStart(run, "", "Change the fan of rack-9");
         String other = start("because");
         recordOutput(other, "df", "/dev/vg7/brick_a 4096\n");
         String third = start("because");
         transcript().note(third, "The rack-8 was not looked at.");
-        transcript().decided(third, "t", "Task_Ask", "arno", "skip", "Příliš late", "{}");
+        transcript().recordDecision(third, "t", "Task_Ask", "arno", "skip", "Příliš late", "{}");
 
         assertThat(searchHits("text=FAN%20rack-9")).containsExactly(run);
         assertThat(searchHits("text=rack")).contains(run, third).doesNotContain(other);
@@ -57,31 +56,31 @@ interface RunSearchCases extends TidyUpRuns {
         List<String> runs = new ArrayList<>();
         for (String reason : List.of("rack-1 and rack-2", "shelf", "rack-3", "rack-1 on a shelf")) {
             runs.add(start(reason));
-            transcript().began(runs.get(runs.size() - 1), "", reason);
+            transcript().indexStart(runs.get(runs.size() - 1), "", reason);
         }
         RunsByWord atOnce = new RunsByWord(jdbc(), 1_000);
         RunsByWord oneByOne = new RunsByWord(jdbc(), 0);
 
-        for (List<Wanted> words : List.of(
-                List.of(Wanted.beginning("rack")),
-                List.of(Wanted.whole("rack-1")),
-                List.of(Wanted.beginning("rack"), Wanted.beginning("shelf")))) {
+        for (List<WordRange> words : List.of(
+                List.of(WordRange.beginning("rack")),
+                List.of(WordRange.whole("rack-1")),
+                List.of(WordRange.beginning("rack"), WordRange.beginning("shelf")))) {
             assertThat(oneByOne.having(words, runs))
                     .containsExactlyElementsOf(atOnce.having(words, runs).toList());
         }
-        assertThat(oneByOne.having(List.of(Wanted.beginning("rack")), runs))
+        assertThat(oneByOne.having(List.of(WordRange.beginning("rack")), runs))
                 .containsExactly(runs.get(0), runs.get(2), runs.get(3));
-        assertThat(oneByOne.having(List.of(Wanted.whole("rack-1")), runs)).hasSize(2);
-        assertThat(oneByOne.having(List.of(Wanted.whole("rac")), runs)).isEmpty();
+        assertThat(oneByOne.having(List.of(WordRange.whole("rack-1")), runs)).hasSize(2);
+        assertThat(oneByOne.having(List.of(WordRange.whole("rac")), runs)).isEmpty();
     }
 
     @Test
     default void findsRunsByTheNodesTheyHadToDoWith() {
         String about = start("because", "ovs-lab/ovs-m7");
-        transcript().began(about, "ovs-m7", "because");
+        transcript().indexStart(about, "ovs-m7", "because");
         String acting = start("because");
         transcript()
-                .recorded(
+                .runner(
                         new ScriptedCommandRunner().when("df").prints(""),
                         new Origin(acting, "work-1", "Task_Ask", "olga"),
                         () -> true)
@@ -127,7 +126,7 @@ interface RunSearchCases extends TidyUpRuns {
     default void findsRunsByWhoStartedThemOrDecided() {
         String plain = finish(start("because", "by-person"));
         String decided = start("because", "by-person");
-        transcript().decided(decided, "t", "Task_Ask", "arno", "skip", "", "{}");
+        transcript().recordDecision(decided, "t", "Task_Ask", "arno", "skip", "", "{}");
 
         assertThat(searchHits("cluster=by-person&person=arno")).containsExactly(decided);
         assertThat(searchHits("cluster=by-person&person=olga")).containsExactly(decided, plain);
@@ -219,7 +218,7 @@ interface RunSearchCases extends TidyUpRuns {
     @Test
     default void findsNumbersThatPeopleWroteAndNoneThatHostsPrinted() {
         String run = start("because");
-        transcript().began(run, "", "Change 48213");
+        transcript().indexStart(run, "", "Change 48213");
         recordOutput(run, "ls", "/mnt/lake/reed.raw 77123\n");
 
         assertThat(searchHits("text=change+48213")).containsExactly(run);

@@ -108,7 +108,7 @@ interface TidyUpRuns extends PageRequests {
     }
 
     default void recordCommands(String run, ScriptedCommandRunner nodes, String... lines) {
-        var recorded = transcript().recorded(nodes, new Origin(run, "work-1", "Task_Ask", "olga"), () -> true);
+        var recorded = transcript().runner(nodes, new Origin(run, "work-1", "Task_Ask", "olga"), () -> true);
         for (String line : lines) {
             recorded.run(NODE, Command.read(line, line, Duration.ofSeconds(5)));
         }
@@ -126,7 +126,7 @@ interface TidyUpRuns extends PageRequests {
 
     default void recordInput(String run, String input) {
         transcript()
-                .recorded(
+                .runner(
                         new ScriptedCommandRunner().when("python2.7 -").prints(""),
                         new Origin(run, "work-1", "Task_Ask", "olga"),
                         () -> true)

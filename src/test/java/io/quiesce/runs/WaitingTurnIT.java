@@ -39,7 +39,7 @@ class WaitingTurnIT {
     }
 
     private String sentence(String run) {
-        return reader.look(run, 0, null).orElseThrow().answer().sentence();
+        return reader.read(run, 0, null).orElseThrow().answer().sentence();
     }
 
     @Test

@@ -6,9 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.json.Json;
 import io.quiesce.lease.Plans;
+import io.quiesce.openvstorage.MachineToStart;
 import io.quiesce.openvstorage.RestartPlan;
+import io.quiesce.transcript.MemoKind;
 import io.quiesce.transcript.Origin;
-import io.quiesce.transcript.RunRecords;
+import io.quiesce.transcript.RunMemos;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Outcome;
@@ -39,7 +41,7 @@ class ComparisonIT extends ScenarioIT {
     Transcript transcript;
 
     @Autowired
-    RunRecords records;
+    RunMemos records;
 
     @Autowired
     Plans plans;
@@ -75,15 +77,15 @@ class ComparisonIT extends ScenarioIT {
                 List.of(
                         Map.of("node", "ovs-e2", "at", "2026-03-14T03:20:00Z"),
                         Map.of("node", "ovs-m1", "at", "2026-03-14T03:22:00Z")));
-        records.change(RunRecords.Kind.SHUTDOWN, EARLIER, LabHosts.CLUSTER, "{}", body -> Json.write(record));
-        List<RestartPlan.Machine> ran = new ArrayList<>();
+        records.change(MemoKind.SHUTDOWN, EARLIER, LabHosts.CLUSTER, "{}", body -> Json.write(record));
+        List<MachineToStart> ran = new ArrayList<>();
         surveyed.at("/plan/machines")
-                .forEach(machine -> ran.add(new RestartPlan.Machine(
+                .forEach(machine -> ran.add(new MachineToStart(
                         machine.path("node").asText(), machine.path("name").asText())));
         isApproved(EARLIER, ran);
     }
 
-    private void isApproved(String shutdown, List<RestartPlan.Machine> ran) {
+    private void isApproved(String shutdown, List<MachineToStart> ran) {
         RestartPlan plan = new RestartPlan(
                 LabHosts.CLUSTER,
                 shutdown,
@@ -105,7 +107,7 @@ class ComparisonIT extends ScenarioIT {
 
     private Outcome.Done comparison() {
         String step = "Task_CompareWithBefore";
-        CommandRunner runner = transcript.recorded(
+        CommandRunner runner = transcript.runner(
                 wire, new Origin(run.id(), UUID.randomUUID().toString(), step, "operator"), () -> true);
         return (Outcome.Done) compareWithBefore.run(
                 new Assignment(run.id(), "work", step, "operator", Map.of(), 0, Instant.now(), runner));

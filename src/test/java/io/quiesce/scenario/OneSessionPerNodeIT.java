@@ -12,10 +12,11 @@ import io.quiesce.inventory.InventoryFile;
 import io.quiesce.inventory.VPool;
 import io.quiesce.lab.Lab;
 import io.quiesce.lab.LabOptions;
-import io.quiesce.openvstorage.HealthLook;
-import io.quiesce.openvstorage.NodeCheck;
-import io.quiesce.openvstorage.NodeFacts.Mount;
+import io.quiesce.openvstorage.MountStatus;
+import io.quiesce.openvstorage.NodeAnswers;
+import io.quiesce.openvstorage.NodeExaminer;
 import io.quiesce.openvstorage.VPoolProbe;
+import io.quiesce.openvstorage.VPoolProbeOutcome;
 import io.quiesce.ssh.SshCommandRunner;
 import io.quiesce.ssh.SshSettings;
 import java.io.IOException;
@@ -66,11 +67,11 @@ class OneSessionPerNodeIT {
                 .toList();
         FanOut fanOut = new FanOut(threads, 16);
         try (SshCommandRunner runner = new SshCommandRunner(inventory, SshSettings.DEFAULTS)) {
-            HealthLook look = new HealthLook(runner, Clock.systemUTC());
+            NodeExaminer look = new NodeExaminer(runner, Clock.systemUTC());
             VPoolProbe probe = new VPoolProbe(runner);
 
-            Map<Target, NodeCheck> looks = fanOut.over(targets, target -> look.look(target, cluster.vpools()));
-            Map<Target, List<Reading<VPoolProbe.Outcome>>> probes =
+            Map<Target, NodeAnswers> looks = fanOut.over(targets, target -> look.look(target, cluster.vpools()));
+            Map<Target, List<Reading<VPoolProbeOutcome>>> probes =
                     fanOut.over(targets, target -> mountedVPools(cluster, looks.get(target)).stream()
                             .map(vpool -> probe.probe(target, vpool, "it"))
                             .toList());
@@ -80,17 +81,17 @@ class OneSessionPerNodeIT {
             assertThat(probes.values().stream().flatMap(List::stream))
                     .as("two vPools on five nodes")
                     .hasSize(10)
-                    .containsOnly(new Reading.Read<>(new VPoolProbe.Outcome.Works()));
+                    .containsOnly(new Reading.Read<>(new VPoolProbeOutcome.Works()));
         }
         assertThat(nodes.connections()).hasSize(7).allSatisfy((node, connections) -> assertThat(connections)
                 .as(node)
                 .isEqualTo(1));
     }
 
-    private static List<VPool> mountedVPools(Cluster cluster, NodeCheck check) {
+    private static List<VPool> mountedVPools(Cluster cluster, NodeAnswers check) {
         return check.facts()
                 .map(facts -> cluster.vpools().stream()
-                        .filter(vpool -> facts.vpools().get(vpool.name()) == Mount.MOUNTED)
+                        .filter(vpool -> facts.vpools().get(vpool.name()) == MountStatus.MOUNTED)
                         .toList())
                 .orElse(List.of());
     }

@@ -20,8 +20,9 @@ import io.quiesce.openvstorage.ForcedBoot;
 import io.quiesce.openvstorage.RabbitMq;
 import io.quiesce.openvstorage.RabbitState;
 import io.quiesce.openvstorage.Repair;
-import io.quiesce.openvstorage.Repairing;
+import io.quiesce.openvstorage.RepairOutcome;
 import io.quiesce.openvstorage.RestartPlan;
+import io.quiesce.openvstorage.ServiceStarter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -114,8 +115,8 @@ class RabbitMqIT extends ScenarioIT {
         return new Repair(target, Repair.Verb.START, "rabbitmq-server");
     }
 
-    private Repairing.Outcome started(Target target) {
-        return new Repairing(wire).repair(start(target)).asOptional().orElseThrow();
+    private RepairOutcome started(Target target) {
+        return new ServiceStarter(wire).repair(start(target)).asOptional().orElseThrow();
     }
 
     private List<Broker> look(List<Target> targets) {
@@ -145,9 +146,9 @@ class RabbitMqIT extends ScenarioIT {
     void startsOneByOneInTheWrongOrderLoseEveryBrokerButTheLast() {
         stop(master(1), master(2), master(3));
 
-        assertThat(started(master(1))).isInstanceOf(Repairing.Outcome.StillDown.class);
-        assertThat(started(master(2))).isInstanceOf(Repairing.Outcome.StillDown.class);
-        assertThat(started(master(3))).isInstanceOf(Repairing.Outcome.Runs.class);
+        assertThat(started(master(1))).isInstanceOf(RepairOutcome.StillDown.class);
+        assertThat(started(master(2))).isInstanceOf(RepairOutcome.StillDown.class);
+        assertThat(started(master(3))).isInstanceOf(RepairOutcome.ServiceRuns.class);
 
         assertThat(look(MASTERS)).extracting(Broker::runs).containsExactly(true, false, false);
     }
@@ -157,7 +158,7 @@ class RabbitMqIT extends ScenarioIT {
         stop(master(1), master(2), master(3));
 
         assertThat(MASTERS)
-                .allSatisfy(master -> assertThat(started(master)).isInstanceOf(Repairing.Outcome.Runs.class));
+                .allSatisfy(master -> assertThat(started(master)).isInstanceOf(RepairOutcome.ServiceRuns.class));
     }
 
     @Test
@@ -165,7 +166,8 @@ class RabbitMqIT extends ScenarioIT {
         stop(systemdMaster(1), systemdMaster(2), systemdMaster(3));
 
         assertThat(new ForcedBoot(wire).force(systemdMaster(1)).asOptional())
-                .hasValueSatisfying(outcome -> assertThat(outcome).isInstanceOf(ForcedBoot.Outcome.Forced.class));
+                .hasValueSatisfying(
+                        outcome -> assertThat(outcome).isInstanceOf(ForcedBoot.BootOutcome.BootForced.class));
         await().atMost(Duration.ofSeconds(20))
                 .untilAsserted(() -> assertThat(look(List.of(systemdMaster(1)))).allMatch(Broker::runs));
         fanOut.over(List.of(systemdMaster(2), systemdMaster(3)), this::started);
@@ -184,7 +186,8 @@ class RabbitMqIT extends ScenarioIT {
                 .containsInstanceOf(RabbitState.BrokerStopped.class));
 
         assertThat(new ForcedBoot(wire).force(systemdMaster(1)).asOptional())
-                .hasValueSatisfying(outcome -> assertThat(outcome).isInstanceOf(ForcedBoot.Outcome.Forced.class));
+                .hasValueSatisfying(
+                        outcome -> assertThat(outcome).isInstanceOf(ForcedBoot.BootOutcome.BootForced.class));
 
         await().atMost(Duration.ofSeconds(20))
                 .untilAsserted(() -> assertThat(look(List.of(systemdMaster(1)))).allMatch(Broker::runs));
@@ -195,8 +198,8 @@ class RabbitMqIT extends ScenarioIT {
         stop(master(1), master(2), master(3));
 
         assertThat(new ForcedBoot(wire).force(master(3)))
-                .isEqualTo(new Reading.Read<>(
-                        new ForcedBoot.Outcome.Refused("this RabbitMQ does not know force_boot, which came with 3.4")));
+                .isEqualTo(new Reading.Read<>(new ForcedBoot.BootOutcome.BootRefused(
+                        "this RabbitMQ does not know force_boot, which came with 3.4")));
         assertThat(look(MASTERS)).noneMatch(Broker::runs);
     }
 

@@ -9,8 +9,8 @@ import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
 import io.quiesce.openvstorage.MachineStart;
+import io.quiesce.openvstorage.MachineToStart;
 import io.quiesce.openvstorage.RestartPlan;
-import io.quiesce.openvstorage.RestartPlan.Machine;
 import io.quiesce.openvstorage.VirtualMachines;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,9 +39,9 @@ class StartMachinesIT extends ScenarioIT {
     private static final String PHASE = "start-virtual-machines";
     private static final String CALLER = "start-virtual-machines-in-test";
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final Machine WEB01 = new Machine("ovs-e1", "web01");
-    private static final Machine FILES01 = new Machine("ovs-e1", "files01");
-    private static final Machine WEB02 = new Machine("ovs-e2", "web02");
+    private static final MachineToStart WEB01 = new MachineToStart("ovs-e1", "web01");
+    private static final MachineToStart FILES01 = new MachineToStart("ovs-e1", "files01");
+    private static final MachineToStart WEB02 = new MachineToStart("ovs-e2", "web02");
 
     @Autowired
     RepositoryService repository;
@@ -90,7 +90,7 @@ class StartMachinesIT extends ScenarioIT {
     }
 
     /** Starts a run, takes the lease and approves a plan, all in one transaction. */
-    private Run run(Machine... machines) {
+    private Run run(MachineToStart... machines) {
         RestartPlan plan = new RestartPlan(
                 LabHosts.CLUSTER, "", List.of(), List.of(), List.of(), List.of(), List.of(machines), List.of());
         String id = Objects.requireNonNull(new TransactionTemplate(transactions).execute(status -> {
@@ -210,7 +210,7 @@ class StartMachinesIT extends ScenarioIT {
 
     @Test
     void endsWhenAPersonAbandonsTheStart() {
-        Run run = run(new Machine("ovs-e1", "gone01"));
+        Run run = run(new MachineToStart("ovs-e1", "gone01"));
 
         assertThat(run.shown("Task_ResolveFailure", "failure").asText()).contains("gone01 is not there any more");
         run.decide("operator", "Task_ResolveFailure", "abandon");
@@ -230,15 +230,15 @@ class StartMachinesIT extends ScenarioIT {
                 Map.of(upstart, "web01", systemd, "web02").entrySet()) {
             assertThat(machines.start(each.getKey(), each.getValue()).asOptional())
                     .get()
-                    .isInstanceOfSatisfying(MachineStart.Refused.class, refused -> assertThat(refused.said())
+                    .isInstanceOfSatisfying(MachineStart.LibvirtRefused.class, refused -> assertThat(refused.said())
                             .contains("Failed to start domain", "No such file or directory"));
-            assertThat(machines.start(each.getKey(), "nosuch").asOptional()).contains(new MachineStart.Gone());
+            assertThat(machines.start(each.getKey(), "nosuch").asOptional()).contains(new MachineStart.MachineGone());
         }
         hosts.mend("ovs-e2", "vpool-not-mounted");
         await().atMost(PATIENCE)
                 .until(() -> byHand("ovs-e2", "mountpoint /mnt/vpool2").contains("is a mountpoint"));
 
-        assertThat(machines.start(systemd, "web02").asOptional()).contains(new MachineStart.Started());
+        assertThat(machines.start(systemd, "web02").asOptional()).contains(new MachineStart.MachineStarted());
         assertThat(byHand("ovs-e2", "virsh domstate web02")).startsWith("running");
     }
 }

@@ -12,7 +12,7 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.Output;
 import io.quiesce.command.Target;
-import io.quiesce.inventory.SshAccess;
+import io.quiesce.inventory.JumpHost;
 import io.quiesce.ssh.SshServerFixture.Moment;
 import io.quiesce.ssh.SshServerFixture.Server;
 import io.quiesce.ssh.SshSettings.PhaseTimeouts;
@@ -212,7 +212,7 @@ final class DeadPeerIT {
                         silence.node(),
                         server.port(),
                         servers.identityFile(),
-                        Optional.of(new SshAccess.Jump("jumper", "127.0.0.1", wire.port())));
+                        Optional.of(new JumpHost("jumper", "127.0.0.1", wire.port())));
                 connect(silence);
                 wire.meets(Trouble.BLACK_HOLE);
                 yield run(silence, Command.read(silence.node(), "true", PATIENT));

@@ -11,6 +11,7 @@ import io.quiesce.command.CommandResult.TimedOut;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.PowerControl.Ipmi;
 import io.quiesce.inventory.SecretSource;
@@ -68,7 +69,7 @@ class IpmiOnManagementHostIT {
         Power power = new Power(runner("s3cret", management.port()));
 
         assertThat(power.read(N1)).isEqualTo(new PowerState.Off());
-        assertThat(power.on(N1)).isEqualTo(new Switched.Accepted());
+        assertThat(power.on(N1)).isEqualTo(new Switched.SwitchAccepted());
         assertThat(power.read(N1)).isEqualTo(new PowerState.On());
 
         assertThat(ipmitool.environment()).contains("IPMI_PASSWORD=s3cret");
@@ -83,7 +84,7 @@ class IpmiOnManagementHostIT {
     void aWrongPasswordIsARefusal() {
         assertThat(new Power(runner("wr0ng", management.port())).on(N1))
                 .isInstanceOfSatisfying(
-                        Switched.Refused.class,
+                        Switched.SwitchRefused.class,
                         it -> assertThat(it.why())
                                 .contains(
                                         "the controller at 10.1.1.1 refused the login of 'adm' as administrator, or is not there"));
@@ -95,7 +96,8 @@ class IpmiOnManagementHostIT {
         Files.writeString(management.home.resolve("bin/before"), "echo 'sh: 1: ipmitool: not found' >&2; exit 127");
 
         assertThat(new Power(runner("s3cret", management.port())).read(N1))
-                .isEqualTo(new PowerState.Unknown("there is no program ipmitool on the management host 127.0.0.1"));
+                .isEqualTo(
+                        new PowerState.PowerUnknown("there is no program ipmitool on the management host 127.0.0.1"));
     }
 
     @Test
@@ -132,9 +134,10 @@ class IpmiOnManagementHostIT {
                 "adm",
                 new SecretSource.SecretVariable("BMC"),
                 17,
-                Optional.of(new SshAccess.Jump("ops", "127.0.0.1", port)));
+                Optional.of(new JumpHost("ops", "127.0.0.1", port)));
         Node node = new Node("n1", "127.0.0.1", 22, Set.of(), ssh, Optional.of(control));
         Inventory inventory = new Inventory(List.of(new Cluster("ovs", OpenVStorage.STACK, List.of(node), List.of())));
-        return new PoweredRunner(shells, inventory, new PowerControls(Map.of("BMC", password), shells::runOn, () -> true));
+        return new PoweredRunner(
+                shells, inventory, new PowerControls(Map.of("BMC", password), shells::runOn, () -> true));
     }
 }

@@ -2,8 +2,7 @@ package io.quiesce.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.ssh.KnownHosts.HostKey;
-import io.quiesce.ssh.KnownHosts.Verdict;
+import io.quiesce.ssh.KnownHosts.HostKeyVerdict;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -44,12 +43,12 @@ final class KnownHostsTest {
     void tellsKnownUnknownAndChangedApart() {
         KnownHosts hosts = KnownHosts.parse(List.of(line("m1,10.0.0.1", ONE)));
 
-        assertThat(hosts.check("m1", 22, ONE)).isInstanceOf(Verdict.Known.class);
-        assertThat(hosts.check("10.0.0.1", 22, ONE)).isInstanceOf(Verdict.Known.class);
-        assertThat(hosts.check("M1", 22, ONE)).isInstanceOf(Verdict.Known.class);
-        assertThat(hosts.check("m2", 22, ONE)).isInstanceOf(Verdict.Unknown.class);
+        assertThat(hosts.check("m1", 22, ONE)).isInstanceOf(HostKeyVerdict.KeyTrusted.class);
+        assertThat(hosts.check("10.0.0.1", 22, ONE)).isInstanceOf(HostKeyVerdict.KeyTrusted.class);
+        assertThat(hosts.check("M1", 22, ONE)).isInstanceOf(HostKeyVerdict.KeyTrusted.class);
+        assertThat(hosts.check("m2", 22, ONE)).isInstanceOf(HostKeyVerdict.KeyUnknown.class);
         assertThat(hosts.check("m1", 22, TWO))
-                .isInstanceOfSatisfying(Verdict.Changed.class, c -> assertThat(c.expected())
+                .isInstanceOfSatisfying(HostKeyVerdict.KeyChanged.class, c -> assertThat(c.expected())
                         .containsExactly("ssh-ed25519 " + ONE.fingerprint() + " (line 1)"));
     }
 
@@ -57,17 +56,17 @@ final class KnownHostsTest {
     void aKeyOfAnotherTypeThanTheKnownOneIsAChange() {
         KnownHosts hosts = KnownHosts.parse(List.of(line("m1", ONE)));
 
-        assertThat(hosts.check("m1", 22, RSA)).isInstanceOf(Verdict.Changed.class);
+        assertThat(hosts.check("m1", 22, RSA)).isInstanceOf(HostKeyVerdict.KeyChanged.class);
     }
 
     @Test
     void eachPortHasItsOwnKey() {
         KnownHosts hosts = KnownHosts.parse(List.of(line("[127.0.0.1]:2201", ONE), line("[127.0.0.1]:2202", TWO)));
 
-        assertThat(hosts.check("127.0.0.1", 2201, ONE)).isInstanceOf(Verdict.Known.class);
-        assertThat(hosts.check("127.0.0.1", 2202, TWO)).isInstanceOf(Verdict.Known.class);
-        assertThat(hosts.check("127.0.0.1", 2202, ONE)).isInstanceOf(Verdict.Changed.class);
-        assertThat(hosts.check("127.0.0.1", 22, ONE)).isInstanceOf(Verdict.Unknown.class);
+        assertThat(hosts.check("127.0.0.1", 2201, ONE)).isInstanceOf(HostKeyVerdict.KeyTrusted.class);
+        assertThat(hosts.check("127.0.0.1", 2202, TWO)).isInstanceOf(HostKeyVerdict.KeyTrusted.class);
+        assertThat(hosts.check("127.0.0.1", 2202, ONE)).isInstanceOf(HostKeyVerdict.KeyChanged.class);
+        assertThat(hosts.check("127.0.0.1", 22, ONE)).isInstanceOf(HostKeyVerdict.KeyUnknown.class);
     }
 
     /** {@code ssh} also falls back to the bare name if no entry has the port. */
@@ -76,9 +75,9 @@ final class KnownHostsTest {
         for (String name : List.of("m1", "m*", hashed("m1"))) {
             KnownHosts hosts = KnownHosts.parse(List.of(line(name, ONE), line("[m1]:2201", TWO)));
 
-            assertThat(hosts.check("m1", 2222, ONE)).isInstanceOf(Verdict.Known.class);
-            assertThat(hosts.check("m1", 2222, TWO)).isInstanceOf(Verdict.Unknown.class);
-            assertThat(hosts.check("m1", 2201, ONE)).isInstanceOf(Verdict.Changed.class);
+            assertThat(hosts.check("m1", 2222, ONE)).isInstanceOf(HostKeyVerdict.KeyTrusted.class);
+            assertThat(hosts.check("m1", 2222, TWO)).isInstanceOf(HostKeyVerdict.KeyUnknown.class);
+            assertThat(hosts.check("m1", 2201, ONE)).isInstanceOf(HostKeyVerdict.KeyChanged.class);
             assertThat(hosts.algorithms("m1", 2222)).containsExactly("ssh-ed25519");
         }
     }
@@ -87,15 +86,15 @@ final class KnownHostsTest {
     void aKeyThatIsRevokedForTheBareNameIsRevokedOnEachPort() {
         KnownHosts hosts = KnownHosts.parse(List.of("@revoked " + line("m1", ONE)));
 
-        assertThat(hosts.check("m1", 2222, ONE)).isInstanceOf(Verdict.Changed.class);
+        assertThat(hosts.check("m1", 2222, ONE)).isInstanceOf(HostKeyVerdict.KeyChanged.class);
     }
 
     @Test
     void anAuthorityVouchesForNobodyAndIsNamed() {
         KnownHosts hosts = KnownHosts.parse(List.of("# all", "@cert-authority " + line("*.lab", ONE)));
 
-        assertThat(hosts.check("m1.lab", 22, ONE)).isEqualTo(new Verdict.Unknown(List.of(2)));
-        assertThat(hosts.check("m1", 22, ONE)).isEqualTo(new Verdict.Unknown(List.of()));
+        assertThat(hosts.check("m1.lab", 22, ONE)).isEqualTo(new HostKeyVerdict.KeyUnknown(List.of(2)));
+        assertThat(hosts.check("m1", 22, ONE)).isEqualTo(new HostKeyVerdict.KeyUnknown(List.of()));
         assertThat(hosts.algorithms("m1.lab", 22)).isEmpty();
     }
 
@@ -104,20 +103,20 @@ final class KnownHostsTest {
         KnownHosts hosts = KnownHosts.parse(List.of(line(hashed("m1"), ONE), line(hashed("[m1]:2222"), TWO)));
 
         assertThat(hosts.faults()).isEmpty();
-        assertThat(hosts.check("m1", 22, ONE)).isInstanceOf(Verdict.Known.class);
-        assertThat(hosts.check("m1", 2222, TWO)).isInstanceOf(Verdict.Known.class);
-        assertThat(hosts.check("m1", 22, TWO)).isInstanceOf(Verdict.Changed.class);
-        assertThat(hosts.check("m2", 22, ONE)).isInstanceOf(Verdict.Unknown.class);
+        assertThat(hosts.check("m1", 22, ONE)).isInstanceOf(HostKeyVerdict.KeyTrusted.class);
+        assertThat(hosts.check("m1", 2222, TWO)).isInstanceOf(HostKeyVerdict.KeyTrusted.class);
+        assertThat(hosts.check("m1", 22, TWO)).isInstanceOf(HostKeyVerdict.KeyChanged.class);
+        assertThat(hosts.check("m2", 22, ONE)).isInstanceOf(HostKeyVerdict.KeyUnknown.class);
     }
 
     @Test
     void readsPatterns() {
         KnownHosts hosts = KnownHosts.parse(List.of(line("*.lab,!bad.lab,h?", ONE)));
 
-        assertThat(hosts.check("m1.lab", 22, ONE)).isInstanceOf(Verdict.Known.class);
-        assertThat(hosts.check("h7", 22, ONE)).isInstanceOf(Verdict.Known.class);
-        assertThat(hosts.check("bad.lab", 22, ONE)).isInstanceOf(Verdict.Unknown.class);
-        assertThat(hosts.check("m1xlab", 22, ONE)).isInstanceOf(Verdict.Unknown.class);
+        assertThat(hosts.check("m1.lab", 22, ONE)).isInstanceOf(HostKeyVerdict.KeyTrusted.class);
+        assertThat(hosts.check("h7", 22, ONE)).isInstanceOf(HostKeyVerdict.KeyTrusted.class);
+        assertThat(hosts.check("bad.lab", 22, ONE)).isInstanceOf(HostKeyVerdict.KeyUnknown.class);
+        assertThat(hosts.check("m1xlab", 22, ONE)).isInstanceOf(HostKeyVerdict.KeyUnknown.class);
     }
 
     @Test
@@ -125,8 +124,8 @@ final class KnownHostsTest {
         KnownHosts hosts = KnownHosts.parse(List.of("@revoked " + line("*", ONE), line("m1", ONE)));
 
         assertThat(hosts.check("m1", 22, ONE))
-                .isInstanceOfSatisfying(
-                        Verdict.Changed.class, c -> assertThat(c.revoked()).isTrue());
+                .isInstanceOfSatisfying(HostKeyVerdict.KeyChanged.class, c -> assertThat(c.revoked())
+                        .isTrue());
     }
 
     @Test
@@ -142,8 +141,10 @@ final class KnownHostsTest {
                 "m4 ssh-ed25519 AAAA",
                 line("m5", ONE) + " with a comment"));
 
-        assertThat(hosts.faults()).extracting(KnownHosts.Fault::line).containsExactly(3, 4, 5, 6, 7, 8);
-        assertThat(hosts.check("m5", 22, ONE)).isInstanceOf(Verdict.Known.class);
+        assertThat(hosts.faults())
+                .extracting(KnownHosts.UnreadableKeyLine::line)
+                .containsExactly(3, 4, 5, 6, 7, 8);
+        assertThat(hosts.check("m5", 22, ONE)).isInstanceOf(HostKeyVerdict.KeyTrusted.class);
     }
 
     @Test

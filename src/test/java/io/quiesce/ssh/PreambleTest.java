@@ -15,12 +15,16 @@ import org.junit.jupiter.api.Test;
 
 class PreambleTest {
 
-    private static Tally tallied(String... chunks) {
+    private static StreamTally tallied(String... chunks) {
         List<InputStream> streams = Stream.of(chunks)
                 .<InputStream>map(chunk -> new ByteArrayInputStream(chunk.getBytes(StandardCharsets.UTF_8)))
                 .toList();
-        Tally tally = new Tally(
-                new SequenceInputStream(Collections.enumeration(streams)), 1000, new Room(0), Scripts.BEGUN, () -> {});
+        StreamTally tally = new StreamTally(
+                new SequenceInputStream(Collections.enumeration(streams)),
+                1000,
+                new OutputBudget(0),
+                Scripts.BEGUN,
+                () -> {});
         tally.run();
         return tally;
     }
@@ -53,7 +57,8 @@ class PreambleTest {
 
     @Test
     void isAllThatThereIsWhereNothingBegan() {
-        assertThat(tallied("This account is not available.\n").unbegun()).contains("This account is not available.\n");
-        assertThat(tallied("quiesce begins\n").unbegun()).isEmpty();
+        assertThat(tallied("This account is not available.\n").textWithoutMarker())
+                .contains("This account is not available.\n");
+        assertThat(tallied("quiesce begins\n").textWithoutMarker()).isEmpty();
     }
 }

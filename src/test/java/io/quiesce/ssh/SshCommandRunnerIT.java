@@ -15,6 +15,7 @@ import io.quiesce.command.Output;
 import io.quiesce.command.Reading;
 import io.quiesce.command.RealNodeContract;
 import io.quiesce.command.Target;
+import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.ssh.SshServerFixture.Server;
 import io.quiesce.ssh.SshSettings.PhaseTimeouts;
@@ -169,10 +170,10 @@ final class SshCommandRunnerIT extends RealNodeContract {
     void runsAReadOnAHostThatIsNoNode() throws Exception {
         Server bastion = servers.start("bastion");
         Server management = servers.start("management");
-        SshAccess like = access(Optional.of(new SshAccess.Jump("jumper", "127.0.0.1", bastion.port())), true);
+        SshAccess like = access(Optional.of(new JumpHost("jumper", "127.0.0.1", bastion.port())), true);
 
         assertThat(runner.runOn(
-                        new SshAccess.Jump("ops", "127.0.0.1", management.port()),
+                        new JumpHost("ops", "127.0.0.1", management.port()),
                         like,
                         Command.read(newId(), "cat", PATIENT).withInput("read from standard input")))
                 .isEqualTo(new Exited(0, Output.of("read from standard input"), Output.EMPTY));
@@ -184,7 +185,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
     @Test
     void aJumpHostMayBeTheHostItself() throws Exception {
         Server bastion = servers.start("bastion");
-        SshAccess.Jump host = new SshAccess.Jump("ops", "127.0.0.1", bastion.port());
+        JumpHost host = new JumpHost("ops", "127.0.0.1", bastion.port());
 
         assertThat(runner.runOn(host, access(Optional.of(host), false), Command.read(newId(), "true", PATIENT)))
                 .isEqualTo(new Exited(0, Output.EMPTY, Output.EMPTY));
@@ -206,7 +207,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
 
     private NotStarted onHost(Server host) {
         return (NotStarted) runner.runOn(
-                new SshAccess.Jump("ops", "127.0.0.1", host.port()),
+                new JumpHost("ops", "127.0.0.1", host.port()),
                 access(Optional.empty(), false),
                 Command.read(newId(), "true", PATIENT));
     }
@@ -215,13 +216,13 @@ final class SshCommandRunnerIT extends RealNodeContract {
     void onlyReadsRunOnAHostThatIsNoNode() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> runner.runOn(
-                        new SshAccess.Jump("ops", "127.0.0.1", server.port()),
+                        new JumpHost("ops", "127.0.0.1", server.port()),
                         access(Optional.empty(), false),
                         Command.act(newId(), "true", PATIENT)))
                 .withMessageContaining("ACT");
     }
 
-    private SshAccess access(Optional<SshAccess.Jump> jump, boolean sudo) {
+    private SshAccess access(Optional<JumpHost> jump, boolean sudo) {
         return new SshAccess("root", servers.identityFile(), servers.knownHosts(), Duration.ofSeconds(2), jump, sudo);
     }
 
@@ -476,7 +477,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
                     name,
                     behind.port(),
                     servers.identityFile(),
-                    Optional.of(new SshAccess.Jump("jumper", "127.0.0.1", bastion.port())));
+                    Optional.of(new JumpHost("jumper", "127.0.0.1", bastion.port())));
 
             assertThat(runner.run(SshServerFixture.target(name), Command.read(newId(), "echo " + name, PATIENT)))
                     .isEqualTo(new Exited(0, Output.of(name + "\n"), Output.EMPTY));
@@ -492,7 +493,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
                 "behind",
                 closedPort(),
                 servers.identityFile(),
-                Optional.of(new SshAccess.Jump("jumper", "127.0.0.1", bastion.port())));
+                Optional.of(new JumpHost("jumper", "127.0.0.1", bastion.port())));
 
         assertThat(runner.run(SshServerFixture.target("behind"), Command.read(newId(), "true", PATIENT)))
                 .isInstanceOfSatisfying(NotStarted.class, not -> {
@@ -508,7 +509,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
                     "behind" + port,
                     server.port(),
                     servers.identityFile(),
-                    Optional.of(new SshAccess.Jump("jumper", "127.0.0.1", port)));
+                    Optional.of(new JumpHost("jumper", "127.0.0.1", port)));
 
             assertThat(runner.run(SshServerFixture.target("behind" + port), Command.read(newId(), "true", PATIENT)))
                     .isInstanceOfSatisfying(NotStarted.class, not -> {
@@ -542,7 +543,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
                 "behind",
                 silentPort(),
                 servers.identityFile(),
-                Optional.of(new SshAccess.Jump("jumper", "127.0.0.1", bastion.port())));
+                Optional.of(new JumpHost("jumper", "127.0.0.1", bastion.port())));
 
         Duration second = Duration.ofSeconds(1);
         try (SshCommandRunner hasty = new SshCommandRunner(servers::find, settings(PATIENT, second, second))) {
@@ -550,7 +551,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
                 CommandResult result = hasty.run(SshServerFixture.target(node), Command.read(newId(), "true", PATIENT));
 
                 assertThat(NodePresence.of(result)).as(node).isEqualTo(NodePresence.UNKNOWN);
-                assertThat(Reading.why(result)).as(node).contains("accepts connections and then says nothing");
+                assertThat(Reading.endingText(result)).as(node).contains("accepts connections and then says nothing");
             }
         }
     }
@@ -560,7 +561,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
         SshAccess like = access(Optional.empty(), false);
 
         assertThat(runner.runOn(
-                        new SshAccess.Jump("ops", "nobody.invalid", 22), like, Command.read(newId(), "true", PATIENT)))
+                        new JumpHost("ops", "nobody.invalid", 22), like, Command.read(newId(), "true", PATIENT)))
                 .isInstanceOfSatisfying(NotStarted.class, not -> {
                     assertThat(not.reason()).isEqualTo(Reason.NO_WAY);
                     assertThat(not.why()).contains("its name is not known", "nobody.invalid");

@@ -1,6 +1,7 @@
 package io.quiesce.ssh;
 
 import io.quiesce.command.Target;
+import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
 import java.io.IOException;
@@ -120,7 +121,7 @@ final class SshServerFixture implements AutoCloseable {
     }
 
     /** Adds or replaces a node of the inventory. */
-    void put(String name, int port, Path identityFile, Optional<SshAccess.Jump> jump) {
+    void put(String name, int port, Path identityFile, Optional<JumpHost> jump) {
         nodes.put(name, node(name, port, identityFile, jump));
     }
 
@@ -134,11 +135,11 @@ final class SshServerFixture implements AutoCloseable {
         nodes.put(name, node(name, name, nearPort, identityFile, Optional.empty()));
     }
 
-    private Node node(String name, int port, Path identityFile, Optional<SshAccess.Jump> jump) {
+    private Node node(String name, int port, Path identityFile, Optional<JumpHost> jump) {
         return node(name, "ops", port, identityFile, jump);
     }
 
-    private Node node(String name, String user, int port, Path identityFile, Optional<SshAccess.Jump> jump) {
+    private Node node(String name, String user, int port, Path identityFile, Optional<JumpHost> jump) {
         SshAccess access = new SshAccess(user, identityFile, knownHosts, Duration.ofSeconds(2), jump, false);
         return new Node(name, "127.0.0.1", port, Set.of(), access);
     }

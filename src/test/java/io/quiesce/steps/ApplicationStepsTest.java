@@ -2,7 +2,6 @@ package io.quiesce.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.steps.DrawnRecord.Halted;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Outcome;
 import java.time.Clock;
@@ -27,8 +26,8 @@ class ApplicationStepsTest {
 
     @Test
     void whatMayRunIsNotStarted() {
-        run.records.halted(ApprovedRun.ID, new Halted("p1", "db"));
-        run.records.halted(ApprovedRun.ID, new Halted("p2", "db"));
+        run.records.halted(ApprovedRun.ID, new HaltedApplication("p1", "db"));
+        run.records.halted(ApprovedRun.ID, new HaltedApplication("p2", "db"));
         run.hosts
                 .when("p1", "db running")
                 .exits(127, "", "db: not found")

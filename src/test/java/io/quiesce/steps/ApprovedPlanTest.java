@@ -48,9 +48,8 @@ class ApprovedPlanTest {
         assertThatThrownBy(() -> approved.of(RUN, StopPlan.class)).isInstanceOf(StepRefused.class);
     }
 
-    private static DrawnPlan.Row row(String line, String after) {
-        return new DrawnPlan.Row(
-                "x/Task_Tell", "Tell others", List.of("e1", "m1"), "1", line, "Sure? yes", true, after);
+    private static DrawnRow row(String line, String after) {
+        return new DrawnRow("x/Task_Tell", "Tell others", List.of("e1", "m1"), "1", line, "Sure? yes", true, after);
     }
 
     @Test
@@ -59,7 +58,7 @@ class ApprovedPlanTest {
                 List.of(row("tell ‹who, from 'Look'›", "Approve plan")), List.of(Finding.blocks("Ask", "No value.")));
         StopPlan plan = new StopPlan("web", List.of(Finding.informs("e1", "It is up.")));
 
-        ApprovedPlan.Shown shown = approved.keep(
+        ShownPlan shown = approved.keep(
                 RUN,
                 plan,
                 LOOK,

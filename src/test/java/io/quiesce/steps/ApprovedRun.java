@@ -10,7 +10,7 @@ import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.transcript.Origin;
-import io.quiesce.transcript.RunRecordsInMemory;
+import io.quiesce.transcript.RunMemosInMemory;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
 import io.quiesce.work.Outcome;
@@ -41,7 +41,7 @@ final class ApprovedRun {
             new DrainSettings(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1));
     final Inventory inventory = inventory();
     final ChosenNodes nodes = new ChosenNodes(kept.leases(), inventory, new Skipped(kept.transcript()));
-    final RunValues records = new RunValues(RunRecordsInMemory.at(Clock.systemUTC()), kept.leases());
+    final RunValues records = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
     final StillThere stillThere = new StillThere(fanOut, inventory, (target, presence) -> {});
     final OwnControllers controllers = new OwnControllers(
             new ControllerLook(kept.controllers(), inventory, fanOut),
@@ -86,7 +86,7 @@ final class ApprovedRun {
                 Map.of("nodes", "all"),
                 0,
                 since,
-                kept.transcript().recorded(hosts, origin, () -> true));
+                kept.transcript().runner(hosts, origin, () -> true));
     }
 
     Outcome.Failed fails(Step step) {
@@ -96,7 +96,7 @@ final class ApprovedRun {
     /** Records a person's decision to skip the failure. */
     void skip(Failure failure) {
         kept.transcript()
-                .decided(
+                .recordDecision(
                         ID,
                         "Task_ResolveFailure",
                         "Task_ResolveFailure",

@@ -216,7 +216,7 @@ class CommandOrderTest {
         nodes.when("ovs-m1", ".*").prints("ok\n").when("ovs-m2", ".*").exits(3, "", "not there");
         CommandOrder order = order(Map.of("exitCodes", "0,3"));
 
-        assertThat(order.bad(send(order))).isEmpty();
+        assertThat(order.problems(send(order))).isEmpty();
     }
 
     @Test

@@ -16,8 +16,8 @@ class CommandPaceTest {
     private static final Target C = new Target("c", "c");
     private static final List<Target> ALL = List.of(A, B, C);
 
-    private final Visit fresh = Visit.from(Instant.EPOCH);
-    private final Visit afterA = fresh.ended(Instant.EPOCH, List.of("a"), Map.of("a", List.of("x")));
+    private final CommandProgress fresh = CommandProgress.from(Instant.EPOCH);
+    private final CommandProgress afterA = fresh.ended(Instant.EPOCH, List.of("a"), Map.of("a", List.of("x")));
 
     private static CommandPace pace(String atOnce) {
         return new CommandPace(atOnce, Optional.empty(), Optional.empty(), List.of());
@@ -40,7 +40,7 @@ class CommandPaceTest {
 
     @Test
     void aBegunActStaysOnItsNodeEvenIfTheInventoryLostIt() {
-        Visit begun = fresh.sentTo(List.of("b"));
+        CommandProgress begun = fresh.sentTo(List.of("b"));
 
         assertThat(pace("any").turn(ALL, begun)).containsExactly(B);
         assertThat(pace("any").turn(List.of(A, C), begun)).containsExactly(B);

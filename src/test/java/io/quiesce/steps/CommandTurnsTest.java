@@ -13,7 +13,7 @@ import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.steps.CommandTurns.Round;
-import io.quiesce.transcript.RunRecordsInMemory;
+import io.quiesce.transcript.RunMemosInMemory;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
 import java.time.Clock;
@@ -38,7 +38,7 @@ class CommandTurnsTest {
     private static final Exited NO = new Exited(1, Output.EMPTY, Output.EMPTY);
 
     private final ControllersInMemory kept = new ControllersInMemory();
-    private final RunValues values = new RunValues(RunRecordsInMemory.at(Clock.systemUTC()), kept.leases());
+    private final RunValues values = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
     private String work = "work";
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.json.Json;
-import io.quiesce.transcript.Transcript.Decision;
+import io.quiesce.transcript.RecordedDecision;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +16,9 @@ class ConfirmedForceTest {
 
     @Test
     void isAboutTheNodesThatWereSilentThenAndNoOthers() {
-        List<NodesView.Row> rows = List.of(
-                new NodesView.Row("node n1", "n1", "it cannot be reached, but its power is still on", false),
-                new NodesView.Row("node n2", "n2", "up, but no disk of it is mounted", true));
+        List<AwaitedNodeRow> rows = List.of(
+                new AwaitedNodeRow("node n1", "n1", "it cannot be reached, but its power is still on", false),
+                new AwaitedNodeRow("node n2", "n2", "up, but no disk of it is mounted", true));
         String shown = Json.write(Map.of("force", Map.of("choice", "force-off", "what", rows)));
 
         assertThat(ConfirmedForce.silentNodes(Json.readTree("a form", shown))).isEqualTo(Set.of("n1"));
@@ -39,15 +39,15 @@ class ConfirmedForceTest {
         assertThat(ConfirmedForce.silentNodes(Json.readTree("a form", "{}"))).isEmpty();
     }
 
-    private static Decision decision(int second, String task, String person, String choice) {
-        return new Decision(Instant.ofEpochSecond(second), task, person, choice, "");
+    private static RecordedDecision decision(int second, String task, String person, String choice) {
+        return new RecordedDecision(Instant.ofEpochSecond(second), task, person, choice, "");
     }
 
     @Test
     void onePersonChoosesAndAnotherConfirmsAtOnce() {
-        Decision chosen = decision(5, "Task_DecideLongFlush", "olga", "proceed");
-        Decision confirmed = decision(6, "Task_ConfirmForce", "arne", "confirm");
-        Decision other = decision(7, "Task_ResolveFailure", "olga", "retry");
+        RecordedDecision chosen = decision(5, "Task_DecideLongFlush", "olga", "proceed");
+        RecordedDecision confirmed = decision(6, "Task_ConfirmForce", "arne", "confirm");
+        RecordedDecision other = decision(7, "Task_ResolveFailure", "olga", "retry");
 
         assertThat(proceed(other, confirmed, chosen)).isTrue();
         assertThat(proceed(confirmed, other, chosen)).as("something between").isFalse();
@@ -64,7 +64,7 @@ class ConfirmedForceTest {
                 .isFalse();
     }
 
-    private static boolean proceed(Decision... latestFirst) {
+    private static boolean proceed(RecordedDecision... latestFirst) {
         return ConfirmedForce.wasConfirmed(List.of(latestFirst), "proceed", Instant.ofEpochSecond(3));
     }
 

@@ -3,7 +3,7 @@ package io.quiesce.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.steps.DrainProgress.Verdict;
+import io.quiesce.steps.DrainProgress.DrainVerdict;
 import io.quiesce.transcript.Sample;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,28 +18,28 @@ class DrainProgressTest {
 
     @Test
     void isDrainedWhenNothingIsLeft() {
-        assertThat(progress(at(0, 5), at(10, 0)).verdict()).isEqualTo(Verdict.DRAINED);
+        assertThat(progress(at(0, 5), at(10, 0)).verdict()).isEqualTo(DrainVerdict.DRAINED);
     }
 
     @Test
     void isMovingWhileSomethingBecomesLess() {
         assertThat(progress(at(0, 5), at(100, 5), at(110, 4), at(200, 4)).verdict())
-                .isEqualTo(Verdict.MOVING);
+                .isEqualTo(DrainVerdict.MOVING);
     }
 
     @Test
     void isStuckWhenNothingBecameLessForLong() {
-        assertThat(progress(at(0, 5), at(60, 5), at(120, 5)).verdict()).isEqualTo(Verdict.STUCK);
+        assertThat(progress(at(0, 5), at(60, 5), at(120, 5)).verdict()).isEqualTo(DrainVerdict.STUCK);
     }
 
     @Test
     void isNotStuckJustBeforeTheTime() {
-        assertThat(progress(at(0, 5), at(119, 5)).verdict()).isEqualTo(Verdict.MOVING);
+        assertThat(progress(at(0, 5), at(119, 5)).verdict()).isEqualTo(DrainVerdict.MOVING);
     }
 
     @Test
     void isStuckWhenItGrowsAndFallsBackToWhereItWas() {
-        assertThat(progress(at(0, 5), at(60, 9), at(125, 5)).verdict()).isEqualTo(Verdict.STUCK);
+        assertThat(progress(at(0, 5), at(60, 9), at(125, 5)).verdict()).isEqualTo(DrainVerdict.STUCK);
     }
 
     @Test
@@ -47,7 +47,7 @@ class DrainProgressTest {
         DrainProgress progress =
                 new DrainProgress(List.of(at(0, 5), at(130, 5), at(140, 5)), START.plusSeconds(131), STUCK_AFTER);
 
-        assertThat(progress.verdict()).isEqualTo(Verdict.MOVING);
+        assertThat(progress.verdict()).isEqualTo(DrainVerdict.MOVING);
         assertThat(progress.quietFor()).isEqualTo(Duration.ofSeconds(9));
     }
 
@@ -56,7 +56,7 @@ class DrainProgressTest {
         DrainProgress progress =
                 new DrainProgress(List.of(at(0, 5), at(130, 5), at(251, 5)), START.plusSeconds(131), STUCK_AFTER);
 
-        assertThat(progress.verdict()).isEqualTo(Verdict.STUCK);
+        assertThat(progress.verdict()).isEqualTo(DrainVerdict.STUCK);
     }
 
     @Test

@@ -3,8 +3,6 @@ package io.quiesce.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.json.Json;
-import io.quiesce.steps.Drains.Row;
-import io.quiesce.steps.PercentForecast.Look;
 import io.quiesce.transcript.Sample;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,13 +29,14 @@ class DrainsTest {
         return DrainView.of(progress, Drains.byAmount(progress), List.of());
     }
 
-    private static Row done(double percent) {
-        return new Row("dg/vol", "task list", "SYNC", percent + " % done", percent);
+    private static DrainRow done(double percent) {
+        return new DrainRow("dg/vol", "task list", "SYNC", percent + " % done", percent);
     }
 
-    private static DrainView byPercent(Row first, Row second) {
+    private static DrainView byPercent(DrainRow first, DrainRow second) {
         DrainProgress progress = progress(sample(0, 1, 4, first.left()), sample(40, 1, 4, second.left()));
-        List<Look> looks = List.of(new Look(BEGUN, List.of(first)), new Look(BEGUN.plusSeconds(40), List.of(second)));
+        List<SampledRows> looks = List.of(
+                new SampledRows(BEGUN, List.of(first)), new SampledRows(BEGUN.plusSeconds(40), List.of(second)));
         return DrainView.of(progress, Drains.byPercent(progress, looks), List.of(second));
     }
 
@@ -63,7 +62,8 @@ class DrainsTest {
     @Test
     void saysWhatIsKnownAtTheLatestSample() {
         DrainProgress progress = progress(sample(0, 2, 2, "[]"), sample(40, 1, 2, "[]"), sample(98, 1, 2, "[]"));
-        Row disk = Row.ofDisk("vpool1/5e1c", "ovs-e1", "on its way", "root.raw of web01", OptionalLong.of(700 << 20));
+        DrainRow disk =
+                DrainRow.ofDisk("vpool1/5e1c", "ovs-e1", "on its way", "root.raw of web01", OptionalLong.of(700 << 20));
 
         assertThat(disk.left()).isEqualTo("700 MiB");
         assertThat(DrainView.of(progress, Drains.byAmount(progress), List.of(disk))
@@ -88,8 +88,8 @@ class DrainsTest {
     @Test
     void withoutAPercentageThereIsNoForecastThoughItMoves() {
         DrainView shown = byPercent(
-                new Row("dg/vol", "recovery I/O", "SYNC", "10 blocks so far"),
-                new Row("dg/vol", "recovery I/O", "SYNC", "20 blocks so far"));
+                new DrainRow("dg/vol", "recovery I/O", "SYNC", "10 blocks so far"),
+                new DrainRow("dg/vol", "recovery I/O", "SYNC", "20 blocks so far"));
 
         assertThat(shown.forecast()).isEmpty();
         assertThat(shown.verdict()).isEqualTo("moving");
@@ -105,11 +105,11 @@ class DrainsTest {
 
     @Test
     void aRowIsReadAsItWasWrittenWithItsPercentageOrWithout() {
-        Row silent = new Row("dg/vol", "volume state", "NEEDSYNC", "not begun, or nobody says");
+        DrainRow silent = new DrainRow("dg/vol", "volume state", "NEEDSYNC", "not begun, or nobody says");
 
         assertThat(Json.write(silent)).doesNotContain("percent", "disk", "usedBy", "bytes");
-        assertThat(Json.read("a row", Json.write(silent), Row.class)).isEqualTo(silent);
-        assertThat(Json.read("a row", Json.write(done(58.5)), Row.class)).isEqualTo(done(58.5));
+        assertThat(Json.read("a row", Json.write(silent), DrainRow.class)).isEqualTo(silent);
+        assertThat(Json.read("a row", Json.write(done(58.5)), DrainRow.class)).isEqualTo(done(58.5));
     }
 
     /** The author of a runbook chooses the unit freely. */

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.runbooks.rules.DrawnAct;
-import io.quiesce.steps.DrawnPlan.Row;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +47,7 @@ class DrawnPlanTest {
         assertThat(plan.findings()).isEmpty();
         assertThat(plan.rows())
                 .containsExactly(
-                        new Row(
+                        new DrawnRow(
                                 "x/Task_Stop",
                                 "Stop",
                                 List.of("n1", "n2", "n3"),
@@ -56,8 +56,8 @@ class DrawnPlanTest {
                                 "Any left? yes; Sure? yes",
                                 false,
                                 "Look"),
-                        new Row("x/Task_Set", "Set", List.of("n2"), "any", "set", "", false, "Look"));
-        assertThat(plan.rows()).extracting(Row::where).containsExactly("n1, n2, n3, one after the other", "n2");
+                        new DrawnRow("x/Task_Set", "Set", List.of("n2"), "any", "set", "", false, "Look"));
+        assertThat(plan.rows()).extracting(DrawnRow::where).containsExactly("n1, n2, n3, one after the other", "n2");
     }
 
     @Test
@@ -73,9 +73,9 @@ class DrawnPlanTest {
         assertThat(plan.findings())
                 .extracting(Finding::subject, Finding::severity)
                 .containsExactlyInAnyOrder(
-                        tuple("Sync", Finding.Severity.INFORMS),
-                        tuple("Look", Finding.Severity.BLOCKS),
-                        tuple("n1", Finding.Severity.NEEDS_CONSENT));
+                        tuple("Sync", FindingSeverity.INFORMS),
+                        tuple("Look", FindingSeverity.BLOCKS),
+                        tuple("n1", FindingSeverity.NEEDS_CONSENT));
     }
 
     @Test
@@ -85,7 +85,7 @@ class DrawnPlanTest {
                                 command("B", Map.of("nodes", "mon", "command", "stop", "acts", "yes")))
                         .findings())
                 .hasSize(2)
-                .allMatch(finding -> finding.severity() == Finding.Severity.BLOCKS)
+                .allMatch(finding -> finding.severity() == FindingSeverity.BLOCKS)
                 .extracting(Finding::text)
                 .satisfiesExactly(
                         text -> assertThat(text).contains("'stop {{pools}}', and there is no value for 'pools'"),
@@ -98,7 +98,7 @@ class DrawnPlanTest {
                         .findings())
                 .singleElement()
                 .satisfies(finding -> {
-                    assertThat(finding.severity()).isEqualTo(Finding.Severity.BLOCKS);
+                    assertThat(finding.severity()).isEqualTo(FindingSeverity.BLOCKS);
                     assertThat(finding.text()).contains("'disks' has 2 values and is only a part of an argument");
                 });
     }
@@ -118,7 +118,7 @@ class DrawnPlanTest {
                 PlanFixtures.act("Wait", "sampleCommand", Map.of("nodes", "all", "command", "left {{pol}} {{each}}"));
 
         assertThat(plan(read, checked, wait).findings())
-                .allMatch(finding -> finding.severity() == Finding.Severity.BLOCKS)
+                .allMatch(finding -> finding.severity() == FindingSeverity.BLOCKS)
                 .extracting(Finding::subject)
                 .containsExactly("Read", "Stop", "Stop", "Wait");
     }
@@ -134,7 +134,7 @@ class DrawnPlanTest {
                                         "before", "may-go {{each}}",
                                         "after", "is-back {{pool}}")))
                         .rows())
-                .extracting(Row::what)
+                .extracting(DrawnRow::what)
                 .containsExactly("stop, if 'may-go ‹node›' exits 0, then wait until 'is-back 'a b'' exits 0");
     }
 }

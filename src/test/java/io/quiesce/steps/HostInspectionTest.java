@@ -12,11 +12,11 @@ import io.quiesce.command.Output;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Sections;
 import io.quiesce.command.Unreadable;
-import io.quiesce.lease.Machines.Machine;
+import io.quiesce.lease.NodeMachine;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Finding.Severity;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.runbooks.rules.DrawnAct;
-import io.quiesce.steps.HostLook.Seen;
+import io.quiesce.steps.HostLook.InspectedHost;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HostInspectionTest {
 
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
-    private static final Machine MACHINE = new Machine("n1", "4711", "n1");
+    private static final NodeMachine MACHINE = new NodeMachine("n1", "4711", "n1");
 
     private static Sections sections(String text) {
         return Sections.read("a host", new Exited(0, Output.of(text), Output.EMPTY));
@@ -42,7 +42,7 @@ class HostInspectionTest {
         Process shell = new ProcessBuilder("sh", "-c", HostLook.script(Set.of("sh", "no-such-program", "cd"))).start();
         String said = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-        Seen seen = HostLook.seen("n1", sections(said), Instant.now(), Instant.now());
+        InspectedHost seen = HostLook.parse("n1", sections(said), Instant.now(), Instant.now());
 
         assertThat(seen.lacks()).containsExactly("no-such-program");
         assertThat(seen.machine().name()).isNotEmpty();
@@ -55,26 +55,27 @@ class HostInspectionTest {
         Sections said = sections("@name 0\n|n1\n@id 1\n@clock 0\n|%d\n@end 0\n"
                 .formatted(NOON.plusSeconds(ahead).getEpochSecond()));
 
-        assertThat(HostLook.seen("n1", said, NOON, NOON.plusSeconds(2)).skew()).isEqualTo(Duration.ofSeconds(off));
+        assertThat(HostLook.parse("n1", said, NOON, NOON.plusSeconds(2)).skew()).isEqualTo(Duration.ofSeconds(off));
     }
 
     @Test
     void aHostWithoutATimeIsNotRead() {
-        assertThatThrownBy(
-                        () -> HostLook.seen("n1", sections("@name 0\n|n1\n@id 1\n@clock 1\n|no\n@end 0\n"), NOON, NOON))
+        assertThatThrownBy(() ->
+                        HostLook.parse("n1", sections("@name 0\n|n1\n@id 1\n@clock 1\n|no\n@end 0\n"), NOON, NOON))
                 .isInstanceOf(Unreadable.class);
     }
 
     @Test
     void aSilentNodeBlocksUnlessTheDiagramSwitchesNodesOn() {
-        Reading<Seen> silent = new Reading.NotRead<>("no route", new NotStarted(Reason.UNREACHABLE, "no route"));
+        Reading<InspectedHost> silent =
+                new Reading.NotRead<>("no route", new NotStarted(Reason.UNREACHABLE, "no route"));
 
         assertThat(HostInspection.findingsOf("n1", silent, false))
                 .extracting(Finding::severity)
-                .containsExactly(Severity.BLOCKS);
+                .containsExactly(FindingSeverity.BLOCKS);
         assertThat(HostInspection.findingsOf("n1", silent, true))
                 .extracting(Finding::severity)
-                .containsExactly(Severity.INFORMS);
+                .containsExactly(FindingSeverity.INFORMS);
     }
 
     @Test
@@ -83,11 +84,11 @@ class HostInspectionTest {
                 .isEmpty();
         assertThat(HostInspection.findingsOf("n1", read(Duration.ofSeconds(6), "ceph"), false))
                 .extracting(Finding::severity)
-                .containsExactly(Severity.NEEDS_CONSENT, Severity.INFORMS);
+                .containsExactly(FindingSeverity.NEEDS_CONSENT, FindingSeverity.INFORMS);
     }
 
-    private static Reading<Seen> read(Duration skew, String... lacks) {
-        return new Reading.Read<>(new Seen(MACHINE, skew, List.of(lacks)));
+    private static Reading<InspectedHost> read(Duration skew, String... lacks) {
+        return new Reading.Read<>(new InspectedHost(MACHINE, skew, List.of(lacks)));
     }
 
     @Test

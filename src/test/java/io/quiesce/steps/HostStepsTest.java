@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Stack;
-import io.quiesce.lease.Machines;
-import io.quiesce.lease.Machines.Machine;
 import io.quiesce.lease.MachinesInMemory;
+import io.quiesce.lease.NodeMachine;
+import io.quiesce.lease.NodeMachines;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
 import io.quiesce.work.Outcome;
@@ -29,7 +29,7 @@ class HostStepsTest {
     private static final String SHUTDOWN = ".*shutdown -h now.*";
 
     private final ApprovedRun run = new ApprovedRun();
-    private final Machines machines = MachinesInMemory.at(Clock.systemUTC());
+    private final NodeMachines machines = MachinesInMemory.at(Clock.systemUTC());
 
     @TempDir
     Path folder;
@@ -76,14 +76,14 @@ class HostStepsTest {
                 .run(run.assignment(Instant.now()));
     }
 
-    private void approved(Machine... seen) {
+    private void approved(NodeMachine... seen) {
         machines.keep(ID, ApprovedRun.CLUSTER, List.of(seen));
         machines.approve(ID);
     }
 
     @Test
     void oneHostWithoutAnIdKeepsNoOtherOn() {
-        approved(new Machine("p1", "4711", "p1"), new Machine("p2", "", "p2"));
+        approved(new NodeMachine("p1", "4711", "p1"), new NodeMachine("p2", "", "p2"));
         run.hosts.when(SHUTDOWN).prints("");
 
         Failure failure = run.fails(shutDown()).failure();
@@ -104,7 +104,7 @@ class HostStepsTest {
     @Test
     void theMachineOfQuiesceItselfIsNeverAskedToGoOff() throws IOException {
         Files.writeString(folder.resolve("machine-id"), "4712\n");
-        approved(new Machine("p1", "4711", "p1"), new Machine("p2", "4712", "p2"));
+        approved(new NodeMachine("p1", "4711", "p1"), new NodeMachine("p2", "4712", "p2"));
         run.hosts.when(SHUTDOWN).prints("");
 
         assertThat(run.fails(shutDown()).failure().text()).startsWith("p2: Quiesce itself runs on it");
@@ -115,7 +115,7 @@ class HostStepsTest {
     /** The phase comes back to the step after a skip. */
     @Test
     void whoSkipsWhatIsOwedLeavesTheHostsOn() {
-        approved(new Machine("p1", "4711", "p1"), new Machine("p2", "4712", "p2"));
+        approved(new NodeMachine("p1", "4711", "p1"), new NodeMachine("p2", "4712", "p2"));
         run.hosts.when(SHUTDOWN).prints("");
 
         Failure failure =

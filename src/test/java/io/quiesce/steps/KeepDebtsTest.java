@@ -2,15 +2,15 @@ package io.quiesce.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.transcript.Transcript.Decision;
+import io.quiesce.transcript.RecordedDecision;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class KeepDebtsTest {
 
-    private static Decision decision(String task, String choice) {
-        return new Decision(Instant.EPOCH, task, "olga", choice, "");
+    private static RecordedDecision decision(String task, String choice) {
+        return new RecordedDecision(Instant.EPOCH, task, "olga", choice, "");
     }
 
     @Test

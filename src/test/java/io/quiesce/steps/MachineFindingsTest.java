@@ -2,9 +2,9 @@ package io.quiesce.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.lease.Machines.Machine;
+import io.quiesce.lease.NodeMachine;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Finding.Severity;
+import io.quiesce.plan.FindingSeverity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +16,14 @@ class MachineFindingsTest {
 
     private static final List<String> NODES = List.of("m1", "m2", "m3", "e1", "vx-1", "vx-2", "db.site-a", "db.site-b");
 
-    private static List<Finding> findings(Machine... seen) {
+    private static List<Finding> findings(NodeMachine... seen) {
         return MachineFindings.of(List.of(seen), NODES, Map.of());
     }
 
     @Test
     void machinesUnderTheirOwnNamesAreWhatIsMeant() {
-        List<Machine> all =
-                NODES.stream().map(node -> new Machine(node, "id", node)).toList();
+        List<NodeMachine> all =
+                NODES.stream().map(node -> new NodeMachine(node, "id", node)).toList();
 
         assertThat(MachineFindings.of(all, NODES, Map.of())).isEmpty();
     }
@@ -33,8 +33,8 @@ class MachineFindingsTest {
         List<String> missed = new ArrayList<>();
         for (String one : NODES) {
             for (String other : NODES) {
-                List<Finding> found = findings(new Machine(one, "id-" + other, other));
-                boolean blocks = found.size() == 1 && found.get(0).severity() == Severity.BLOCKS;
+                List<Finding> found = findings(new NodeMachine(one, "id-" + other, other));
+                boolean blocks = found.size() == 1 && found.get(0).severity() == FindingSeverity.BLOCKS;
                 if (blocks == one.equals(other)) {
                     missed.add(one + " and " + other);
                 }
@@ -55,13 +55,13 @@ class MachineFindingsTest {
         "m1, '', false"
     })
     void takesAMachineForAnotherNodeOnlyByThatNodesName(String node, String calls, boolean isOther) {
-        assertThat(findings(new Machine(node, "id", calls))).hasSize(isOther ? 1 : 0);
+        assertThat(findings(new NodeMachine(node, "id", calls))).hasSize(isOther ? 1 : 0);
     }
 
     @Test
     void anAddressIsNoNameWithADomain() {
         assertThat(MachineFindings.of(
-                        List.of(new Machine("10.0.0.1", "id", "10")), List.of("10.0.0.1", "10.0.0.2"), Map.of()))
+                        List.of(new NodeMachine("10.0.0.1", "id", "10")), List.of("10.0.0.1", "10.0.0.2"), Map.of()))
                 .isEmpty();
     }
 
@@ -74,10 +74,12 @@ class MachineFindingsTest {
         "'', storage7, true"
     })
     void anotherMachineThanBeforeNeedsConsent(String id, String name, boolean same) {
-        Map<String, Machine> known = Map.of("m1", new Machine("m1", "id-1", "storage7"));
+        Map<String, NodeMachine> known = Map.of("m1", new NodeMachine("m1", "id-1", "storage7"));
 
-        List<Finding> found = MachineFindings.of(List.of(new Machine("m1", id, name)), NODES, known);
+        List<Finding> found = MachineFindings.of(List.of(new NodeMachine("m1", id, name)), NODES, known);
 
-        assertThat(found).extracting(Finding::severity).isEqualTo(same ? List.of() : List.of(Severity.NEEDS_CONSENT));
+        assertThat(found)
+                .extracting(Finding::severity)
+                .isEqualTo(same ? List.of() : List.of(FindingSeverity.NEEDS_CONSENT));
     }
 }

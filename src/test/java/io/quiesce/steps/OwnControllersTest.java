@@ -21,7 +21,7 @@ import io.quiesce.inventory.SshAccess;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.openvstorage.OpenVStorage;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Finding.Severity;
+import io.quiesce.plan.FindingSeverity;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -301,9 +301,10 @@ class OwnControllersTest {
 
         assertThat(own.beforeShutdown(CLUSTER, rack))
                 .extracting(Finding::subject, Finding::severity)
-                .containsExactlyInAnyOrder(tuple("e1", Severity.NEEDS_CONSENT), tuple("m1", Severity.NEEDS_CONSENT));
+                .containsExactlyInAnyOrder(
+                        tuple("e1", FindingSeverity.NEEDS_CONSENT), tuple("m1", FindingSeverity.NEEDS_CONSENT));
         assertThat(own.beforeRestart(CLUSTER, rack))
-                .filteredOn(finding -> finding.severity() == Severity.BLOCKS)
+                .filteredOn(finding -> finding.severity() == FindingSeverity.BLOCKS)
                 .hasSize(2);
         rack.serves.put("e1", false);
         assertThat(own.beforeShutdown(CLUSTER, rack))

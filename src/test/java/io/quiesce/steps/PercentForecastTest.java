@@ -2,8 +2,6 @@ package io.quiesce.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.steps.Drains.Row;
-import io.quiesce.steps.PercentForecast.Look;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -14,19 +12,19 @@ class PercentForecastTest {
 
     private static final Instant BEGUN = Instant.parse("2026-03-01T03:00:00Z");
 
-    private static Look at(int second, Row... rows) {
-        return new Look(BEGUN.plusSeconds(second), List.of(rows));
+    private static SampledRows at(int second, DrainRow... rows) {
+        return new SampledRows(BEGUN.plusSeconds(second), List.of(rows));
     }
 
-    private static Row row(String volume, double percent) {
-        return new Row(volume, "task list", "SYNC", percent + " % done", percent);
+    private static DrainRow row(String volume, double percent) {
+        return new DrainRow(volume, "task list", "SYNC", percent + " % done", percent);
     }
 
-    private static Row silent(String volume) {
-        return new Row(volume, "volume state", "NEEDSYNC", "not begun, or nobody says");
+    private static DrainRow silent(String volume) {
+        return new DrainRow(volume, "volume state", "NEEDSYNC", "not begun, or nobody says");
     }
 
-    private static Optional<Duration> forecast(Look... looks) {
+    private static Optional<Duration> forecast(SampledRows... looks) {
         return PercentForecast.of(List.of(looks));
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
 import io.quiesce.power.PowerState;
-import io.quiesce.steps.PowerChange.Power;
+import io.quiesce.steps.PowerChange.ObservedPower;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ class PowerChangeTest {
     }
 
     /** @param controllers for each node, the index of the machine whose controller the inventory gives it */
-    private static Map<String, Power> look(List<Machine> machines, List<Integer> controllers) {
+    private static Map<String, ObservedPower> look(List<Machine> machines, List<Integer> controllers) {
         List<ControlledNode> nodes = new ArrayList<>();
         for (int i = 0; i < machines.size(); i++) {
             nodes.add(new ControlledNode(
@@ -85,10 +85,10 @@ class PowerChangeTest {
         int proved = 0;
         List<String> wrong = new ArrayList<>();
         for (List<Integer> controllers : exchanges(List.of())) {
-            List<Map<String, Power>> looks =
+            List<Map<String, ObservedPower>> looks =
                     moments.stream().map(moment -> look(moment, controllers)).toList();
-            for (Map<String, Power> before : looks) {
-                for (Map<String, Power> after : looks) {
+            for (Map<String, ObservedPower> before : looks) {
+                for (Map<String, ObservedPower> after : looks) {
                     for (int i = 0; i < NODES; i++) {
                         if (proves(node(i), before, after)) {
                             proved++;
@@ -132,10 +132,10 @@ class PowerChangeTest {
         assertThat(proves(node(0), Map.of(), powers("OFF ON"))).isFalse();
     }
 
-    private static Map<String, Power> powers(String words) {
-        Map<String, Power> powers = new TreeMap<>();
+    private static Map<String, ObservedPower> powers(String words) {
+        Map<String, ObservedPower> powers = new TreeMap<>();
         for (String word : words.split(" ")) {
-            powers.put("n" + powers.size(), Power.valueOf(word));
+            powers.put("n" + powers.size(), ObservedPower.valueOf(word));
         }
         return powers;
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Leases;
-import io.quiesce.lease.Machines.Machine;
+import io.quiesce.lease.NodeMachine;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.plan.Finding;
@@ -67,9 +67,8 @@ class RenewOldPlanTest {
         @Override
         public Outcome run(Assignment assignment) {
             times++;
-            List<Finding> findings = machines.look("run", "ovs", List.of(new Machine("e1", id, "e1")));
-            ApprovedPlan.Shown shown =
-                    approved.keep("run", new StopPlan(machine, findings), this, Map.of("title", machine));
+            List<Finding> findings = machines.look("run", "ovs", List.of(new NodeMachine("e1", id, "e1")));
+            ShownPlan shown = approved.keep("run", new StopPlan(machine, findings), this, Map.of("title", machine));
             return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
         }
     }
@@ -89,7 +88,7 @@ class RenewOldPlanTest {
 
     private void approve(String person) {
         plans.approve("run", person);
-        machines.agreed("run");
+        machines.approve("run");
     }
 
     private @Nullable String approvedBy() {
@@ -155,7 +154,7 @@ class RenewOldPlanTest {
     void anotherCommandOfTheDiagramIsAChange() {
         later(20);
         drawn = new DrawnPlan(
-                List.of(new DrawnPlan.Row("x/Task_Tell", "Tell", List.of("e1"), "all", "tell all", "", false, "")),
+                List.of(new DrawnRow("x/Task_Tell", "Tell", List.of("e1"), "all", "tell all", "", false, "")),
                 List.of());
 
         Outcome.Failed failed = (Outcome.Failed) step.run(RUN);

@@ -30,7 +30,7 @@ class RetryOnceMendedTest {
 
         assertThat(RetryOnceMended.isMended(silence, List.of(ANSWERS, ANSWERS))).isTrue();
         assertThat(RetryOnceMended.isMended(silence, List.of(ANSWERS, SILENT))).isFalse();
-        assertThat(RetryOnceMended.change(silence)).isEqualTo("n1 and n2 answer again.");
+        assertThat(RetryOnceMended.retryComment(silence)).isEqualTo("n1 and n2 answer again.");
     }
 
     @Test
@@ -41,6 +41,6 @@ class RetryOnceMendedTest {
         assertThat(RetryOnceMended.isMended(notDown, List.of(SILENT))).isFalse();
         assertThat(RetryOnceMended.isMended(notDown, List.of(HANGS))).isFalse();
         assertThat(RetryOnceMended.isMended(notDown, List.of(ANSWERS))).isFalse();
-        assertThat(RetryOnceMended.change(notDown)).isEqualTo("n1 is off now.");
+        assertThat(RetryOnceMended.retryComment(notDown)).isEqualTo("n1 is off now.");
     }
 }

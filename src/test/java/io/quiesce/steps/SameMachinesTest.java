@@ -13,9 +13,9 @@ import io.quiesce.command.PretendedHost;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.lease.Machines.Machine;
 import io.quiesce.lease.MachinesInMemory;
-import io.quiesce.steps.HostLook.Seen;
+import io.quiesce.lease.NodeMachine;
+import io.quiesce.steps.HostLook.InspectedHost;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -38,8 +38,8 @@ class SameMachinesTest {
 
     @BeforeEach
     void aPlanForOneMachine() {
-        machines.look("run", "ovs", List.of(new Machine("m1", "id-1", "storage1")));
-        machines.agreed("run");
+        machines.look("run", "ovs", List.of(new NodeMachine("m1", "id-1", "storage1")));
+        machines.approve("run");
     }
 
     private CommandRunner guarded() {
@@ -101,13 +101,13 @@ class SameMachinesTest {
                 .program("service", "exit 0")
                 .file("/etc/openvstorage_id", "3K6zCllKaoL5gXUY")
                 .file("/etc/machine-id", "0123456789abcdef\n");
-        Seen seen = new HostLook(new FanOut(Runnable::run, 1), Clock.systemUTC())
+        InspectedHost seen = new HostLook(new FanOut(Runnable::run, 1), Clock.systemUTC())
                 .at(List.of(M1), Map.of(), host)
                 .get(M1)
                 .asOptional()
                 .orElseThrow();
         machines.look("survey", "ovs", List.of(seen.machine()));
-        machines.agreed("survey");
+        machines.approve("survey");
 
         assertThat(seen.machine().id()).isEqualTo("3K6zCllKaoL5gXUY");
         assertThat(machines.guarded("survey", host).run(M1, ACT)).isInstanceOf(Exited.class);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
-import io.quiesce.steps.SampleCommand.Left;
+import io.quiesce.steps.SampleCommand.OutstandingWork;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SampleCommandTest {
 
-    private static Left left(String how, int code, String said) {
-        return Left.of(how, new Exited(code, Output.of(said), Output.EMPTY));
+    private static OutstandingWork left(String how, int code, String said) {
+        return OutstandingWork.of(how, new Exited(code, Output.of(said), Output.EMPTY));
     }
 
     @ParameterizedTest
@@ -44,14 +44,14 @@ class SampleCommandTest {
         "text, 1, false"
     })
     void anotherNodeIsAskedWhereACommandTellsNothing(String how, int code, boolean tells) {
-        assertThat(SampleCommand.tells(how, new Exited(code, Output.EMPTY, Output.EMPTY)))
+        assertThat(SampleCommand.isSample(how, new Exited(code, Output.EMPTY, Output.EMPTY)))
                 .isEqualTo(tells);
     }
 
     @Test
     void isOneThingUntilTheCommandExitsWithZero() {
         assertThat(left("code", 0, "").number()).isZero();
-        assertThat(left("code", 3, "not yet")).isEqualTo(new Left(1, List.of("exit code 3: not yet")));
+        assertThat(left("code", 3, "not yet")).isEqualTo(new OutstandingWork(1, List.of("exit code 3: not yet")));
     }
 
     @ParameterizedTest

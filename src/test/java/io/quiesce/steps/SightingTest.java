@@ -13,8 +13,8 @@ import io.quiesce.power.PowerState;
 import io.quiesce.power.PowerState.Changing;
 import io.quiesce.power.PowerState.Off;
 import io.quiesce.power.PowerState.On;
+import io.quiesce.power.PowerState.PowerUnknown;
 import io.quiesce.power.PowerState.Towards;
-import io.quiesce.power.PowerState.Unknown;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +62,7 @@ class SightingTest {
     @Test
     void isNotDownWhileItsPowerIsOnOrNotKnown() {
         List<PowerState> notOff =
-                List.of(new On(), new Changing(Towards.ON), new Changing(Towards.OFF), new Unknown("busy"));
+                List.of(new On(), new Changing(Towards.ON), new Changing(Towards.OFF), new PowerUnknown("busy"));
 
         assertThat(notOff).noneMatch(power -> seen(CLOSED, power).isDown()).noneMatch(power -> seen(NO_ROUTE, power)
                 .isDown());
@@ -115,7 +115,7 @@ class SightingTest {
                 .startsWith("it cannot be reached, but its power is not off yet (5 min");
         assertThat(seen(CLOSED, new Changing(Towards.ON)).notDown(FIVE_MINUTES))
                 .startsWith("its port is closed, but its power is being switched on (5 min");
-        assertThat(seen(CLOSED, new Unknown("the controller at https://bmc refused the login of 'adm' (401)"))
+        assertThat(seen(CLOSED, new PowerUnknown("the controller at https://bmc refused the login of 'adm' (401)"))
                         .notDown(FIVE_MINUTES))
                 .startsWith("its port is closed, but its power state could not be read: the controller at https://bmc")
                 .contains("(401)");
@@ -136,7 +136,7 @@ class SightingTest {
         assertThat(seen(CLOSED, new On()).presence()).isEqualTo(NodePresence.UP);
         assertThat(seen(CLOSED, new On()).state()).isEqualTo("up: its port is closed, but its power is still on");
         assertThat(seen(SILENT).state()).isEqualTo("in an unknown state: no answer within 10 s");
-        assertThat(seen(CLOSED, new Unknown("busy")).state())
+        assertThat(seen(CLOSED, new PowerUnknown("busy")).state())
                 .isEqualTo("in an unknown state: its port is closed, but its power state could not be read: busy");
     }
 

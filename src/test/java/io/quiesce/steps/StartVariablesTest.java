@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Stack;
-import io.quiesce.runbooks.rules.Originals.Start;
+import io.quiesce.runbooks.rules.RunbookStartVariables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ class StartVariablesTest {
 
     @Test
     void fillsInWhatWasNotSaid() {
-        StartVariables start = RUNBOOKS.started(RUNBOOK, Map.of("cluster", "c1", "reason", "  power work "));
+        StartVariables start = RUNBOOKS.checkStart(RUNBOOK, Map.of("cluster", "c1", "reason", "  power work "));
 
         assertThat(start)
                 .isEqualTo(new StartVariables(
@@ -40,7 +40,7 @@ class StartVariablesTest {
         Map<String, Object> given =
                 Map.of("cluster", "c1", "reason", "r", "drainLimit", "PT2H", "powerOffBackend", true);
 
-        assertThat(RUNBOOKS.started(RUNBOOK, given).settings())
+        assertThat(RUNBOOKS.checkStart(RUNBOOK, given).settings())
                 .containsEntry("drainLimit", "PT2H")
                 .containsEntry("powerOffBackend", "true");
     }
@@ -49,13 +49,13 @@ class StartVariablesTest {
     void aCopyTakesTheVariablesOfItsOriginal() {
         Map<String, Object> given = Map.of("cluster", "c1", "reason", "r");
 
-        assertThat(RUNBOOKS.started(RUNBOOK + "-rack-9", given)).isEqualTo(RUNBOOKS.started(RUNBOOK, given));
+        assertThat(RUNBOOKS.checkStart(RUNBOOK + "-rack-9", given)).isEqualTo(RUNBOOKS.checkStart(RUNBOOK, given));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"open-vstorage-shutdowns", "open-vstorage", "shutdown", ""})
     void whatIsACopyOfNoneIsRefused(String runbook) {
-        assertThatThrownBy(() -> RUNBOOKS.started(runbook, Map.of("cluster", "c1", "reason", "r")))
+        assertThatThrownBy(() -> RUNBOOKS.checkStart(runbook, Map.of("cluster", "c1", "reason", "r")))
                 .isInstanceOf(StartRefused.class)
                 .hasMessageStartingWith("The runbook '" + runbook + "' is none of open-vstorage-health-check, ")
                 .hasMessageEndingWith(", nor by its id a copy of one of them, such as open-vstorage-health-check-….");
@@ -66,17 +66,21 @@ class StartVariablesTest {
         KnownRunbooks runbooks = OurRunbooks.with(new Cluster("site", Stack.called("plain"), List.of(), List.of()));
         Map<String, Object> given = Map.of("cluster", "site", "reason", "r");
 
-        assertThat(runbooks.started("plain-restart", given).settings()).isEqualTo(Map.of("drainLimit", "PT30M"));
+        assertThat(runbooks.checkStart("plain-restart", given).settings()).isEqualTo(Map.of("drainLimit", "PT30M"));
         assertThat(runbooks.startOf("plain-restart"))
-                .contains(new Start(Set.of("cluster", "reason"), Set.of("drainLimit", "leaveOut", "node")));
-        assertThatThrownBy(() -> runbooks.started("other-restart", given)).isInstanceOf(StartRefused.class);
-        assertThatThrownBy(() -> runbooks.started("open-vstorage-other", given)).isInstanceOf(StartRefused.class);
+                .contains(new RunbookStartVariables(
+                        Set.of("cluster", "reason"), Set.of("drainLimit", "leaveOut", "node")));
+        assertThatThrownBy(() -> runbooks.checkStart("other-restart", given)).isInstanceOf(StartRefused.class);
+        assertThatThrownBy(() -> runbooks.checkStart("open-vstorage-other", given))
+                .isInstanceOf(StartRefused.class);
     }
 
     @Test
     void someRunbooksNeedANode() {
         assertThat(RUNBOOKS.starts())
-                .containsEntry("open-vstorage-restart", new Start(Set.of("cluster", "reason"), Set.of("drainLimit")));
+                .containsEntry(
+                        "open-vstorage-restart",
+                        new RunbookStartVariables(Set.of("cluster", "reason"), Set.of("drainLimit")));
         assertThat(RUNBOOKS.starts().entrySet())
                 .filteredOn(runbook -> runbook.getValue().required().contains("node"))
                 .extracting(Map.Entry::getKey)
@@ -104,7 +108,7 @@ class StartVariablesTest {
         Map<String, Object> given = new HashMap<>(Map.of("cluster", "c1", "reason", "r", "drainLimit", " "));
         given.put("powerOffBackend", null);
 
-        assertThat(RUNBOOKS.started(RUNBOOK, given).settings())
+        assertThat(RUNBOOKS.checkStart(RUNBOOK, given).settings())
                 .containsEntry("drainLimit", "PT30M")
                 .containsEntry("powerOffBackend", "false");
     }
@@ -126,7 +130,7 @@ class StartVariablesTest {
     @ParameterizedTest
     @ValueSource(strings = {"PT30M", "PT2H", "PT1H30M", "PT45S", "P1D", "P1DT2H"})
     void takesALimitInDaysHoursMinutesAndSeconds(String limit) {
-        assertThat(RUNBOOKS.started(RUNBOOK, Map.of("cluster", "c1", "reason", "r", "drainLimit", limit))
+        assertThat(RUNBOOKS.checkStart(RUNBOOK, Map.of("cluster", "c1", "reason", "r", "drainLimit", limit))
                         .settings())
                 .containsEntry("drainLimit", java.time.Duration.parse(limit).toString());
     }
@@ -134,7 +138,7 @@ class StartVariablesTest {
     @ParameterizedTest
     @CsvSource({"30m, PT30M", "48h, PT48H", "90s, PT1M30S", "30 minutes, PT30M", "1:30, PT1H30M"})
     void takesALimitAsPeopleWriteIt(String limit, String kept) {
-        assertThat(RUNBOOKS.started(RUNBOOK, Map.of("cluster", "c1", "reason", "r", "drainLimit", limit))
+        assertThat(RUNBOOKS.checkStart(RUNBOOK, Map.of("cluster", "c1", "reason", "r", "drainLimit", limit))
                         .settings())
                 .containsEntry("drainLimit", kept);
     }
@@ -146,7 +150,7 @@ class StartVariablesTest {
 
     @Test
     void refusesARunbookItDoesNotKnow() {
-        assertThatThrownBy(() -> RUNBOOKS.started("make-coffee", Map.of()))
+        assertThatThrownBy(() -> RUNBOOKS.checkStart("make-coffee", Map.of()))
                 .isInstanceOf(StartRefused.class)
                 .hasMessageContaining("make-coffee");
     }
@@ -154,13 +158,13 @@ class StartVariablesTest {
     @Test
     void needsTheServerThatIsStopped() {
         Map<String, Object> given = new HashMap<>(Map.of("cluster", "c1", "reason", "r"));
-        assertThatThrownBy(() -> RUNBOOKS.started("open-vstorage-stop-server", given))
+        assertThatThrownBy(() -> RUNBOOKS.checkStart("open-vstorage-stop-server", given))
                 .isInstanceOf(StartRefused.class)
                 .hasMessageContaining("'node' is missing");
 
         given.put("node", "m1");
 
-        assertThat(RUNBOOKS.started("open-vstorage-stop-server", given).settings())
+        assertThat(RUNBOOKS.checkStart("open-vstorage-stop-server", given).settings())
                 .isEqualTo(Map.of("node", "m1", "vms", "stop", "drainLimit", "PT30M"));
     }
 
@@ -168,7 +172,7 @@ class StartVariablesTest {
     void refusesAnUnknownWordForVirtualMachines() {
         Map<String, Object> given = Map.of("cluster", "c1", "reason", "r", "node", "m1", "vms", "kill");
 
-        assertThatThrownBy(() -> RUNBOOKS.started("open-vstorage-stop-server", given))
+        assertThatThrownBy(() -> RUNBOOKS.checkStart("open-vstorage-stop-server", given))
                 .hasMessageContaining("'vms' is 'kill', expected stop or refuse");
     }
 
@@ -176,19 +180,19 @@ class StartVariablesTest {
     void switchesServiceGroupsUnlessSomebodySaysOtherwise() {
         Map<String, Object> given = new HashMap<>(Map.of("cluster", "vx", "reason", "r", "node", "vx-3"));
 
-        assertThat(RUNBOOKS.started("vxvm-clean-leave", given).settings())
+        assertThat(RUNBOOKS.checkStart("vxvm-clean-leave", given).settings())
                 .isEqualTo(Map.of("node", "vx-3", "serviceGroups", "switch", "drainLimit", "PT30M"));
 
         given.put("serviceGroups", "offline");
 
-        assertThat(RUNBOOKS.started("vxvm-clean-leave", given).settings()).containsEntry("serviceGroups", "offline");
+        assertThat(RUNBOOKS.checkStart("vxvm-clean-leave", given).settings()).containsEntry("serviceGroups", "offline");
     }
 
     @Test
     void refusesAnUnknownWordForServiceGroups() {
         Map<String, Object> given = Map.of("cluster", "vx", "reason", "r", "node", "vx-3", "serviceGroups", "evacuate");
 
-        assertThatThrownBy(() -> RUNBOOKS.started("vxvm-clean-leave", given))
+        assertThatThrownBy(() -> RUNBOOKS.checkStart("vxvm-clean-leave", given))
                 .isInstanceOf(StartRefused.class)
                 .hasMessageContaining("'serviceGroups' is 'evacuate', expected switch or offline");
     }
@@ -196,7 +200,7 @@ class StartVariablesTest {
     @ParameterizedTest
     @ValueSource(strings = {"vxvm-clean-leave", "vxvm-rejoin"})
     void needsTheNodeThatLeavesOrJoins(String runbook) {
-        assertThatThrownBy(() -> RUNBOOKS.started(runbook, Map.of("cluster", "vx", "reason", "r", "node", " ")))
+        assertThatThrownBy(() -> RUNBOOKS.checkStart(runbook, Map.of("cluster", "vx", "reason", "r", "node", " ")))
                 .isInstanceOf(StartRefused.class)
                 .hasMessageContaining("'node' is missing");
     }
@@ -205,12 +209,12 @@ class StartVariablesTest {
     void aRejoinTakesWhatItPutsBackFromTheRecordAndFromNobodyElse() {
         Map<String, Object> given = new HashMap<>(Map.of("cluster", "vx", "reason", "r", "node", "vx-3"));
 
-        assertThat(RUNBOOKS.started("vxvm-rejoin", given).settings())
+        assertThat(RUNBOOKS.checkStart("vxvm-rejoin", given).settings())
                 .isEqualTo(Map.of("node", "vx-3", "drainLimit", "PT30M"));
 
         given.put("serviceGroups", "switch");
 
-        assertThatThrownBy(() -> RUNBOOKS.started("vxvm-rejoin", given))
+        assertThatThrownBy(() -> RUNBOOKS.checkStart("vxvm-rejoin", given))
                 .isInstanceOf(StartRefused.class)
                 .hasMessageContaining(
                         "does not know the variable 'serviceGroups'; it takes cluster, reason, drainLimit, node");
@@ -220,17 +224,18 @@ class StartVariablesTest {
     void anAssessmentIsAboutAWholeCluster() {
         Map<String, Object> given = new HashMap<>(Map.of("cluster", "vx", "reason", "vx-3 has crashed"));
 
-        assertThat(RUNBOOKS.started("vxvm-assess-recovery", given).settings()).isEqualTo(Map.of("drainLimit", "PT30M"));
+        assertThat(RUNBOOKS.checkStart("vxvm-assess-recovery", given).settings())
+                .isEqualTo(Map.of("drainLimit", "PT30M"));
 
         given.put("node", "vx-3");
 
-        assertThatThrownBy(() -> RUNBOOKS.started("vxvm-assess-recovery", given))
+        assertThatThrownBy(() -> RUNBOOKS.checkStart("vxvm-assess-recovery", given))
                 .isInstanceOf(StartRefused.class)
                 .hasMessageContaining("does not know the variable 'node'");
     }
 
     private static void refuses(Map<String, Object> given, String sentence) {
-        assertThatThrownBy(() -> RUNBOOKS.started(RUNBOOK, given))
+        assertThatThrownBy(() -> RUNBOOKS.checkStart(RUNBOOK, given))
                 .isInstanceOf(StartRefused.class)
                 .hasMessageContaining(sentence);
     }

@@ -3,25 +3,24 @@ package io.quiesce.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.plan.Finding;
-import io.quiesce.steps.DrawnRecord.Halted;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StillHaltedTest {
 
-    private static final Halted ON_N1 = new Halted("n1", "db");
-    private static final Halted ON_N2 = new Halted("n2", "db");
-    private static final Halted WEB = new Halted("n1", "web");
+    private static final HaltedApplication ON_N1 = new HaltedApplication("n1", "db");
+    private static final HaltedApplication ON_N2 = new HaltedApplication("n2", "db");
+    private static final HaltedApplication WEB = new HaltedApplication("n1", "web");
 
-    private static DrawnRecord halted(Halted... some) {
+    private static DrawnRecord halted(HaltedApplication... some) {
         DrawnRecord record = DrawnRecord.EMPTY;
-        for (Halted one : some) {
+        for (HaltedApplication one : some) {
             record = record.withHalted(one);
         }
         return record;
     }
 
-    private static DrawnRecord started(Halted... some) {
+    private static DrawnRecord started(HaltedApplication... some) {
         return DrawnRecord.EMPTY.withStarted(List.of(some));
     }
 

@@ -120,9 +120,9 @@ class StillThereTest {
                 .when("guarded", "true")
                 .answers(silence);
 
-        assertThat(stillThere.silent(List.of(PLAIN, GUARDED), new PoweredRunner(nodes, inventory, controls)))
+        assertThat(stillThere.silentNodes(List.of(PLAIN, GUARDED), new PoweredRunner(nodes, inventory, controls)))
                 .containsOnlyKeys(GUARDED);
-        assertThat(stillThere.silent(List.of(), nodes)).isEmpty();
+        assertThat(stillThere.silentNodes(List.of(), nodes)).isEmpty();
     }
 
     private static Node node(Target target, Optional<PowerControl> power) {

@@ -31,13 +31,14 @@ class UnheardTest {
         Map<Target, Sighting> silent = new HashMap<>();
         IntStream.rangeClosed(1, 40).forEach(number -> silent.put(node(number), OUT_OF_REACH));
         Unheard first = Unheard.of(silent, Set.of());
-        assertThat(first.why()).hasSize(40);
+        assertThat(first.reasons()).hasSize(40);
 
         silent.put(node(41), OUT_OF_REACH);
-        Unheard second = Unheard.of(silent, Set.copyOf(first.told()));
-        assertThat(second.why()).containsOnlyKeys(node(41));
+        Unheard second = Unheard.of(silent, Set.copyOf(first.unclearNodes()));
+        assertThat(second.reasons()).containsOnlyKeys(node(41));
 
-        assertThat(Unheard.of(silent, Set.copyOf(second.told())).why()).isEmpty();
+        assertThat(Unheard.of(silent, Set.copyOf(second.unclearNodes())).reasons())
+                .isEmpty();
     }
 
     /** No probe reached the node, so a plain "retry" by a person does not confirm that it is off. */
@@ -48,8 +49,8 @@ class UnheardTest {
 
         Unheard unheard = Unheard.of(noWay, Set.of("n1", "n2"));
 
-        assertThat(unheard.why()).containsOnlyKeys(node(1));
-        assertThat(unheard.why().get(node(1))).contains("see to it that it can be asked", "skip it");
+        assertThat(unheard.reasons()).containsOnlyKeys(node(1));
+        assertThat(unheard.reasons().get(node(1))).contains("see to it that it can be asked", "skip it");
     }
 
     @Test
@@ -60,7 +61,7 @@ class UnheardTest {
 
         Unheard unheard = Unheard.of(silent, Set.of("n1", "n2"));
 
-        assertThat(unheard.why()).containsOnlyKeys(node(1));
-        assertThat(unheard.why().get(node(1))).contains("see to it that it can be asked");
+        assertThat(unheard.reasons()).containsOnlyKeys(node(1));
+        assertThat(unheard.reasons().get(node(1))).contains("see to it that it can be asked");
     }
 }

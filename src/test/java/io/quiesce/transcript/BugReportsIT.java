@@ -8,8 +8,7 @@ import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
-import io.quiesce.transcript.BugReports.Form;
-import io.quiesce.transcript.BugReports.Kept;
+import io.quiesce.transcript.BugReports.BugReportSummary;
 import io.quiesce.transcript.SentCommands.Sent;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,9 +24,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class BugReportsIT {
 
     private static final Instant BEGUN = Instant.parse("2026-03-01T10:00:00.123Z");
-    private static final Form AS_IT_IS = new Form("m1 is ill", "# m1 is ill\n", Map.of("logs/m1/a.log", "m1\0said\n"));
-    private static final Form MASKED =
-            new Form("node-1 is ill", "# node-1 is ill\n", Map.of("logs/node-1/a.log", "node-1 said\n"));
+    private static final BugReportText AS_IT_IS =
+            new BugReportText("m1 is ill", "# m1 is ill\n", Map.of("logs/m1/a.log", "m1\0said\n"));
+    private static final BugReportText MASKED =
+            new BugReportText("node-1 is ill", "# node-1 is ill\n", Map.of("logs/node-1/a.log", "node-1 said\n"));
 
     @Autowired
     BugReports reports;
@@ -52,7 +52,7 @@ class BugReportsIT {
         keep(BEGUN);
 
         assertThat(reports.find(run, 1, false))
-                .contains(new Form("m1 is ill", "# m1 is ill\n", Map.of("logs/m1/a.log", "m1\uFFFDsaid\n")));
+                .contains(new BugReportText("m1 is ill", "# m1 is ill\n", Map.of("logs/m1/a.log", "m1\uFFFDsaid\n")));
         assertThat(reports.find(run, 1, true)).contains(MASKED);
         assertThat(reports.find(run, 2, true)).isEmpty();
         assertThat(reports.find("another run", 1, true)).isEmpty();
@@ -63,7 +63,7 @@ class BugReportsIT {
         keep(BEGUN);
         keep(BEGUN.plusSeconds(60));
 
-        assertThat(reports.of(run)).extracting(Kept::number).containsExactly(2, 1);
+        assertThat(reports.of(run)).extracting(BugReportSummary::number).containsExactly(2, 1);
         assertThat(notes(jdbc, run)).containsExactly("report 1", "report 2");
     }
 
@@ -84,7 +84,8 @@ class BugReportsIT {
                 .when("start")
                 .isNotStarted(Reason.UNREACHABLE);
         for (String work : List.of("w1", "w2")) {
-            Recorded runner = transcript.recorded(nodes, new Origin(run, work, "Task_Step", "olga"), () -> true);
+            TranscribingRunner runner =
+                    transcript.runner(nodes, new Origin(run, work, "Task_Step", "olga"), () -> true);
             runner.run(new Target("ovs", "m1"), Command.read("look", "look", Duration.ofSeconds(5)));
             runner.run(new Target("ovs", "m2"), Command.act("start", "start", Duration.ofSeconds(5)));
         }

@@ -114,7 +114,7 @@ class ClusterSizeBench {
 
         for (int sample = 0; sample < SAMPLES; sample++) {
             sample(transcript, size, sample);
-            while (words.readSome()) {
+            while (words.indexBatch()) {
                 // each call reads one batch
             }
         }
@@ -140,7 +140,7 @@ class ClusterSizeBench {
                         .when("volumes")
                         .by((to, command) -> new Exited(0, answer, Output.EMPTY));
                 asked.add(nodes.submit(() -> transcript
-                        .recorded(wire, new Origin("run", "work-" + sample, "Task_Look", "olga"), () -> true)
+                        .runner(wire, new Origin("run", "work-" + sample, "Task_Look", "olga"), () -> true)
                         .run(target, Command.read("poll", "volumes", Duration.ofMinutes(1)))));
             }
             for (Future<?> answered : asked) {

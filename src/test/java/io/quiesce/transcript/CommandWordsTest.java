@@ -27,7 +27,7 @@ class CommandWordsTest {
 
     private void send(String run, String node, String line) {
         new Transcript(jdbc, transactions, Clock.systemUTC())
-                .recorded(nodes, new Origin(run, "work-1", "Task_Look", "olga"), () -> true)
+                .runner(nodes, new Origin(run, "work-1", "Task_Look", "olga"), () -> true)
                 .run(new Target("ovs-lab", node), Command.read("look", line, Duration.ofSeconds(5)));
     }
 
@@ -40,7 +40,7 @@ class CommandWordsTest {
 
     private void readAll() {
         CommandWords words = new CommandWords(jdbc, transactions);
-        while (words.readSome()) {
+        while (words.indexBatch()) {
             // each call reads one batch
         }
     }

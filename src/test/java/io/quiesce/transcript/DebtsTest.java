@@ -4,7 +4,7 @@ import static io.quiesce.transcript.TestRows.emptyDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.plan.Debt;
-import io.quiesce.plan.Debt.Kind;
+import io.quiesce.plan.DebtKind;
 import java.time.Clock;
 import java.util.List;
 import javax.sql.DataSource;
@@ -27,25 +27,25 @@ class DebtsTest {
 
     @Test
     void keepsWhatEachRunOwesUntilItIsPaid() {
-        debts.keep("run", Kind.NODES_OFF, List.of("m1", "m2"));
-        debts.keep("run", new Debt(Kind.UNFLUSHED, 150, List.of("vp1/a", "vp1/b")));
-        debts.keep("other", Kind.NODES_OFF, List.of("e1"));
-        debts.keep("other", Kind.NODES_OFF, List.of());
+        debts.keep("run", DebtKind.NODES_OFF, List.of("m1", "m2"));
+        debts.keep("run", new Debt(DebtKind.UNFLUSHED, 150, List.of("vp1/a", "vp1/b")));
+        debts.keep("other", DebtKind.NODES_OFF, List.of("e1"));
+        debts.keep("other", DebtKind.NODES_OFF, List.of());
 
         assertThat(debts.of(List.of("run", "other", "none")))
                 .containsOnlyKeys("run")
                 .containsEntry(
                         "run",
                         List.of(
-                                new Debt(Kind.UNFLUSHED, 150, List.of("vp1/a", "vp1/b")),
-                                new Debt(Kind.NODES_OFF, 2, List.of("m1", "m2"))));
+                                new Debt(DebtKind.UNFLUSHED, 150, List.of("vp1/a", "vp1/b")),
+                                new Debt(DebtKind.NODES_OFF, 2, List.of("m1", "m2"))));
     }
 
     @Test
     void aNameOfSeveralLinesIsOneThing() {
-        debts.keep("run", Kind.MACHINES_OFF, List.of("web\n01", "db\r02"));
+        debts.keep("run", DebtKind.MACHINES_OFF, List.of("web\n01", "db\r02"));
 
         assertThat(debts.of(List.of("run")).get("run"))
-                .containsExactly(new Debt(Kind.MACHINES_OFF, 2, List.of("web 01", "db\r02")));
+                .containsExactly(new Debt(DebtKind.MACHINES_OFF, 2, List.of("web 01", "db\r02")));
     }
 }

@@ -94,7 +94,7 @@ class EvidenceIT {
     @Test
     void aReadThatComesAgainGetsANumberAndAnActKeepsItsId() {
         nodes.when("look").prints("").when("act").prints("");
-        Recorded runner = runner("ids");
+        TranscribingRunner runner = runner("ids");
 
         for (int turn = 0; turn < 2; turn++) {
             runner.run(NODE, Command.read("read", "look", Duration.ofSeconds(5)));
@@ -109,7 +109,7 @@ class EvidenceIT {
     @Test
     void knowsWhatNodesKeepOfStepsThatAreOverUntilItIsRemoved() {
         nodes.when("look").prints("").when("act").prints("").when("lost").losesTheLine();
-        Recorded runner = runner("kept");
+        TranscribingRunner runner = runner("kept");
         runner.run(NODE, Command.read("read", "look", Duration.ofSeconds(5)));
         runner.run(NODE, Command.act("act", "act", Duration.ofSeconds(5)));
         runner.run(NODE, Command.act("lost", "lost", Duration.ofSeconds(5)));
@@ -120,17 +120,18 @@ class EvidenceIT {
         assertThat(kept("kept"))
                 .extracting(act -> act.id().replaceFirst(".*\\.n1\\.", ""))
                 .containsExactlyInAnyOrder("act", "lost");
-        assertThat(transcript.forgettable(Instant.now().minusSeconds(60)))
+        assertThat(transcript.forgettableActs(Instant.now().minusSeconds(60)))
                 .as("what was over a minute ago")
                 .noneMatch(act -> kept("kept").contains(act));
-        transcript.removed(kept("kept").stream().map(Transcript.Act::id).toList());
+        transcript.markRemoved(
+                kept("kept").stream().map(Transcript.ActOnNode::id).toList());
         assertThat(kept("kept")).isEmpty();
     }
 
     @Test
     void anActThatMayGoOnAfterItsStepWasCancelledIsNotForgotten() {
         nodes.when("act").prints("").when("lost").losesTheLine();
-        Recorded runner = runner("cancelled");
+        TranscribingRunner runner = runner("cancelled");
         runner.run(NODE, Command.act("act", "act", Duration.ofSeconds(5)));
         runner.run(NODE, Command.act("lost", "lost", Duration.ofSeconds(5)));
 
@@ -143,7 +144,7 @@ class EvidenceIT {
     @Test
     void whatWasEndedWithItsRunIsNotKept() {
         nodes.when("act").prints("");
-        Recorded runner = runner("stopped");
+        TranscribingRunner runner = runner("stopped");
         runner.run(NODE, Command.act("act", "act", Duration.ofSeconds(5)));
         over("stopped", "CLOSED");
         nodes.leavesAfterStop(1);
@@ -159,7 +160,7 @@ class EvidenceIT {
     @Test
     void anActWithAnUnknownEndMayGoOnUntilAStopLeavesNothing() {
         nodes.when("lost").losesTheLine();
-        Recorded runner = runner("goes on");
+        TranscribingRunner runner = runner("goes on");
         runner.run(NODE, Command.act("lost", "lost", Duration.ofSeconds(5)));
         String id = lines("goes on").get(0).get("COMMAND_ID").toString();
         runner.stop(NODE, id + ".of-another");
@@ -167,16 +168,18 @@ class EvidenceIT {
         nodes.leavesAfterStop(1);
         runner.stop(NODE, id);
         runner.stop(NODE, Origin.runPrefix("goes on"));
-        assertThat(transcript.unended("goes on")).containsExactly(NODE);
+        assertThat(transcript.nodesWithOpenActs("goes on")).containsExactly(NODE);
         nodes.leavesAfterStop(0);
 
         runner.stop(NODE, id);
 
-        assertThat(transcript.unended("goes on")).isEmpty();
+        assertThat(transcript.nodesWithOpenActs("goes on")).isEmpty();
         runner.run(NODE, Command.act("lost", "lost", Duration.ofSeconds(5)));
-        assertThat(transcript.unended("goes on")).as("begun once more").containsExactly(NODE);
+        assertThat(transcript.nodesWithOpenActs("goes on"))
+                .as("begun once more")
+                .containsExactly(NODE);
         runner.stop(NODE, Origin.runPrefix("goes on"));
-        assertThat(transcript.unended("goes on")).isEmpty();
+        assertThat(transcript.nodesWithOpenActs("goes on")).isEmpty();
     }
 
     @Test
@@ -186,24 +189,24 @@ class EvidenceIT {
                         new Exited(1, Output.EMPTY, Output.EMPTY),
                         new ConnectionLost("cut", Output.EMPTY, Output.EMPTY),
                         new Exited(0, Output.EMPTY, Output.EMPTY));
-        Recorded runner = runner("anew");
+        TranscribingRunner runner = runner("anew");
         Command again = Command.act("again", "again", Duration.ofSeconds(5));
         runner.run(NODE, again);
         runner.forget(NODE, "again");
-        assertThat(transcript.unended("anew")).isEmpty();
+        assertThat(transcript.nodesWithOpenActs("anew")).isEmpty();
 
         runner.run(NODE, again);
         over("anew", "CANCELLED");
 
-        assertThat(transcript.unended("anew")).containsExactly(NODE);
-        assertThat(transcript.overtaken("anew")).hasSize(1);
+        assertThat(transcript.nodesWithOpenActs("anew")).containsExactly(NODE);
+        assertThat(transcript.overtakenActs("anew")).hasSize(1);
         runner.run(NODE, again);
-        assertThat(transcript.unended("anew")).isEmpty();
-        assertThat(transcript.overtaken("anew")).isEmpty();
+        assertThat(transcript.nodesWithOpenActs("anew")).isEmpty();
+        assertThat(transcript.overtakenActs("anew")).isEmpty();
     }
 
-    private List<Transcript.Act> kept(String root) {
-        return transcript.forgettable(Instant.now().plusSeconds(60)).stream()
+    private List<Transcript.ActOnNode> kept(String root) {
+        return transcript.forgettableActs(Instant.now().plusSeconds(60)).stream()
                 .filter(act -> act.id().startsWith(Origin.runPrefix(root)))
                 .toList();
     }
@@ -226,11 +229,11 @@ class EvidenceIT {
             assertThat(lines.get(lines.size() - 1).get("ENDED_AT")).isNull();
             return new Exited(0, Output.of("accepted\n"), Output.EMPTY);
         });
-        Recorded runner = runner("power");
+        TranscribingRunner runner = runner("power");
 
         runner.run(NODE, Command.power("power-on", "power on", Duration.ofSeconds(5)));
         runner.run(NODE, Command.power("power-on", "power on", Duration.ofSeconds(5)));
-        runner.settled();
+        runner.forgetActs();
 
         assertThat(nodes.lines()).hasSize(2);
         assertThat(lines("power"))
@@ -238,7 +241,7 @@ class EvidenceIT {
                         + line.get("COMMAND_ID").toString().replaceFirst(".*\\.n1\\.", ""))
                 .containsExactly("power power-on", "power power-on.2");
         assertThat(nodes.forgotten()).isEmpty();
-        assertThat(transcript.askedToGoOff("power")).isEmpty();
+        assertThat(transcript.powerOffRequests("power")).isEmpty();
     }
 
     @Test
@@ -253,7 +256,7 @@ class EvidenceIT {
     @Test
     void aCancelledRunnerSendsNothing() {
         nodes.when("hostname").prints("n1\n");
-        Recorded runner = runner("cancelled");
+        TranscribingRunner runner = runner("cancelled");
         runner.cancel();
 
         runner.run(NODE, look());
@@ -335,8 +338,8 @@ class EvidenceIT {
         return Command.read("look", "hostname", Duration.ofSeconds(5));
     }
 
-    private Recorded runner(String run) {
-        return transcript.recorded(nodes, new Origin(run, "work of " + run, "Task_Step", "olga"), () -> true);
+    private TranscribingRunner runner(String run) {
+        return transcript.runner(nodes, new Origin(run, "work of " + run, "Task_Step", "olga"), () -> true);
     }
 
     private List<Map<String, Object>> lines(String run) {
@@ -356,7 +359,7 @@ class EvidenceIT {
         runner("repeated").run(NODE, Command.read("list", "list", Duration.ofSeconds(5)));
         ScriptedCommandRunner later = new ScriptedCommandRunner().when("list").prints(volumes + "vp1/slow: 17 left\n");
         transcript
-                .recorded(later, new Origin("repeated", "work-2", "Task_Look", "olga"), () -> true)
+                .runner(later, new Origin("repeated", "work-2", "Task_Look", "olga"), () -> true)
                 .run(NODE, Command.read("list", "list", Duration.ofSeconds(5)));
 
         List<Map<String, Object>> kept = jdbc.sql("select c.no, o.text, o.repeats, o.bytes from command_output o"

@@ -3,7 +3,6 @@ package io.quiesce.transcript;
 import static io.quiesce.transcript.TestRows.emptyDatabase;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.transcript.ForceToConfirm.ForcefulDecision;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -23,7 +22,7 @@ class ForceToConfirmTest {
 
         assertThat(force.of("run")).contains(new ForcefulDecision("bert", "{\"choice\":\"proceed\"}"));
         assertThat(force.of("other")).isEmpty();
-        force.answered("run");
+        force.clear("run");
         assertThat(force.of("run")).isEmpty();
     }
 

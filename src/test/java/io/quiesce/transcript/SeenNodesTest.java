@@ -10,7 +10,7 @@ import io.quiesce.command.CommandRunner;
 import io.quiesce.command.NodePresence;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
-import io.quiesce.transcript.SeenNodes.Seen;
+import io.quiesce.transcript.SeenNodes.LastSighting;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +34,7 @@ class SeenNodesTest {
     }
 
     private List<NodePresence> presence() {
-        return seen.all().stream().map(Seen::presence).toList();
+        return seen.all().stream().map(LastSighting::presence).toList();
     }
 
     @Test

@@ -36,7 +36,7 @@ class WordsTest {
 
     @Test
     void numbersThatPeopleWriteAreWords() {
-        assertThat(Words.written("CHG-48213, rack 9, 2026-11-27"))
+        assertThat(Words.withNumbers("CHG-48213, rack 9, 2026-11-27"))
                 .contains("chg-48213", "48213", "rack", "9", "2026-11-27");
     }
 
@@ -44,7 +44,7 @@ class WordsTest {
     void theAddressOfANodeIsAWordWithoutItsPort() {
         assertThat(Words.of("root@10.0.0.7 10.0.0.12:5672 1000.0.0.7"))
                 .containsExactly("root@10.0.0.7", "10.0.0.7", "10.0.0.12");
-        assertThat(Words.asked("10.0.0.12:5672")).containsExactly("10.0.0.12");
+        assertThat(Words.searchPrefixes("10.0.0.12:5672")).containsExactly("10.0.0.12");
     }
 
     @Test
@@ -64,13 +64,13 @@ class WordsTest {
     void aLongWordIsFoundByItsBeginning() {
         String word = "x".repeat(100);
 
-        assertThat(Words.of(word)).containsExactlyElementsOf(Words.asked(word));
+        assertThat(Words.of(word)).containsExactlyElementsOf(Words.searchPrefixes(word));
     }
 
     @Test
     void lettersOfAnyLanguageAreLetters() {
         assertThat(Words.of("Größe přesun")).containsExactly("größe", "přesun");
-        assertThat(Words.asked("GRÖSSE Größe")).containsExactly("grösse", "größe");
+        assertThat(Words.searchPrefixes("GRÖSSE Größe")).containsExactly("grösse", "größe");
     }
 
     @ParameterizedTest
@@ -85,18 +85,18 @@ class WordsTest {
             })
     void whatIsAskedForIsFoundInATextThatHasIt(String asked) {
         assertThat(Words.of("look at ovs-m1 and /a/b/c/d/mnt/myvpool01/vm.raw, the fan, /proc/4711/fd"))
-                .containsAll(Words.asked(asked));
+                .containsAll(Words.searchPrefixes(asked));
     }
 
     @Test
     void aNumberIsAskedForUnlessItIsPartOfAPath() {
-        assertThat(Words.asked("fan 4711 /proc/17/fd")).containsExactly("fan", "4711", "proc", "fd");
+        assertThat(Words.searchPrefixes("fan 4711 /proc/17/fd")).containsExactly("fan", "4711", "proc", "fd");
         assertThat(List.of("4711", "2026-11-27", "10:30")).allMatch(Words::isNumber);
         assertThat(List.of("fan", "vg7", "10.0.0.7")).noneMatch(Words::isNumber);
     }
 
     @Test
     void nothingIsAskedForByBlanks() {
-        assertThat(Words.asked("  , ")).isEmpty();
+        assertThat(Words.searchPrefixes("  , ")).isEmpty();
     }
 }

@@ -10,8 +10,8 @@ import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Reading.Read;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
+import io.quiesce.hosts.ActReceipt;
 import io.quiesce.hosts.Applications;
-import io.quiesce.hosts.Asked;
 import io.quiesce.inventory.Application;
 import java.time.Duration;
 import java.util.List;
@@ -172,10 +172,10 @@ class ActsTest {
     void doesNotWaitForALeaveThatBlocks() {
         nodes.when(".*stopnode").hangs();
 
-        Reading<Asked> asked = clustering.leave(VX1, Actor.NONE, "", "vx1");
+        Reading<ActReceipt> asked = clustering.leave(VX1, Actor.NONE, "", "vx1");
 
         assertThat(asked).isInstanceOf(NotRead.class);
-        assertThat(((NotRead<Asked>) asked).why()).isEqualTo("no answer within 20 s");
+        assertThat(((NotRead<ActReceipt>) asked).why()).isEqualTo("no answer within 20 s");
     }
 
     @Test
@@ -240,14 +240,15 @@ class ActsTest {
     void aRefusalIsAnAnswerWithTheLastWordsOfTheProgram() {
         nodes.when(".*").exits(1, "working\n", "VCS WARNING V-16-1-50810 first\nGroup is frozen\n\n");
 
-        assertThat(groups.offline(VX1, "app_sg", "vx1")).isEqualTo(new Read<>(new Asked(false, "Group is frozen")));
+        assertThat(groups.offline(VX1, "app_sg", "vx1"))
+                .isEqualTo(new Read<>(new ActReceipt(false, "Group is frozen")));
     }
 
     @Test
     void anAnswerOnStandardOutputIsHeardToo() {
         nodes.when(".*").exits(0, "done \n", "");
 
-        assertThat(groups.offline(VX1, "app_sg", "vx1")).isEqualTo(new Read<>(new Asked(true, "done")));
+        assertThat(groups.offline(VX1, "app_sg", "vx1")).isEqualTo(new Read<>(new ActReceipt(true, "done")));
     }
 
     @Test
@@ -303,7 +304,7 @@ class ActsTest {
                         + ": sh: pgrep: not found");
     }
 
-    private void assertRefused(Supplier<Reading<Asked>> act) {
+    private void assertRefused(Supplier<Reading<ActReceipt>> act) {
         assertThatThrownBy(act::get).isInstanceOf(IllegalArgumentException.class);
         assertThat(nodes.asked()).isEmpty();
     }

@@ -6,7 +6,6 @@ import static io.quiesce.vxvm.Mutations.hold;
 import static io.quiesce.vxvm.Samples.lines;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.vxvm.CfsStatus.Entry;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,12 +22,12 @@ class CfsClusterTest {
         return CfsCluster.read(lines(text));
     }
 
-    private static List<Entry> all(boolean cvm) {
+    private static List<CfsNode> all(boolean cvm) {
         return List.of(
-                new Entry("serverA", true, cvm),
-                new Entry("serverB", true, cvm),
-                new Entry("serverC", true, cvm),
-                new Entry("serverD", true, cvm));
+                new CfsNode("serverA", true, cvm),
+                new CfsNode("serverB", true, cvm),
+                new CfsNode("serverC", true, cvm),
+                new CfsNode("serverD", true, cvm));
     }
 
     @Test
@@ -41,10 +40,10 @@ class CfsClusterTest {
     void passesOverMounts() {
         assertThat(read(Samples.CFS_MOUNTS).entries())
                 .containsExactly(
-                        new Entry("serverA", true, true),
-                        new Entry("serverB", true, false),
-                        new Entry("serverC", false, false),
-                        new Entry("serverD", true, true));
+                        new CfsNode("serverA", true, true),
+                        new CfsNode("serverB", true, false),
+                        new CfsNode("serverC", false, false),
+                        new CfsNode("serverD", true, true));
     }
 
     @Test
@@ -125,12 +124,12 @@ class CfsClusterTest {
     void aRunningCvmNeverReadsAsStopped() {
         hold(Samples.CFS_TABLE, CfsCluster::read, (text, read) -> {
             assertThat(read.configured()).isTrue();
-            assertThat(read.entries()).allMatch(Entry::cvm).allMatch(Entry::manager);
+            assertThat(read.entries()).allMatch(CfsNode::cvm).allMatch(CfsNode::manager);
             assertThat(read.entries()).hasSize((int) Mutations.filled(text) - 1);
         });
         hold(Samples.CFS_BLOCKS, CfsCluster::read, (text, read) -> {
             assertThat(read.configured()).isTrue();
-            assertThat(read.entries()).allMatch(Entry::cvm).allMatch(Entry::manager);
+            assertThat(read.entries()).allMatch(CfsNode::cvm).allMatch(CfsNode::manager);
             assertThat(read.entries()).hasSize(nodes(text));
         });
     }
@@ -158,7 +157,7 @@ class CfsClusterTest {
     void aClusterThatIsNotConfiguredReadsAsThatOnlyIfItSaysSo() {
         hold(Samples.CFS_NOT_CONFIGURED, CfsCluster::read, (text, read) -> {
             assertThat(read.configured()).isEqualTo(!hasLine(text, REFUSAL));
-            assertThat(read.entries()).noneMatch(Entry::cvm);
+            assertThat(read.entries()).noneMatch(CfsNode::cvm);
         });
     }
 

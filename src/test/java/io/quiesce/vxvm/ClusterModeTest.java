@@ -5,7 +5,6 @@ import static io.quiesce.vxvm.Samples.answered;
 import static io.quiesce.vxvm.Samples.ended;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.vxvm.Mode.Role;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterModeTest {
 
-    private static final Mode KNOWS_NOTHING = new Mode(false, Role.OUT, Optional.empty(), Optional.empty());
+    private static final Mode KNOWS_NOTHING = new Mode(false, CvmRole.OUT, Optional.empty(), Optional.empty());
 
     @ParameterizedTest
     @CsvSource({
@@ -26,7 +25,7 @@ class ClusterModeTest {
         "master, MASTER",
         "role not set, NOT_SET"
     })
-    void readsTheWordsOfAllVersions(String word, Role role) {
+    void readsTheWordsOfAllVersions(String word, CvmRole role) {
         assertThat(ClusterMode.read(answered("mode: enabled: cluster active - " + word + "\nmaster: mozart\n")))
                 .isEqualTo(new Mode(true, role, Optional.of("mozart"), Optional.empty()));
     }
@@ -34,12 +33,12 @@ class ClusterModeTest {
     @Test
     void readsWhatIsGoingOn() {
         assertThat(ClusterMode.read(answered(Samples.MODE_JOINING)))
-                .isEqualTo(new Mode(true, Role.NOT_SET, Optional.of("mozart"), Optional.of("joining")));
+                .isEqualTo(new Mode(true, CvmRole.NOT_SET, Optional.of("mozart"), Optional.of("joining")));
         assertThat(ClusterMode.read(answered("mode: enabled: cluster active - PRIMARY\nprimary: mozart\n"))
                         .master())
                 .hasValue("mozart");
         assertThat(ClusterMode.read(answered(Samples.MODE_OUT)))
-                .isEqualTo(new Mode(true, Role.OUT, Optional.empty(), Optional.empty()));
+                .isEqualTo(new Mode(true, CvmRole.OUT, Optional.empty(), Optional.empty()));
     }
 
     @ParameterizedTest

@@ -7,8 +7,6 @@ import static io.quiesce.vxvm.Samples.answered;
 import static io.quiesce.vxvm.Samples.lines;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.vxvm.Membership.State;
-import io.quiesce.vxvm.Mode.Role;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +21,7 @@ class ClusterMutationTest {
         for (String whole : List.of(Samples.NODESTATE_OLD, Samples.NODESTATE, Samples.NODESTATE_SWITCHING)) {
             Membership right = NodeState.read(lines(whole));
             hold(whole, NodeState::read, (text, read) -> {
-                assertThat(read.state()).isEqualTo(State.MEMBER);
+                assertThat(read.state()).isEqualTo(MembershipState.MEMBER);
                 if (hasLine(text, "members=0xf")
                         || hasLine(text, "members[0]=0xf") && hasLine(text, "members[1]=0x0")) {
                     assertThat(read.members()).isEqualTo(right.members());
@@ -59,7 +57,7 @@ class ClusterMutationTest {
             assertThat(hasLine(text, "state: out of cluster")).isTrue();
         });
         hold(Samples.NODESTATE_OUT, NodeState::read, (text, read) -> {
-            assertThat(read.state()).isEqualTo(State.OUT);
+            assertThat(read.state()).isEqualTo(MembershipState.OUT);
             assertThat(hasLine(text, "state: out of cluster")).isTrue();
         });
     }
@@ -68,7 +66,7 @@ class ClusterMutationTest {
     void aJoinedNodeNeverReadsAsGone() {
         NodeIds right = IdMap.read(lines(Samples.NIDMAP));
         hold(Samples.NIDMAP, IdMap::read, (text, read) -> {
-            assertThat(read.entries()).hasSize((int) filled(text) - 1).allMatch(NodeIds.Entry::isJoined);
+            assertThat(read.entries()).hasSize((int) filled(text) - 1).allMatch(MappedNode::isJoined);
             for (int i = 0; i < right.entries().size(); i++) {
                 if (hasLine(text, lines(Samples.NIDMAP).get(i + 1))) {
                     assertThat(read.entries()).contains(right.entries().get(i));
@@ -82,7 +80,7 @@ class ClusterMutationTest {
     void anActiveClusterNeverReadsAsInactive() {
         for (String whole : List.of(Samples.MODE, Samples.MODE_JOINING)) {
             hold(whole, found -> ClusterMode.read(answered(String.join("\n", found))), (text, read) -> {
-                if (read.role() == Role.OUT) {
+                if (read.role() == CvmRole.OUT) {
                     assertThat(text).isBlank();
                     assertThat(read.configd()).isFalse();
                 }

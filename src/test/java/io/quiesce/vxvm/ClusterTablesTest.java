@@ -17,7 +17,7 @@ class ClusterTablesTest {
     void readsTheIdsOfNodes() {
         NodeIds ids = IdMap.read(lines(Samples.NIDMAP));
 
-        assertThat(ids.of("serverC")).contains(new NodeIds.Entry("serverC", 2, 3, "Joined: Slave"));
+        assertThat(ids.of("serverC")).contains(new MappedNode("serverC", 2, 3, "Joined: Slave"));
         assertThat(ids.of("serverA").orElseThrow().state()).isEqualTo("Joined: Master");
         assertThat(IdMap.read(lines(Samples.NIDMAP_OUT)).entries()).isEmpty();
     }
@@ -50,7 +50,7 @@ class ClusterTablesTest {
                         new DiskGroup("mysharedg", true, true),
                         new DiskGroup("localdg", true, false),
                         new DiskGroup("oldshared", true, true));
-        assertThat(GroupList.readable(groups)).containsExactly("mysharedg", "oldshared");
+        assertThat(GroupList.readableNames(groups)).containsExactly("mysharedg", "oldshared");
         assertThat(GroupList.read(lines("mysharedg    enabled,shared,cds   1231954112.163.serverA\n")))
                 .hasSize(1);
         assertThat(GroupList.read(List.of())).isEmpty();
@@ -61,7 +61,7 @@ class ClusterTablesTest {
         List<DiskGroup> groups = GroupList.read(lines("mysharedg disabled 1231954112.163.serverA\n"));
 
         assertThat(groups).containsExactly(new DiskGroup("mysharedg", false, true));
-        assertThat(GroupList.readable(groups)).isEmpty();
+        assertThat(GroupList.readableNames(groups)).isEmpty();
     }
 
     @Test

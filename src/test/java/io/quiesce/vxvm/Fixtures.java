@@ -10,9 +10,6 @@ import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
-import io.quiesce.vxvm.Holder.Kind;
-import io.quiesce.vxvm.Membership.State;
-import io.quiesce.vxvm.SharedVolume.Log;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,16 +48,16 @@ final class Fixtures {
     }
 
     static SharedVolume volume(String key, boolean open) {
-        return volume(key, open, "ENABLED", "ACTIVE", Log.DRL);
+        return volume(key, open, "ENABLED", "ACTIVE", VolumeLog.DRL);
     }
 
-    static SharedVolume volume(String key, boolean open, String kernelState, String state, Log log) {
+    static SharedVolume volume(String key, boolean open, String kernelState, String state, VolumeLog log) {
         return new SharedVolume(
                 key.substring(0, key.indexOf('/')), key.substring(key.indexOf('/') + 1), open, kernelState, state, log);
     }
 
     static SharedVolume ill(String key, String state) {
-        return volume(key, false, "ENABLED", state, Log.DRL);
+        return volume(key, false, "ENABLED", state, VolumeLog.DRL);
     }
 
     static RecoveryTask resync(double percent, String object) {
@@ -71,7 +68,7 @@ final class Fixtures {
         return new ClusterMount(volume, point, "", false, "", "", "");
     }
 
-    static Holder holder(Kind kind, String name) {
+    static Holder holder(HolderKind kind, String name) {
         return new Holder(kind, name);
     }
 
@@ -123,7 +120,7 @@ final class Fixtures {
     /** A member in good health until told otherwise. */
     static final class NodeBuilder {
         final String name;
-        State state = State.MEMBER;
+        MembershipState state = MembershipState.MEMBER;
         String reason = "";
         OptionalInt id;
         OptionalInt master = OptionalInt.of(0);
@@ -132,7 +129,7 @@ final class Fixtures {
         Set<Integer> leavers = Set.of();
         String sequence = "0x9f9767";
         boolean switching;
-        final Map<String, NodeIds.Entry> ids = new LinkedHashMap<>();
+        final Map<String, MappedNode> ids = new LinkedHashMap<>();
         Mode mode;
         boolean fencing;
         OptionalInt protocol = OptionalInt.of(130);
@@ -160,26 +157,26 @@ final class Fixtures {
             return new Membership(state, reason, id, master, members, joiners, leavers, sequence, switching);
         }
 
-        void says(Mode.Role role) {
+        void says(CvmRole role) {
             mode = new Mode(true, role, mode.master(), Optional.empty());
         }
 
         void configdIsDisabled() {
-            mode = new Mode(false, Mode.Role.OUT, Optional.empty(), Optional.empty());
+            mode = new Mode(false, CvmRole.OUT, Optional.empty(), Optional.empty());
             groups = List.of();
             volumes = List.of();
         }
 
         /** Makes the node report that it is out of the cluster. */
         void isOut(String why) {
-            state = State.OUT;
+            state = MembershipState.OUT;
             reason = why;
             id = OptionalInt.empty();
             master = OptionalInt.empty();
             members = Set.of();
             sequence = "";
             ids.clear();
-            mode = new Mode(true, Mode.Role.OUT, Optional.empty(), Optional.empty());
+            mode = new Mode(true, CvmRole.OUT, Optional.empty(), Optional.empty());
             groups = List.of(new DiskGroup("rootdg", true, false));
             volumes = List.of();
             Set.of("u", "v", "w").forEach(ports::remove);
@@ -192,7 +189,7 @@ final class Fixtures {
         final Set<String> silent = new LinkedHashSet<>();
         final Map<String, Group> groups = new LinkedHashMap<>();
         final Map<String, String> systems = new TreeMap<>();
-        final List<Vcs.Trouble> troubles = new ArrayList<>();
+        final List<ResourceTrouble> troubles = new ArrayList<>();
         String engineShutdown = "Enable";
         List<String> deporting = List.of();
         final List<Application> applications = new ArrayList<>();
@@ -218,10 +215,10 @@ final class Fixtures {
                 node.id = OptionalInt.of(i);
                 node.members = ids;
                 node.mode = new Mode(
-                        true, i == 0 ? Mode.Role.MASTER : Mode.Role.SLAVE, Optional.of(host("vx1")), Optional.empty());
+                        true, i == 0 ? CvmRole.MASTER : CvmRole.SLAVE, Optional.of(host("vx1")), Optional.empty());
                 for (int j = 0; j < size; j++) {
                     String host = host("vx" + (j + 1));
-                    node.ids.put(host, new NodeIds.Entry(host, j, j + 1, j == 0 ? "Joined: Master" : "Joined: Slave"));
+                    node.ids.put(host, new MappedNode(host, j, j + 1, j == 0 ? "Joined: Master" : "Joined: Slave"));
                 }
                 Set<Integer> monitorIds = new TreeSet<>();
                 ids.forEach(id -> monitorIds.add(id + 1));
@@ -233,7 +230,7 @@ final class Fixtures {
             group("mnt_sg").types("CFSMount", "CVMVolDg").points("/data");
             group("app_sg").types("Application", "IP").failover().requires("mnt_sg");
             nodes.keySet().forEach(name -> groups.get("app_sg").on(name, name.equals("vx2") ? "ONLINE" : "OFFLINE"));
-            holders.put("dg1/vol1", List.of(holder(Kind.MOUNT, "/data")));
+            holders.put("dg1/vol1", List.of(holder(HolderKind.MOUNT, "/data")));
         }
 
         static Cvm ofFour() {
@@ -269,14 +266,16 @@ final class Fixtures {
 
         /** Makes the node and all members report that the node has left. */
         Cvm left(String name) {
-            nodes.values().stream().filter(node -> node.state == State.MEMBER).forEach(node -> forget(node, name));
+            nodes.values().stream()
+                    .filter(node -> node.state == MembershipState.MEMBER)
+                    .forEach(node -> forget(node, name));
             node(name).isOut(Membership.USER_INITIATED_STOP);
             return this;
         }
 
         /** One node sees that another is gone. */
         void forget(NodeBuilder witness, String name) {
-            NodeIds.Entry entry = witness.ids.remove(host(name));
+            MappedNode entry = witness.ids.remove(host(name));
             Set<Integer> members = new TreeSet<>(witness.members);
             members.remove(entry.cvmId());
             witness.members = members;
@@ -327,17 +326,17 @@ final class Fixtures {
 
         /** On a member, cfscluster agrees with that member's view. Elsewhere it shows each node's own state. */
         private CfsStatus cfs(NodeBuilder on) {
-            List<CfsStatus.Entry> entries = nodes.values().stream()
-                    .map(node -> new CfsStatus.Entry(
+            List<CfsNode> entries = nodes.values().stream()
+                    .map(node -> new CfsNode(
                             host(node.name),
                             !on.withoutManager.contains(node.name),
                             on.cvmByCfs.getOrDefault(
                                     node.name,
-                                    on.state == State.MEMBER
+                                    on.state == MembershipState.MEMBER
                                             ? Optional.ofNullable(on.ids.get(host(node.name)))
-                                                    .filter(NodeIds.Entry::isJoined)
+                                                    .filter(MappedNode::isJoined)
                                                     .isPresent()
-                                            : node.state == State.MEMBER)))
+                                            : node.state == MembershipState.MEMBER)))
                     .toList();
             return new CfsStatus(on.cfsIsConfigured, entries);
         }

@@ -10,10 +10,9 @@ import static io.quiesce.vxvm.Fixtures.silent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Finding.Severity;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.vxvm.Fixtures.Cvm;
 import io.quiesce.vxvm.Fixtures.Group;
-import io.quiesce.vxvm.Holder.Kind;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,7 +46,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         @ParameterizedTest
         @ValueSource(strings = {"ADMIN_WAIT", "UNABLE_TO_OFFLINE"})
         void blocksWhenItHasGivenUpOnAResource(String state) {
-            cvm.troubles.add(new Vcs.Trouble("mnt_res", host("vx3"), state));
+            cvm.troubles.add(new ResourceTrouble("mnt_res", host("vx3"), state));
 
             assertOnlyBlocks(
                     "mnt_res",
@@ -226,7 +225,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
                     .contains(informs(
                             "app_sg",
                             "The group is taken offline here as asked, and runs nowhere until it is brought online."))
-                    .allMatch(finding -> finding.severity() == Severity.INFORMS);
+                    .allMatch(finding -> finding.severity() == FindingSeverity.INFORMS);
         }
     }
 
@@ -239,7 +238,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
 
         @Test
         void saysWhoHoldsEach() {
-            heldBy(holder(Kind.MOUNT, "/data"), holder(Kind.MOUNT, "/more"));
+            heldBy(holder(HolderKind.MOUNT, "/data"), holder(HolderKind.MOUNT, "/more"));
 
             assertThat(graver()).isEmpty();
             assertInforms("dg1/vol1", "The volume is open: mount /data, mount /more.");
@@ -247,7 +246,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
 
         @Test
         void asksWhereAProgramKeepsTheNodeFromLeavingAndNamesIt() {
-            heldBy(holder(Kind.MOUNT, "/data"), holder(Kind.PROCESS, "pid 4242 (vi, user root)"));
+            heldBy(holder(HolderKind.MOUNT, "/data"), holder(HolderKind.PROCESS, "pid 4242 (vi, user root)"));
 
             assertThat(graver())
                     .containsExactly(needsConsent(
@@ -261,7 +260,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         @Test
         void namesAFewOfManyPrograms() {
             heldBy(IntStream.rangeClosed(1, 300)
-                    .mapToObj(pid -> holder(Kind.PROCESS, "pid " + pid))
+                    .mapToObj(pid -> holder(HolderKind.PROCESS, "pid " + pid))
                     .toArray(Holder[]::new));
 
             assertThat(graver())
@@ -276,9 +275,9 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         /** Processes come and go. Consent to wait for the processes of a volume covers later ones too. */
         @Test
         void asksOnceForTheProgramsOfAVolume() {
-            heldBy(holder(Kind.PROCESS, "pid 1 (oracle, user oracle)"));
+            heldBy(holder(HolderKind.PROCESS, "pid 1 (oracle, user oracle)"));
             Finding before = graver().get(0);
-            heldBy(holder(Kind.PROCESS, "pid 2 (oracle, user oracle)"));
+            heldBy(holder(HolderKind.PROCESS, "pid 2 (oracle, user oracle)"));
 
             assertThat(graver()).singleElement().matches(before::covers);
         }
@@ -289,7 +288,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
                     "dg1/vol1",
                     "The volume is open and nobody was found who holds it: kernel opener unknown. Waiting does not close it.");
 
-            heldBy(holder(Kind.UNKNOWN, "nobody was found"));
+            heldBy(holder(HolderKind.UNKNOWN, "nobody was found"));
             assertThat(graver()).containsExactly(unknown);
 
             heldBy();
@@ -305,7 +304,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
                     "SWAP | swap | take it out of use (swapoff) while the run drains.",
                     "LOOP | loop device | detach it (losetup -d) while the run drains."
                 })
-        void asksWhereAPersonHasToLetGo(Kind kind, String word, String what) {
+        void asksWhereAPersonHasToLetGo(HolderKind kind, String word, String what) {
             heldBy(holder(kind, "thing"));
 
             assertOnlyAsks("dg1/vol1", "No run lets go of the " + word + " thing: " + what);
@@ -313,7 +312,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
 
         @Test
         void asksNothingForACheckpointThatTheRunUnmounts() {
-            heldBy(new Holder(Kind.CHECKPOINT, "monday at /check"));
+            heldBy(new Holder(HolderKind.CHECKPOINT, "monday at /check"));
             cvm.mounts.add(new ClusterMount("dg1/vol1", "/check", "monday", false, "", "", ""));
 
             assertThat(graver()).isEmpty();

@@ -33,7 +33,7 @@ class HostUsesTest {
         assertThat(table.rows()).hasSize(5);
         assertThat(table.rows().get(3).point()).isEqualTo("/data/monday 100%");
         assertThat(table.rows().get(3).checkpoint()).isEqualTo("monday");
-        assertThat(table.rows()).filteredOn(MountTable.Row::isVolume).hasSize(3);
+        assertThat(table.rows()).filteredOn(MountTable.MountRow::isVolume).hasSize(3);
     }
 
     @Test
@@ -97,10 +97,10 @@ class HostUsesTest {
 
     @Test
     void readsProcessesWithTheirFiles() {
-        List<OpenFiles.Process> processes = OpenFiles.read(lines(Samples.FILES));
+        List<OpenFiles.HoldingProcess> processes = OpenFiles.read(lines(Samples.FILES));
 
         assertThat(processes)
-                .extracting(OpenFiles.Process::name)
+                .extracting(OpenFiles.HoldingProcess::name)
                 .containsExactly("pid 4242 (oracle, user oracle)", "pid 4300 (bash, user root)");
         assertThat(processes.get(0).files()).containsExactly("/data", "/data/system01.dbf");
         assertThat(OpenFiles.read(List.of("p1", "n/x")).get(0).name()).isEqualTo("pid 1 (?, user not known)");

@@ -10,9 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Finding.Severity;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.vxvm.Fixtures.Cvm;
-import io.quiesce.vxvm.Membership.State;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -119,7 +118,7 @@ class JoinFindingsTest extends VxvmFindingAssertions {
 
     @Test
     void blocksWhileItIsJoiningAlready() {
-        cvm.node("vx2").state = State.JOINING;
+        cvm.node("vx2").state = MembershipState.JOINING;
 
         assertOnlyBlocks("vx2", "The node is joining just now.");
     }
@@ -201,7 +200,7 @@ class JoinFindingsTest extends VxvmFindingAssertions {
 
         assertThat(graver())
                 .extracting(Finding::severity, Finding::subject)
-                .containsExactly(tuple(Severity.BLOCKS, "vx3"), tuple(Severity.BLOCKS, "vx4"));
+                .containsExactly(tuple(FindingSeverity.BLOCKS, "vx3"), tuple(FindingSeverity.BLOCKS, "vx4"));
     }
 
     @Test
@@ -224,7 +223,7 @@ class JoinFindingsTest extends VxvmFindingAssertions {
     @Test
     void blocksWhenVcsWouldRefuse() {
         cvm.groups.get("cvm").frozen = true;
-        cvm.troubles.add(new Vcs.Trouble("cvm_clus", host("vx3"), "ADMIN_WAIT"));
+        cvm.troubles.add(new ResourceTrouble("cvm_clus", host("vx3"), "ADMIN_WAIT"));
 
         assertThat(graver())
                 .containsExactly(

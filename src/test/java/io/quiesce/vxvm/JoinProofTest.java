@@ -4,12 +4,11 @@ import static io.quiesce.vxvm.Fixtures.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.vxvm.Fixtures.Cvm;
-import io.quiesce.vxvm.JoinProof.Verdict;
-import io.quiesce.vxvm.JoinProof.Verdict.Joined;
-import io.quiesce.vxvm.JoinProof.Verdict.Refused;
-import io.quiesce.vxvm.JoinProof.Verdict.Unknown;
-import io.quiesce.vxvm.JoinProof.Verdict.Waiting;
-import io.quiesce.vxvm.Membership.State;
+import io.quiesce.vxvm.JoinProof.JoinVerdict;
+import io.quiesce.vxvm.JoinProof.JoinVerdict.JoinPending;
+import io.quiesce.vxvm.JoinProof.JoinVerdict.JoinUnproven;
+import io.quiesce.vxvm.JoinProof.JoinVerdict.Joined;
+import io.quiesce.vxvm.JoinProof.JoinVerdict.NotAdmitted;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +22,7 @@ class JoinProofTest {
 
     private Cvm cvm = Cvm.ofFour();
 
-    private Verdict verdict() {
+    private JoinVerdict verdict() {
         return JoinProof.of(host("vx2"), cvm.look("vx2"), cvm.others(), STOPPED);
     }
 
@@ -50,18 +49,18 @@ class JoinProofTest {
     void waitsForARecoveryEvenIfItWaitedForOneBefore() {
         cvm.left("vx2").node("vx2").reason = "recovery in progress";
 
-        assertThat(verdict()).isEqualTo(new Waiting("recovery in progress"));
+        assertThat(verdict()).isEqualTo(new JoinPending("recovery in progress"));
         assertThat(JoinProof.of(host("vx2"), cvm.look("vx2"), cvm.others(), "recovery in progress"))
-                .isEqualTo(new Waiting("recovery in progress"));
+                .isEqualTo(new JoinPending("recovery in progress"));
     }
 
     @Test
     void hasNotBegunWhileTheReasonIsStillTheOldOneOrNone() {
         cvm.left("vx2");
-        assertThat(verdict()).isEqualTo(new Unknown("The node has not begun to join"));
+        assertThat(verdict()).isEqualTo(new JoinUnproven("The node has not begun to join"));
 
         cvm.node("vx2").reason = "";
-        assertThat(verdict()).isEqualTo(new Unknown("The node has not begun to join"));
+        assertThat(verdict()).isEqualTo(new JoinUnproven("The node has not begun to join"));
     }
 
     /** On a second attempt to join, the node reports the old reason until the VCS agent acts. */
@@ -70,7 +69,7 @@ class JoinProofTest {
         cvm.left("vx2").node("vx2").reason = "minor number conflict";
         cvm.groups.get("cvm").on("vx2", "OFFLINE", "STARTING");
 
-        assertThat(verdict()).isEqualTo(new Waiting("VCS is at the group cvm"));
+        assertThat(verdict()).isEqualTo(new JoinPending("VCS is at the group cvm"));
     }
 
     @Test
@@ -79,14 +78,15 @@ class JoinProofTest {
         cvm.groups.get("cvm").on("vx2", "OFFLINE", "FAULTED");
 
         assertThat(verdict())
-                .isEqualTo(new Refused(STOPPED + "; VCS calls the group cvm faulted here until a person clears that"));
+                .isEqualTo(
+                        new NotAdmitted(STOPPED + "; VCS calls the group cvm faulted here until a person clears that"));
     }
 
     @Test
     void waitsUntilTheWholeGroupOfCvmIsOnline() {
         cvm.groups.get("cvm").on("vx2", "PARTIAL", "STARTING");
 
-        assertThat(verdict()).isEqualTo(new Waiting("VCS is still at the group cvm"));
+        assertThat(verdict()).isEqualTo(new JoinPending("VCS is still at the group cvm"));
     }
 
     @ParameterizedTest
@@ -111,7 +111,7 @@ class JoinProofTest {
     void isRefusedForEveryOtherReason(String reason) {
         cvm.left("vx2").node("vx2").reason = reason;
 
-        assertThat(verdict()).isEqualTo(new Refused(reason));
+        assertThat(verdict()).isEqualTo(new NotAdmitted(reason));
     }
 
     @Test
@@ -119,63 +119,63 @@ class JoinProofTest {
         cvm.left("vx2");
 
         assertThat(JoinProof.of(host("vx2"), cvm.look("vx2"), cvm.others(), "recovery in progress"))
-                .isEqualTo(new Refused(STOPPED));
+                .isEqualTo(new NotAdmitted(STOPPED));
     }
 
     @Test
     void waitsWhileTheNodeIsJoining() {
-        cvm.node("vx2").state = State.JOINING;
-        assertThat(verdict()).isEqualTo(new Waiting("the node is joining"));
+        cvm.node("vx2").state = MembershipState.JOINING;
+        assertThat(verdict()).isEqualTo(new JoinPending("the node is joining"));
 
-        cvm.node("vx2").mode = new Mode(true, Mode.Role.SLAVE, Optional.of(host("vx1")), Optional.of("master update"));
-        assertThat(verdict()).isEqualTo(new Waiting("the node is joining (master update)"));
+        cvm.node("vx2").mode = new Mode(true, CvmRole.SLAVE, Optional.of(host("vx1")), Optional.of("master update"));
+        assertThat(verdict()).isEqualTo(new JoinPending("the node is joining (master update)"));
     }
 
     @Test
     void waitsWhileTheNodeIsThrownOut() {
-        cvm.node("vx2").state = State.ABORTING;
+        cvm.node("vx2").state = MembershipState.ABORTING;
 
-        assertThat(verdict()).isEqualTo(new Waiting("the node is being thrown out (cluster aborting)"));
+        assertThat(verdict()).isEqualTo(new JoinPending("the node is being thrown out (cluster aborting)"));
     }
 
     @Test
     void waitsWhileAnotherStillSeesItJoining() {
         cvm.node("vx1").joiners = Set.of(1);
 
-        assertThat(verdict()).isEqualTo(new Waiting("vx1 still sees the node joining"));
+        assertThat(verdict()).isEqualTo(new JoinPending("vx1 still sees the node joining"));
     }
 
     @Test
     void waitsWhileItsRoleOrItsDiskGroupsAreNotSettled() {
         cvm.node("vx2").groups = List.of(new DiskGroup("dg1", false, true));
-        assertThat(verdict()).isEqualTo(new Waiting("shared disk groups cannot be used on the node yet: dg1"));
+        assertThat(verdict()).isEqualTo(new JoinPending("shared disk groups cannot be used on the node yet: dg1"));
 
-        cvm.node("vx2").says(Mode.Role.NOT_SET);
-        assertThat(verdict()).isEqualTo(new Waiting("the node's role is not settled yet"));
+        cvm.node("vx2").says(CvmRole.NOT_SET);
+        assertThat(verdict()).isEqualTo(new JoinPending("the node's role is not settled yet"));
 
         cvm.node("vx2").configdIsDisabled();
-        assertThat(verdict()).isEqualTo(new Waiting("vxconfigd is disabled on the node"));
+        assertThat(verdict()).isEqualTo(new JoinPending("vxconfigd is disabled on the node"));
     }
 
     @Test
     void waitsWhileTheClusterIsNotAtRest() {
         cvm.node("vx3").switching = true;
 
-        assertThat(verdict()).isEqualTo(new Waiting("vx3 says that the master role is being handed on"));
+        assertThat(verdict()).isEqualTo(new JoinPending("vx3 says that the master role is being handed on"));
     }
 
     @Test
     void isNotKnownWhenTheNodeCannotBeRead() {
         cvm.silent.add("vx2");
 
-        assertThat(verdict()).isEqualTo(new Unknown("The node could not be read: nothing was sent: no route"));
+        assertThat(verdict()).isEqualTo(new JoinUnproven("The node could not be read: nothing was sent: no route"));
     }
 
     @Test
     void isNotKnownWhenTooFewOthersCanBeHeard() {
         cvm.silent.addAll(Set.of("vx3", "vx4"));
 
-        assertThat(((Unknown) verdict()).why())
+        assertThat(((JoinUnproven) verdict()).why())
                 .startsWith(
                         "The node says that it is a member, and 1 of the 2 members that are needed can bear it out");
     }
@@ -185,31 +185,31 @@ class JoinProofTest {
         cvm.node("vx2").members = Set.of(1);
         cvm.left("vx1").left("vx3").left("vx4");
 
-        assertThat(((Unknown) verdict()).why()).contains("0 of the 1 members that are needed");
+        assertThat(((JoinUnproven) verdict()).why()).contains("0 of the 1 members that are needed");
     }
 
     @Test
     void isNotKnownWhenAnotherDoesNotCountIt() {
         cvm.forget(cvm.node("vx3"), "vx2");
 
-        assertThat(verdict()).isEqualTo(new Unknown("The node says that it is a member; vx3 does not count it"));
+        assertThat(verdict()).isEqualTo(new JoinUnproven("The node says that it is a member; vx3 does not count it"));
     }
 
     @Test
     void isNotKnownWhileCfsclusterSaysThatCvmDoesNotRunOnIt() {
         cvm.node("vx3").cvmByCfs.put("vx2", false);
         assertThat(verdict())
-                .isEqualTo(new Unknown(
+                .isEqualTo(new JoinUnproven(
                         "The node says that it is a member; cfscluster on vx3 says that CVM does not run on it"));
 
         cvm.node("vx2").cvmByCfs.put("vx2", false);
         cvm.node("vx3").cvmByCfs.clear();
         assertThat(verdict())
-                .isEqualTo(new Unknown(
+                .isEqualTo(new JoinUnproven(
                         "The node says that it is a member; cfscluster on the node says that CVM does not run on it"));
 
         cvm.groups.get("cvm").on("vx2", "OFFLINE", "STARTING");
-        assertThat(verdict()).isEqualTo(new Waiting("VCS is still at the group cvm"));
+        assertThat(verdict()).isEqualTo(new JoinPending("VCS is still at the group cvm"));
     }
 
     @Test
@@ -225,6 +225,6 @@ class JoinProofTest {
     void isNotKnownWhenTheMembersCountOthersDifferently() {
         cvm.forget(cvm.node("vx3"), "vx4");
 
-        assertThat(((Unknown) verdict()).why()).startsWith("The members disagree about who is one: ");
+        assertThat(((JoinUnproven) verdict()).why()).startsWith("The members disagree about who is one: ");
     }
 }

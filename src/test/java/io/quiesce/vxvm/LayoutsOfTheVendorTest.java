@@ -4,9 +4,6 @@ import static io.quiesce.vxvm.Samples.answered;
 import static io.quiesce.vxvm.Samples.lines;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.vxvm.Membership.State;
-import io.quiesce.vxvm.Mode.Role;
-import io.quiesce.vxvm.SharedVolume.Log;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +23,7 @@ class LayoutsOfTheVendorTest {
     void nodestateOfANodeThatHasLeft() {
         Membership left = NodeState.read(lines("state: out of cluster\nreason: recovery in progress\n"));
 
-        assertThat(left.state()).isEqualTo(State.OUT);
+        assertThat(left.state()).isEqualTo(MembershipState.OUT);
         assertThat(left.reason()).isEqualTo("recovery in progress");
     }
 
@@ -86,8 +83,8 @@ class LayoutsOfTheVendorTest {
     void nidmapInColumnsAndWithout(String text) {
         assertThat(IdMap.read(lines(text)).entries())
                 .containsExactly(
-                        new NodeIds.Entry("amber", 1, 0, "Joined: Slave"),
-                        new NodeIds.Entry("birch", 0, 1, "Joined: Master"));
+                        new MappedNode("amber", 1, 0, "Joined: Slave"),
+                        new MappedNode("birch", 0, 1, "Joined: Master"));
     }
 
     @Test
@@ -106,7 +103,7 @@ class LayoutsOfTheVendorTest {
                 "cluster active - role not set~master: amber~state: joining~reconfig: master update | NOT_SET | amber | joining",
                 "cluster inactive | OUT | |"
             })
-    void clusterModeOfVxdctl(String said, Role role, String master, String state) {
+    void clusterModeOfVxdctl(String said, CvmRole role, String master, String state) {
         assertThat(ClusterMode.read(answered("mode: enabled: " + said.replace('~', '\n'))))
                 .isEqualTo(new Mode(true, role, Optional.ofNullable(master), Optional.ofNullable(state)));
     }
@@ -147,7 +144,7 @@ class LayoutsOfTheVendorTest {
                         .formatted(endOfLogging);
 
         assertThat(VolumeRecords.read("tankdg", lines(text)))
-                .containsExactly(new SharedVolume("tankdg", "orders", false, "ENABLED", "ACTIVE", Log.DRL));
+                .containsExactly(new SharedVolume("tankdg", "orders", false, "ENABLED", "ACTIVE", VolumeLog.DRL));
     }
 
     /** The log of a volume looks like this after its disk has failed. */
@@ -325,7 +322,7 @@ class LayoutsOfTheVendorTest {
                           Error: V-35-41: Cluster not configured for data sharing application
                         """));
 
-        assertThat(status).isEqualTo(new CfsStatus(false, List.of(new CfsStatus.Entry("amber", true, false))));
+        assertThat(status).isEqualTo(new CfsStatus(false, List.of(new CfsNode("amber", true, false))));
     }
 
     @Test
@@ -348,6 +345,6 @@ class LayoutsOfTheVendorTest {
                         """));
 
         assertThat(status.entries())
-                .containsExactly(new CfsStatus.Entry("amber", true, true), new CfsStatus.Entry("birch", true, false));
+                .containsExactly(new CfsNode("amber", true, true), new CfsNode("birch", true, false));
     }
 }

@@ -14,10 +14,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.inventory.Application;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Finding.Severity;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.vxvm.Fixtures.Cvm;
-import io.quiesce.vxvm.Membership.State;
-import io.quiesce.vxvm.SharedVolume.Log;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -65,7 +63,9 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         cvm.deporting = List.of("dg1_voldg");
 
         assertThat(findings()).isSorted();
-        assertThat(findings()).extracting(Finding::severity).startsWith(Severity.BLOCKS, Severity.NEEDS_CONSENT);
+        assertThat(findings())
+                .extracting(Finding::severity)
+                .startsWith(FindingSeverity.BLOCKS, FindingSeverity.NEEDS_CONSENT);
     }
 
     @Test
@@ -123,7 +123,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
         @Test
         void blocksWhenItsRoleIsNotSettled() {
-            cvm.node("vx2").says(Mode.Role.NOT_SET);
+            cvm.node("vx2").says(CvmRole.NOT_SET);
 
             assertOnlyBlocks("vx2", "nodestate says that the node is a member, vxdctl that its role is not settled.");
         }
@@ -219,7 +219,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         void blocksWhenOneIsInNoInventory() {
             cvm.nodes.values().forEach(node -> {
                 node.members = Set.of(0, 1, 2, 3, 4);
-                node.ids.put("stranger", new NodeIds.Entry("stranger", 4, 5, "Joined: Slave"));
+                node.ids.put("stranger", new MappedNode("stranger", 4, 5, "Joined: Slave"));
             });
 
             assertOnlyBlocks(
@@ -231,8 +231,8 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         @Test
         void blocksWhenASilentNodeMayBeAMemberUnderAnotherName() {
             cvm.nodes.values().forEach(node -> {
-                NodeIds.Entry entry = node.ids.remove(host("vx3"));
-                node.ids.put("db3", new NodeIds.Entry("db3", entry.cvmId(), entry.monitorId(), entry.state()));
+                MappedNode entry = node.ids.remove(host("vx3"));
+                node.ids.put("db3", new MappedNode("db3", entry.cvmId(), entry.monitorId(), entry.state()));
             });
             cvm.silent.add("vx3");
 
@@ -275,8 +275,8 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
         @Test
         void blocksWhenOneIsKnownToTheClusterByAnotherNameThanItsOwn() {
-            NodeIds.Entry entry = cvm.node("vx2").ids.remove(host("vx2"));
-            cvm.node("vx2").ids.put("db2", new NodeIds.Entry("db2", entry.cvmId(), entry.monitorId(), entry.state()));
+            MappedNode entry = cvm.node("vx2").ids.remove(host("vx2"));
+            cvm.node("vx2").ids.put("db2", new MappedNode("db2", entry.cvmId(), entry.monitorId(), entry.state()));
 
             assertBlocks(
                     "vx2",
@@ -427,7 +427,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         @Test
         void blocksWhileVxconfigdIsAtWork() {
             cvm.node("vx3").mode =
-                    new Mode(true, Mode.Role.SLAVE, Optional.of(host("vx1")), Optional.of("master update"));
+                    new Mode(true, CvmRole.SLAVE, Optional.of(host("vx1")), Optional.of("master update"));
 
             notQuiet("vxconfigd of vx3 is at work (master update)");
         }
@@ -437,7 +437,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             "JOINING, The node is joining just now.",
             "ABORTING, The node is being thrown out (cluster aborting) just now."
         })
-        void blocksWhileAnotherNodeIsOnItsWay(State state, String text) {
+        void blocksWhileAnotherNodeIsOnItsWay(MembershipState state, String text) {
             cvm.left("vx3").node("vx3").state = state;
 
             assertBlocks("vx3", text);
@@ -511,7 +511,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         @ParameterizedTest
         @ValueSource(strings = {"DETACHED", "DISABLED"})
         void asksWhenAVolumeCannotBeUsed(String state) {
-            cvm.node("vx4").volumes = List.of(volume("dg1/vol2", false, state, "ACTIVE", Log.NONE));
+            cvm.node("vx4").volumes = List.of(volume("dg1/vol2", false, state, "ACTIVE", VolumeLog.NONE));
 
             assertOnlyAsks(
                     "dg1/vol2", "The volume is " + state + ": nobody can use it, and no leave or join mends that.");
@@ -558,7 +558,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
         @Test
         void blocksWhenTheNodeContradictsItself() {
-            theMaster().cvm.node("vx1").says(Mode.Role.SLAVE);
+            theMaster().cvm.node("vx1").says(CvmRole.SLAVE);
 
             assertOnlyBlocks("vx1", "nodestate and vxdctl contradict each other about whether the node is the master.");
         }

@@ -10,8 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.inventory.Application;
 import io.quiesce.vxvm.Fixtures.Cvm;
-import io.quiesce.vxvm.LeavePlan.GroupMove;
-import io.quiesce.vxvm.LeavePlan.Primary;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -184,7 +182,7 @@ class LeavePlanTest {
         cvm.mounts.set(0, new ClusterMount("dg1/vol1", "/data", "", false, "", host("vx2"), ""));
         cvm.groups.get("mnt_sg").on("vx1", "OFFLINE");
 
-        assertThat(cvm.plan().primaries()).containsExactly(new Primary("/data", "vx3"));
+        assertThat(cvm.plan().primaries()).containsExactly(new PrimaryMove("/data", "vx3"));
     }
 
     @Test
@@ -202,7 +200,8 @@ class LeavePlanTest {
         cvm.mounts.add(new ClusterMount("dg1/vol2", "/hand", "", false, "", host("vx1"), ""));
 
         assertThat(cvm.plan().newMaster()).isEqualTo("vx3");
-        assertThat(cvm.plan().primaries()).containsExactly(new Primary("/data", "vx3"), new Primary("/hand", "vx3"));
+        assertThat(cvm.plan().primaries())
+                .containsExactly(new PrimaryMove("/data", "vx3"), new PrimaryMove("/hand", "vx3"));
     }
 
     @Test

@@ -10,14 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.vxvm.Fixtures.Cvm;
 import io.quiesce.vxvm.Fixtures.NodeBuilder;
-import io.quiesce.vxvm.Holder.Kind;
-import io.quiesce.vxvm.LeaveProof.Verdict;
-import io.quiesce.vxvm.LeaveProof.Verdict.LeftCleanly;
-import io.quiesce.vxvm.LeaveProof.Verdict.LeftUncleanly;
-import io.quiesce.vxvm.LeaveProof.Verdict.NotLeft;
-import io.quiesce.vxvm.LeaveProof.Verdict.Unknown;
-import io.quiesce.vxvm.Membership.State;
-import io.quiesce.vxvm.SharedVolume.Log;
+import io.quiesce.vxvm.LeaveProof.LeaveVerdict;
+import io.quiesce.vxvm.LeaveProof.LeaveVerdict.LeaveUnproven;
+import io.quiesce.vxvm.LeaveProof.LeaveVerdict.LeftCleanly;
+import io.quiesce.vxvm.LeaveProof.LeaveVerdict.LeftUncleanly;
+import io.quiesce.vxvm.LeaveProof.LeaveVerdict.NotLeft;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +34,7 @@ class LeaveProofTest {
     private Cvm cvm = Cvm.ofFour();
     private LeavePlan plan = cvm.plan();
 
-    private Verdict verdict() {
+    private LeaveVerdict verdict() {
         return LeaveProof.of(plan, cvm.look("vx2"), cvm.others());
     }
 
@@ -81,9 +78,9 @@ class LeaveProofTest {
     @Test
     void mayStillStandInTheMapOfTheSurvivorsAsOutOfTheCluster() {
         cvm.left("vx2").nodes.values().stream()
-                .filter(node -> node.state == State.MEMBER)
+                .filter(node -> node.state == MembershipState.MEMBER)
                 .forEach(node ->
-                        node.ids.put(host("vx2"), new NodeIds.Entry(host("vx2"), 1, LLT_OF_VX2, "Out of Cluster")));
+                        node.ids.put(host("vx2"), new MappedNode(host("vx2"), 1, LLT_OF_VX2, "Out of Cluster")));
 
         assertThat(verdict()).isEqualTo(new LeftCleanly());
     }
@@ -188,11 +185,11 @@ class LeaveProofTest {
 
         @Test
         void whileItIsThrownOutOrJoins() {
-            cvm.node("vx2").state = State.ABORTING;
+            cvm.node("vx2").state = MembershipState.ABORTING;
             assertThat(verdict())
                     .isEqualTo(new NotLeft("The node says that it is being thrown out (cluster aborting)"));
 
-            cvm.node("vx2").state = State.JOINING;
+            cvm.node("vx2").state = MembershipState.JOINING;
             assertThat(verdict()).isEqualTo(new NotLeft("The node says that it is joining"));
         }
 
@@ -259,7 +256,7 @@ class LeaveProofTest {
     class IsNotKnown {
 
         private void unknown(String why) {
-            assertThat(verdict()).isEqualTo(new Unknown(why));
+            assertThat(verdict()).isEqualTo(new LeaveUnproven(why));
         }
 
         @Test
@@ -284,8 +281,8 @@ class LeaveProofTest {
         void whenSurvivorsShowNoPort() {
             cvm.left("vx2").nodes.values().forEach(node -> node.ports.clear());
 
-            assertThat(verdict()).isInstanceOf(Unknown.class);
-            assertThat(((Unknown) verdict()).why()).contains("vx1 shows no port of GAB");
+            assertThat(verdict()).isInstanceOf(LeaveUnproven.class);
+            assertThat(((LeaveUnproven) verdict()).why()).contains("vx1 shows no port of GAB");
         }
 
         @Test
@@ -296,8 +293,8 @@ class LeaveProofTest {
             cvm.left("vx1");
 
             assertThat(LeaveProof.of(plan, cvm.look("vx1"), cvm.others()))
-                    .isEqualTo(
-                            new Unknown("The node says that it is out of the cluster, and 0 of the 1 members that are"
+                    .isEqualTo(new LeaveUnproven(
+                            "The node says that it is out of the cluster, and 0 of the 1 members that are"
                                     + " needed can bear it out"));
         }
 
@@ -306,7 +303,7 @@ class LeaveProofTest {
             cvm.left("vx2");
             NodeBuilder vx3 = cvm.node("vx3");
             vx3.members = Set.of(0, 1, 2, 3);
-            vx3.ids.put(host("vx2"), new NodeIds.Entry(host("vx2"), 1, LLT_OF_VX2, "Joined: Slave"));
+            vx3.ids.put(host("vx2"), new MappedNode(host("vx2"), 1, LLT_OF_VX2, "Joined: Slave"));
 
             unknown("The node says that it is out of the cluster; vx3 counts it as a member");
         }
@@ -333,7 +330,7 @@ class LeaveProofTest {
             cvm.left("vx2");
             NodeBuilder vx3 = cvm.node("vx3");
             vx3.members = Set.of(0, 1, 2, 3);
-            vx3.ids.put(host("vx2"), new NodeIds.Entry(host("vx2"), 1, LLT_OF_VX2, "Out of Cluster"));
+            vx3.ids.put(host("vx2"), new MappedNode(host("vx2"), 1, LLT_OF_VX2, "Out of Cluster"));
 
             unknown("The node says that it is out of the cluster; vx3 counts it as a member");
         }
@@ -367,7 +364,7 @@ class LeaveProofTest {
         void whenItDoesNotAnswerAndTooFewSurvivorsDo() {
             cvm.left("vx2").silent.addAll(Set.of("vx2", "vx1", "vx3", "vx4"));
 
-            assertThat(((Unknown) verdict()).why())
+            assertThat(((LeaveUnproven) verdict()).why())
                     .startsWith("The node does not answer: nothing was sent: no route, and 0 of the 2 members that are"
                             + " needed can bear it out: vx1 could not be read");
         }
@@ -381,7 +378,7 @@ class LeaveProofTest {
 
         @Test
         void whenTheNodeContradictsItself() {
-            cvm.left("vx2").node("vx2").says(Mode.Role.SLAVE);
+            cvm.left("vx2").node("vx2").says(CvmRole.SLAVE);
 
             unknown("nodestate of the node says that it is out of the cluster, vxdctl that the cluster is active");
         }
@@ -406,7 +403,7 @@ class LeaveProofTest {
         cvm.node("vx2").isOut(Membership.USER_INITIATED_STOP);
         cvm.silent.addAll(Set.of("vx1", "vx3", "vx4"));
 
-        assertThat(verdict()).isInstanceOf(Unknown.class);
+        assertThat(verdict()).isInstanceOf(LeaveUnproven.class);
     }
 
     /** Each of these contradictions alone must prevent the verdict of a clean leave. */
@@ -414,10 +411,10 @@ class LeaveProofTest {
         return Stream.of(
                 cvm -> cvm.silent.add("vx2"),
                 cvm -> cvm.silent.addAll(Set.of("vx1", "vx3")),
-                cvm -> cvm.node("vx2").state = State.MEMBER,
+                cvm -> cvm.node("vx2").state = MembershipState.MEMBER,
                 cvm -> cvm.node("vx2").reason = "user initiated abort",
                 cvm -> cvm.node("vx2").groups = List.of(new DiskGroup("dg1", true, true)),
-                cvm -> cvm.node("vx2").mode = new Mode(false, Mode.Role.OUT, Optional.empty(), Optional.empty()),
+                cvm -> cvm.node("vx2").mode = new Mode(false, CvmRole.OUT, Optional.empty(), Optional.empty()),
                 cvm -> cvm.node("vx2").ports.put("w", Set.of(LLT_OF_VX2)),
                 cvm -> cvm.node("vx1").leavers = Set.of(1),
                 cvm -> cvm.node("vx1").joiners = Set.of(1),
@@ -433,7 +430,7 @@ class LeaveProofTest {
                 cvm -> cvm.node("vx1").volumes = List.of(ill("dg1/vol1", "REPLAY")),
                 cvm -> cvm.node("vx1").tasks = List.of(resync(0, "vol1")),
                 cvm -> cvm.node("vx1").mode =
-                        new Mode(true, Mode.Role.MASTER, Optional.of(host("vx1")), Optional.of("joining")));
+                        new Mode(true, CvmRole.MASTER, Optional.of(host("vx1")), Optional.of("joining")));
     }
 
     @ParameterizedTest
@@ -460,9 +457,9 @@ class LeaveProofTest {
             cvm.holders.put(
                     "dg1/vol1",
                     List.of(
-                            Fixtures.holder(Kind.PROCESS, "pid 4242 (oracle, user oracle)"),
-                            Fixtures.holder(Kind.MOUNT, "/data")));
-            cvm.holders.put("dg1/vol2", List.of(Fixtures.holder(Kind.UNKNOWN, "nobody was found")));
+                            Fixtures.holder(HolderKind.PROCESS, "pid 4242 (oracle, user oracle)"),
+                            Fixtures.holder(HolderKind.MOUNT, "/data")));
+            cvm.holders.put("dg1/vol2", List.of(Fixtures.holder(HolderKind.UNKNOWN, "nobody was found")));
 
             assertThat(why())
                     .isEqualTo(
@@ -490,7 +487,7 @@ class LeaveProofTest {
         @Test
         void forWhatVcsHasGivenUpOnOrFrozen() {
             closed();
-            cvm.troubles.add(new Vcs.Trouble("cvm_clus", host("vx2"), "UNABLE_TO_OFFLINE"));
+            cvm.troubles.add(new ResourceTrouble("cvm_clus", host("vx2"), "UNABLE_TO_OFFLINE"));
             cvm.groups.get("cvm").frozen = true;
 
             assertThat(why())
@@ -528,7 +525,7 @@ class LeaveProofTest {
         }
 
         private void closed() {
-            cvm.volumes.set(0, volume("dg1/vol1", false, "ENABLED", "ACTIVE", Log.NONE));
+            cvm.volumes.set(0, volume("dg1/vol1", false, "ENABLED", "ACTIVE", VolumeLog.NONE));
         }
     }
 

@@ -154,7 +154,7 @@ class LookScriptsTest {
         Openness openness = new OpenVolumes(node).look(N1).asOptional().orElseThrow();
 
         assertThat(openness.holders().get("mysharedg/oravol"))
-                .contains(new Holder(Holder.Kind.PROCESS, "pid 4711 (oracle, user oracle) by Oracle Disk Manager"));
+                .contains(new Holder(HolderKind.PROCESS, "pid 4711 (oracle, user oracle) by Oracle Disk Manager"));
         assertThat(node.asked()).anyMatch(line -> line.endsWith(" </data/monday 100%> </dev/odm/ctl> </dev/odm/fid>"));
     }
 

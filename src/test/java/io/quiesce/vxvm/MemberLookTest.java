@@ -9,9 +9,6 @@ import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Sections;
 import io.quiesce.command.Target;
-import io.quiesce.vxvm.Membership.State;
-import io.quiesce.vxvm.Mode.Role;
-import io.quiesce.vxvm.Vcs.Trouble;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -81,8 +78,8 @@ class MemberLookTest {
         assertThat(member.host()).isEqualTo("serverA");
         assertThat(member.membership().isMember()).isTrue();
         assertThat(member.membership().members()).containsExactlyInAnyOrder(0, 1, 2, 3);
-        assertThat(member.ids().of("serverA")).map(NodeIds.Entry::state).contains("Joined: Master");
-        assertThat(member.mode()).isEqualTo(new Mode(true, Role.SLAVE, Optional.of("mozart"), Optional.empty()));
+        assertThat(member.ids().of("serverA")).map(MappedNode::state).contains("Joined: Master");
+        assertThat(member.mode()).isEqualTo(new Mode(true, CvmRole.SLAVE, Optional.of("mozart"), Optional.empty()));
         assertThat(member.protocol()).hasValue(60);
         assertThat(member.fencing()).isFalse();
         assertThat(member.ports().members())
@@ -141,8 +138,8 @@ class MemberLookTest {
 
         assertThat(vcs.troubles())
                 .containsExactlyInAnyOrder(
-                        new Trouble("cvm_clus", "serverA", "UNABLE_TO_OFFLINE"),
-                        new Trouble("ora_db", "serverA", "ADMIN_WAIT"));
+                        new ResourceTrouble("cvm_clus", "serverA", "UNABLE_TO_OFFLINE"),
+                        new ResourceTrouble("ora_db", "serverA", "ADMIN_WAIT"));
         assertThat(vcs.engineShutdown()).isEqualTo("PromptClusStop");
         assertThat(vcs.deporting()).containsExactly("ora_vol");
     }
@@ -175,7 +172,7 @@ class MemberLookTest {
     @Test
     void readsWhereCvmRunsByCfscluster() {
         assertThat(read().cfs().orElseThrow().entries())
-                .extracting(CfsStatus.Entry::host)
+                .extracting(CfsNode::host)
                 .containsExactly("serverA", "serverB", "serverC", "serverD");
 
         node.part("cfs", Samples.CFS_TABLE);
@@ -293,10 +290,10 @@ class MemberLookTest {
 
         Member member = read();
 
-        assertThat(member.membership().state()).isEqualTo(State.OUT);
+        assertThat(member.membership().state()).isEqualTo(MembershipState.OUT);
         assertThat(member.membership().reason()).isEqualTo(Membership.USER_INITIATED_STOP);
         assertThat(member.ids().entries()).isEmpty();
-        assertThat(member.mode().role()).isEqualTo(Role.OUT);
+        assertThat(member.mode().role()).isEqualTo(CvmRole.OUT);
         assertThat(member.groups()).isEmpty();
         assertThat(member.ports().members()).containsOnlyKeys("a");
         assertThat(member.fencing()).isFalse();
@@ -312,7 +309,7 @@ class MemberLookTest {
 
         Member member = read();
 
-        assertThat(member.mode()).isEqualTo(new Mode(false, Role.OUT, Optional.empty(), Optional.empty()));
+        assertThat(member.mode()).isEqualTo(new Mode(false, CvmRole.OUT, Optional.empty(), Optional.empty()));
         assertThat(member.membership().isMember()).isTrue();
         assertThat(member.groups()).isEmpty();
         assertThat(member.isMaster()).isFalse();
@@ -382,7 +379,7 @@ class MemberLookTest {
 
         Reading<Membership> membership = new MemberLook(runner).membership(N1);
 
-        assertThat(membership.asOptional().orElseThrow().state()).isEqualTo(State.MEMBER);
+        assertThat(membership.asOptional().orElseThrow().state()).isEqualTo(MembershipState.MEMBER);
         assertThat(Sections.probes(runner.lines().get(0))).endsWith("}\nask nodestate vxclustadm -v nodestate\n");
         assertThat(runner.asked().get(0).command().deadline()).isEqualTo(Duration.ofSeconds(20));
     }

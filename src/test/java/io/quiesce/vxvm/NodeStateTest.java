@@ -4,7 +4,6 @@ import static io.quiesce.vxvm.Fixtures.assertUnreadable;
 import static io.quiesce.vxvm.Samples.lines;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.vxvm.Membership.State;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,7 +18,7 @@ class NodeStateTest {
     void readsTheOldLayout() {
         Membership membership = read(Samples.NODESTATE_OLD);
 
-        assertThat(membership.state()).isEqualTo(State.MEMBER);
+        assertThat(membership.state()).isEqualTo(MembershipState.MEMBER);
         assertThat(membership.nodeId()).hasValue(0);
         assertThat(membership.masterId()).hasValue(1);
         assertThat(membership.members()).containsExactlyInAnyOrder(0, 1, 2, 3);
@@ -31,7 +30,7 @@ class NodeStateTest {
     void readsAMasterThatIsBeingHandedOn() {
         Membership membership = read(Samples.NODESTATE_SWITCHING);
 
-        assertThat(membership.state()).isEqualTo(State.MEMBER);
+        assertThat(membership.state()).isEqualTo(MembershipState.MEMBER);
         assertThat(membership.switchingMaster()).isTrue();
         assertThat(membership.isQuiet()).isFalse();
         assertThat(read(Samples.NODESTATE).isQuiet()).isTrue();
@@ -64,7 +63,7 @@ class NodeStateTest {
     void readsANodeThatHasLeft() {
         Membership membership = read(Samples.NODESTATE_OUT);
 
-        assertThat(membership.state()).isEqualTo(State.OUT);
+        assertThat(membership.state()).isEqualTo(MembershipState.OUT);
         assertThat(membership.reason()).isEqualTo(Membership.USER_INITIATED_STOP);
         assertThat(membership.nodeId()).isEmpty();
         assertThat(read("state: out of cluster\n").reason()).isEmpty();
@@ -72,10 +71,10 @@ class NodeStateTest {
 
     @Test
     void readsNodesInBetween() {
-        assertThat(read("state: joining\nreconfig: master update\n").state()).isEqualTo(State.JOINING);
+        assertThat(read("state: joining\nreconfig: master update\n").state()).isEqualTo(MembershipState.JOINING);
         assertThat(read("state: cluster aborting\nreason: user initiated abort\n")
                         .state())
-                .isEqualTo(State.ABORTING);
+                .isEqualTo(MembershipState.ABORTING);
         assertThat(read(Samples.NODESTATE_OLD
                                 .replace("cluster member", "joining")
                                 .replace("nodeId=0", "nodeId=-1"))

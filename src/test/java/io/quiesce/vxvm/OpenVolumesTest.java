@@ -9,7 +9,6 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
-import io.quiesce.vxvm.Holder.Kind;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -80,9 +79,8 @@ class OpenVolumesTest {
         assertThat(openness.groups()).isEqualTo(1);
         assertThat(openness.volumes())
                 .containsExactly(
-                        new SharedVolume("mysharedg", "drlvol", false, "ENABLED", "ACTIVE", SharedVolume.Log.DRL),
-                        new SharedVolume(
-                                "mysharedg", "oravol", true, "ENABLED", "NEEDSYNC", SharedVolume.Log.FAST_RESYNC));
+                        new SharedVolume("mysharedg", "drlvol", false, "ENABLED", "ACTIVE", VolumeLog.DRL),
+                        new SharedVolume("mysharedg", "oravol", true, "ENABLED", "NEEDSYNC", VolumeLog.FAST_RESYNC));
         assertThat(openness.allClosed()).isFalse();
     }
 
@@ -113,13 +111,13 @@ class OpenVolumesTest {
         assertThat(read().holders()).containsOnlyKeys("mysharedg/oravol");
         assertThat(read().holders().get("mysharedg/oravol"))
                 .containsExactlyInAnyOrder(
-                        new Holder(Kind.MOUNT, "/data"),
-                        new Holder(Kind.CHECKPOINT, "monday at /data/monday 100%"),
-                        new Holder(Kind.NFS_EXPORT, "/data/public"),
-                        new Holder(Kind.SWAP, "/data/swap file"),
-                        new Holder(Kind.LOOP, "/dev/loop1 on /data/image.img"),
-                        new Holder(Kind.PROCESS, "pid 4242 (oracle, user oracle)"),
-                        new Holder(Kind.PROCESS, "pid 4300 (bash, user root)"));
+                        new Holder(HolderKind.MOUNT, "/data"),
+                        new Holder(HolderKind.CHECKPOINT, "monday at /data/monday 100%"),
+                        new Holder(HolderKind.NFS_EXPORT, "/data/public"),
+                        new Holder(HolderKind.SWAP, "/data/swap file"),
+                        new Holder(HolderKind.LOOP, "/dev/loop1 on /data/image.img"),
+                        new Holder(HolderKind.PROCESS, "pid 4242 (oracle, user oracle)"),
+                        new Holder(HolderKind.PROCESS, "pid 4300 (bash, user root)"));
     }
 
     @Test
@@ -127,7 +125,7 @@ class OpenVolumesTest {
         nothingMounted().part("files", 1, "").part("exports", 1, "cat: /var/lib/nfs/etab: No such file or directory");
 
         assertThat(read().holders().get("mysharedg/oravol"))
-                .containsExactly(new Holder(Kind.UNKNOWN, "nobody was found"));
+                .containsExactly(new Holder(HolderKind.UNKNOWN, "nobody was found"));
     }
 
     @Test
@@ -165,7 +163,7 @@ class OpenVolumesTest {
         node.part("odm", "cluster\nctl\nfid").part("files", "p4711\ncoracle\nLoracle\nf9\nn/dev/odm/fid\n");
 
         assertThat(read().holders().get("mysharedg/oravol"))
-                .contains(new Holder(Kind.PROCESS, "pid 4711 (oracle, user oracle) by Oracle Disk Manager"));
+                .contains(new Holder(HolderKind.PROCESS, "pid 4711 (oracle, user oracle) by Oracle Disk Manager"));
     }
 
     @Test
@@ -180,14 +178,14 @@ class OpenVolumesTest {
         node.part("files", "p7\ncjail\nLnobody\nn/srv/file\n");
 
         assertThat(read().holders().get("mysharedg/oravol"))
-                .contains(new Holder(Kind.PROCESS, "pid 7 (jail, user nobody)"));
+                .contains(new Holder(HolderKind.PROCESS, "pid 7 (jail, user nobody)"));
     }
 
     @Test
     void anExportThatCrossesMountsHoldsWhatIsBelowIt() {
         node.part("exports", "/\t*(rw,sync,crossmnt,secure)\n");
 
-        assertThat(read().holders().get("mysharedg/oravol")).contains(new Holder(Kind.NFS_EXPORT, "/"));
+        assertThat(read().holders().get("mysharedg/oravol")).contains(new Holder(HolderKind.NFS_EXPORT, "/"));
     }
 
     @Test
@@ -303,7 +301,8 @@ class OpenVolumesTest {
         assertThat(read().holders()).containsOnlyKeys("mysharedg/drlvol", "mysharedg/oravol");
         assertThat(read().holders().get("mysharedg/drlvol"))
                 .containsExactly(
-                        new Holder(Kind.MOUNT, "/history"), new Holder(Kind.PROCESS, "pid 7 (perl, user shop)"));
+                        new Holder(HolderKind.MOUNT, "/history"),
+                        new Holder(HolderKind.PROCESS, "pid 7 (perl, user shop)"));
     }
 
     @Test

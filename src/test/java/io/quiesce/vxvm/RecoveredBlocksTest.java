@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class RecoveredBlocksTest {
 
     private static List<String> grown(Map<String, Long> before, Map<String, Long> after) {
-        return RecoveredBlocks.grown(before, after, List.of());
+        return RecoveredBlocks.grownGroups(before, after, List.of());
     }
 
     @Test
@@ -28,7 +28,7 @@ class RecoveredBlocksTest {
     void aGroupInWhichAVolumeHadToBeRecoveredBeforeSaysNothing() {
         Map<String, Long> before = Map.of("dg1", 0L, "dg10", 0L);
 
-        assertThat(RecoveredBlocks.grown(before, Map.of("dg1", 8L, "dg10", 8L), List.of("dg1/vol1")))
+        assertThat(RecoveredBlocks.grownGroups(before, Map.of("dg1", 8L, "dg10", 8L), List.of("dg1/vol1")))
                 .containsExactly("dg10");
     }
 }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.vxvm.Fixtures.Cvm;
 import io.quiesce.vxvm.Recovery.Recovering;
-import io.quiesce.vxvm.SharedVolume.Log;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -31,21 +30,22 @@ class RecoveryTest {
     @Test
     void ofAClusterInGoodHealthHasNothing() {
         assertThat(recovery().volumes()).isEmpty();
-        assertThat(recovery().silent()).isEmpty();
+        assertThat(recovery().silentNodes()).isEmpty();
         assertThat(recovery().isWhole(ALL)).isTrue();
     }
 
     @Test
     void namesEachVolumeOnceWithWhatMakesItShort() {
         everybodySees(
-                volume("dg1/b", false, "ENABLED", "NEEDSYNC", Log.NONE),
-                volume("dg1/a", false, "ENABLED", "REPLAY", Log.FAST_RESYNC),
+                volume("dg1/b", false, "ENABLED", "NEEDSYNC", VolumeLog.NONE),
+                volume("dg1/a", false, "ENABLED", "REPLAY", VolumeLog.FAST_RESYNC),
                 volume("dg1/c", false));
 
         assertThat(recovery().volumes())
                 .containsExactly(
-                        new Recovering("dg1/a", "REPLAY", Log.FAST_RESYNC, OptionalDouble.empty(), 0, "volume state"),
-                        new Recovering("dg1/b", "NEEDSYNC", Log.NONE, OptionalDouble.empty(), 0, "volume state"));
+                        new Recovering(
+                                "dg1/a", "REPLAY", VolumeLog.FAST_RESYNC, OptionalDouble.empty(), 0, "volume state"),
+                        new Recovering("dg1/b", "NEEDSYNC", VolumeLog.NONE, OptionalDouble.empty(), 0, "volume state"));
         assertThat(recovery().isWhole(ALL)).isFalse();
     }
 
@@ -66,7 +66,7 @@ class RecoveryTest {
 
         assertThat(recovery().volumes())
                 .containsExactly(
-                        new Recovering("dg1/vol1", "SYNC", Log.DRL, OptionalDouble.of(58.48), 4096, "task list"));
+                        new Recovering("dg1/vol1", "SYNC", VolumeLog.DRL, OptionalDouble.of(58.48), 4096, "task list"));
     }
 
     @Test
@@ -76,8 +76,8 @@ class RecoveryTest {
         cvm.node("vx2").blocks = Map.of("dg1/vol1", 4608L, "dg1/vol2", 1L);
 
         assertThat(recovery().volumes())
-                .containsExactly(
-                        new Recovering("dg1/vol1", "SYNC", Log.DRL, OptionalDouble.empty(), 4608, "recovery I/O"));
+                .containsExactly(new Recovering(
+                        "dg1/vol1", "SYNC", VolumeLog.DRL, OptionalDouble.empty(), 4608, "recovery I/O"));
     }
 
     @Test
@@ -93,8 +93,10 @@ class RecoveryTest {
 
         assertThat(recovery().volumes())
                 .containsExactly(
-                        new Recovering("VOLSTART mkting", "RDWRBACK", Log.NONE, OptionalDouble.of(5), 0, "task list"),
-                        new Recovering("task 198", "RDWRBACK", Log.NONE, OptionalDouble.empty(), 0, "volume state"));
+                        new Recovering(
+                                "VOLSTART mkting", "RDWRBACK", VolumeLog.NONE, OptionalDouble.of(5), 0, "task list"),
+                        new Recovering(
+                                "task 198", "RDWRBACK", VolumeLog.NONE, OptionalDouble.empty(), 0, "volume state"));
     }
 
     @Test
@@ -110,7 +112,8 @@ class RecoveryTest {
         cvm.node("vx1").tasks = List.of(resync(40, "vol1"));
 
         assertThat(recovery().volumes())
-                .containsExactly(new Recovering("dg1/vol1", "SYNC", Log.DRL, OptionalDouble.of(40), 0, "task list"));
+                .containsExactly(
+                        new Recovering("dg1/vol1", "SYNC", VolumeLog.DRL, OptionalDouble.of(40), 0, "task list"));
     }
 
     @Test
@@ -136,7 +139,7 @@ class RecoveryTest {
     void aNodeWithADisabledDiskGroupCannotTell() {
         cvm.nodes.values().forEach(node -> node.groups = List.of(new DiskGroup("oradg", false, true)));
 
-        assertThat(recovery().silent()).containsEntry("vx1", "disabled there, with all their volumes: oradg");
+        assertThat(recovery().silentNodes()).containsEntry("vx1", "disabled there, with all their volumes: oradg");
         assertThat(recovery().isWhole(ALL)).isFalse();
 
         everybodySees(ill("dg2/vol1", "SYNC"));
@@ -148,7 +151,7 @@ class RecoveryTest {
         cvm.silent.add("vx4");
         cvm.left("vx2").node("vx3").configdIsDisabled();
 
-        assertThat(recovery().silent())
+        assertThat(recovery().silentNodes())
                 .containsOnly(
                         Map.entry("vx2", "it is out of the cluster"),
                         Map.entry("vx3", "vxconfigd is disabled there"),

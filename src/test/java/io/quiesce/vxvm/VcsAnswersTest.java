@@ -45,7 +45,7 @@ class VcsAnswersTest {
         assertThat(read().group("ora_sg").orElseThrow().states())
                 .containsEntry("serverA", Set.of("ONLINE", "STOPPING"))
                 .containsEntry("serverB", Set.of("OFFLINE", "FAULTED"));
-        assertThat(read().troubles()).contains(new Vcs.Trouble("cvm_clus", "serverA", "UNABLE_TO_OFFLINE"));
+        assertThat(read().troubles()).contains(new ResourceTrouble("cvm_clus", "serverA", "UNABLE_TO_OFFLINE"));
     }
 
     @Test
@@ -54,8 +54,8 @@ class VcsAnswersTest {
 
         assertThat(read().troubles())
                 .contains(
-                        new Vcs.Trouble("ora_db", "serverA", "ADMIN_WAIT"),
-                        new Vcs.Trouble("ora_db", "serverA", "UNABLE_TO_OFFLINE"));
+                        new ResourceTrouble("ora_db", "serverA", "ADMIN_WAIT"),
+                        new ResourceTrouble("ora_db", "serverA", "UNABLE_TO_OFFLINE"));
     }
 
     @ParameterizedTest
@@ -83,7 +83,7 @@ class VcsAnswersTest {
 
         assertThat(read().troubles())
                 .filteredOn(trouble -> trouble.resource().equals("ora_db"))
-                .extracting(Vcs.Trouble::finding)
+                .extracting(ResourceTrouble::finding)
                 .containsExactly(
                         Finding.needsConsent(
                                 "ora_db",

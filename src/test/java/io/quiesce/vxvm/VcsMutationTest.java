@@ -5,7 +5,6 @@ import static io.quiesce.vxvm.Mutations.hold;
 import static io.quiesce.vxvm.Samples.lines;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.vxvm.Vcs.Trouble;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +40,7 @@ class VcsMutationTest {
                 assertThat(text).containsPattern("ora_sg\\s+TFrozen\\s+\\S+\\s+0");
             }
         });
-        Set<Trouble> troubles = Set.copyOf(vcs(Map.of()).troubles());
+        Set<ResourceTrouble> troubles = Set.copyOf(vcs(Map.of()).troubles());
         hold(Samples.RESOURCES, found -> vcs(Map.of("resources", found)), (text, read) -> {
             if (!read.troubles().containsAll(troubles)) {
                 assertThat(text.replaceAll("(?m)^ora_db\\s+State\\s.*", ""))

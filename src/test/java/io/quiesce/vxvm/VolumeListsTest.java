@@ -4,7 +4,6 @@ import static io.quiesce.vxvm.Fixtures.assertUnreadable;
 import static io.quiesce.vxvm.Samples.lines;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.vxvm.SharedVolume.Log;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,8 +17,8 @@ class VolumeListsTest {
     void readsOneRecordForEachVolume() {
         assertThat(VolumeRecords.read("mysharedg", lines(Samples.VOLUMES)))
                 .containsExactly(
-                        new SharedVolume("mysharedg", "drlvol", false, "ENABLED", "ACTIVE", Log.DRL),
-                        new SharedVolume("mysharedg", "oravol", true, "ENABLED", "NEEDSYNC", Log.NONE));
+                        new SharedVolume("mysharedg", "drlvol", false, "ENABLED", "ACTIVE", VolumeLog.DRL),
+                        new SharedVolume("mysharedg", "oravol", true, "ENABLED", "NEEDSYNC", VolumeLog.NONE));
         assertThat(VolumeRecords.read("empty", List.of())).isEmpty();
     }
 
@@ -27,7 +26,7 @@ class VolumeListsTest {
     void aLogThatIsNotEnabledShortensNothing() {
         assertThat(VolumeRecords.read("mysharedg", lines(Samples.VOLUMES.replace("(enabled)", "(disabled)"))))
                 .extracting(SharedVolume::log)
-                .containsOnly(Log.NONE);
+                .containsOnly(VolumeLog.NONE);
     }
 
     @Test
@@ -75,7 +74,7 @@ class VolumeListsTest {
     void aDataChangeObjectShortensARecovery() {
         assertThat(GroupVolumes.read("mysharedg", lines(Samples.VOLUMES), lines(Samples.RECORDS)))
                 .extracting(SharedVolume::log)
-                .containsExactly(Log.DRL, Log.FAST_RESYNC);
+                .containsExactly(VolumeLog.DRL, VolumeLog.FAST_RESYNC);
     }
 
     @Test

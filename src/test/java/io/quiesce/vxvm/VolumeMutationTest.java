@@ -51,7 +51,7 @@ class VolumeMutationTest {
             if (!volume.needsRecovery()) {
                 assertThat(record).containsPattern("(?m)^state:\\s+state=(ACTIVE|CLEAN|EMPTY|INVALID)\\s");
             }
-            if (volume.log() == SharedVolume.Log.DRL) {
+            if (volume.log() == VolumeLog.DRL) {
                 assertThat(record).containsPattern("(?m)^logging:\\s+type=REGION\\s.*\\(enabled\\)$");
             }
         }
@@ -105,7 +105,7 @@ class VolumeMutationTest {
                     .filter(line -> line.matches("p\\d+"))
                     .map(line -> line.substring(1))
                     .collect(Collectors.toSet());
-            assertThat(read.stream().map(OpenFiles.Process::pid).collect(Collectors.toSet()))
+            assertThat(read.stream().map(OpenFiles.HoldingProcess::pid).collect(Collectors.toSet()))
                     .isEqualTo(pids);
             assertThat(read.stream()
                             .mapToLong(process -> process.files().size())

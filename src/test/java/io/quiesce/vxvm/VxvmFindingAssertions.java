@@ -6,7 +6,7 @@ import static io.quiesce.plan.Finding.needsConsent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Finding.Severity;
+import io.quiesce.plan.FindingSeverity;
 import java.util.List;
 
 /** Assertions on the findings of a leave or a join. "Only" disregards the findings that just inform. */
@@ -16,13 +16,13 @@ abstract class VxvmFindingAssertions {
 
     List<Finding> graver() {
         return findings().stream()
-                .filter(finding -> finding.severity() != Severity.INFORMS)
+                .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
                 .toList();
     }
 
     List<Finding> informing() {
         return findings().stream()
-                .filter(finding -> finding.severity() == Severity.INFORMS)
+                .filter(finding -> finding.severity() == FindingSeverity.INFORMS)
                 .toList();
     }
 

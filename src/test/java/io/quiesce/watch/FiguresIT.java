@@ -102,8 +102,8 @@ class FiguresIT {
         String broken = runs.start(Diagrams.oneStep(), "watched, breaks");
         started.add(broken);
         leases.take(new Lease("test-ovs", draining, "oneStep", "olga", "a reason", Map.of(), Instant.now()));
-        transcript.sampled(draining, "flush", new Sample(Instant.now(), 5, 9, "volumes", "[]"));
-        transcript.sampled(draining, "flush", new Sample(Instant.now(), 4, 9, "volumes", "[]"));
+        transcript.recordSample(draining, "flush", new Sample(Instant.now(), 5, 9, "volumes", "[]"));
+        transcript.recordSample(draining, "flush", new Sample(Instant.now(), 4, 9, "volumes", "[]"));
         hang.awaitBegun(1);
         runs.awaitIncident(broken);
         runs.deploy(question());

@@ -7,9 +7,6 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapsho
 import io.quiesce.Stacks;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.InventoryFile;
-import io.quiesce.watch.Counts.Left;
-import io.quiesce.watch.Counts.Questions;
-import io.quiesce.watch.Counts.Runs;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
@@ -45,7 +42,7 @@ class FiguresTest {
     @Test
     void theOldestQuestionGrowsOlderBetweenTwoCounts() {
         there = new Counts(
-                NOON, List.of(), 0, 0, List.of(new Questions("approver", 3, NOON.minusSeconds(60))), List.of());
+                NOON, List.of(), 0, 0, List.of(new QuestionCount("approver", 3, NOON.minusSeconds(60))), List.of());
 
         assertThat(figure("quiesce_oldest_question_seconds")).isEqualTo(Map.of("{group=\"approver\"}", 60.0));
         clock.now = NOON.plusSeconds(5);
@@ -57,13 +54,13 @@ class FiguresTest {
         there = new Counts(
                 NOON,
                 List.of(
-                        new Runs("vxvm-clean-leave", "test-ovs", 1),
-                        new Runs("vxvm-clean-leave", "renamed", 2),
-                        new Runs("vxvm-clean-leave", "", 3)),
+                        new RunCount("vxvm-clean-leave", "test-ovs", 1),
+                        new RunCount("vxvm-clean-leave", "renamed", 2),
+                        new RunCount("vxvm-clean-leave", "", 3)),
                 0,
                 0,
                 List.of(),
-                List.of(new Left("renamed", "volumes", 7)));
+                List.of(new DrainCount("renamed", "volumes", 7)));
 
         assertThat(figure("quiesce_runs"))
                 .isEqualTo(Map.of(

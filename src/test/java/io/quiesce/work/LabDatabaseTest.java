@@ -73,11 +73,11 @@ class LabDatabaseTest {
                 .migrate();
         aRunOf("operator");
 
-        labDatabase.keep(true);
-        labDatabase.keep(true);
+        labDatabase.recordOwner(true);
+        labDatabase.recordOwner(true);
         assertThatCode(labDatabase::require).doesNotThrowAnyException();
 
-        labDatabase.keep(false);
+        labDatabase.recordOwner(false);
         assertThatThrownBy(labDatabase::require).isInstanceOf(NotALabDatabase.class);
     }
 

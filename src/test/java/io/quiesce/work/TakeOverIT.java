@@ -17,15 +17,15 @@ import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.ScriptedCommandRunner.Named;
 import io.quiesce.command.Target;
 import io.quiesce.lease.Controllers;
-import io.quiesce.lease.Machines;
-import io.quiesce.lease.Machines.Machine;
+import io.quiesce.lease.NodeMachine;
+import io.quiesce.lease.NodeMachines;
 import io.quiesce.lease.Plans;
-import io.quiesce.plan.Debt;
+import io.quiesce.plan.DebtKind;
+import io.quiesce.transcript.BugReportText;
 import io.quiesce.transcript.BugReports;
-import io.quiesce.transcript.BugReports.Form;
 import io.quiesce.transcript.Debts;
-import io.quiesce.transcript.RunRecords;
-import io.quiesce.transcript.RunRecords.Kind;
+import io.quiesce.transcript.MemoKind;
+import io.quiesce.transcript.RunMemos;
 import io.quiesce.transcript.Sample;
 import io.quiesce.transcript.Superseded;
 import io.quiesce.transcript.Transcript;
@@ -57,7 +57,7 @@ class TakeOverIT {
             "owner = 'a living engine', heartbeat = current_timestamp + interval '1' hour";
     private static final Target NODE = new Target("test-ovs", "n1");
     private static final Instant NOW = Instant.parse("2026-12-20T12:00:00Z");
-    private static final Form REPORT = new Form("title", "text", Map.of());
+    private static final BugReportText REPORT = new BugReportText("title", "text", Map.of());
 
     @Autowired
     Runs runs;
@@ -81,7 +81,7 @@ class TakeOverIT {
     Transcript transcript;
 
     @Autowired
-    RunRecords records;
+    RunMemos records;
 
     @Autowired
     BugReports reports;
@@ -93,7 +93,7 @@ class TakeOverIT {
     Plans plans;
 
     @Autowired
-    Machines machines;
+    NodeMachines machines;
 
     @Autowired
     Controllers controllers;
@@ -245,13 +245,13 @@ class TakeOverIT {
     void whatIsAnotherEnginesByNowWritesNothingAnyMore() {
         Map<String, Runnable> writes = Map.ofEntries(
                 entry("note", () -> transcript.note(stale, "what a stale engine believes")),
-                entry("sample", () -> transcript.sampled(stale, "flush", new Sample(NOW, 1, 2, "volumes", ""))),
+                entry("sample", () -> transcript.recordSample(stale, "flush", new Sample(NOW, 1, 2, "volumes", ""))),
                 entry("point_of_no_return", () -> transcript.passesPointOfNoReturn(stale, "n1")),
-                entry("shutdown_record", () -> records.change(Kind.SHUTDOWN, stale, "test-ovs", "{}", all -> all)),
+                entry("shutdown_record", () -> records.change(MemoKind.SHUTDOWN, stale, "test-ovs", "{}", all -> all)),
                 entry("bug_report", () -> reports.keep(stale, NOW, REPORT, REPORT, number -> "report " + number)),
-                entry("debt", () -> debts.keep(stale, Debt.Kind.NODES_OFF, List.of("n1"))),
+                entry("debt", () -> debts.keep(stale, DebtKind.NODES_OFF, List.of("n1"))),
                 entry("plan", () -> plans.keep(stale, "test-ovs", "hash", "{}", "survey")),
-                entry("machine", () -> machines.keep(stale, "test-ovs", List.of(new Machine("n1", "id", "name")))),
+                entry("machine", () -> machines.keep(stale, "test-ovs", List.of(new NodeMachine("n1", "id", "name")))),
                 entry("power_before", () -> controllers.keepBefore(stale, Map.of("n1", "ON"))));
         Map<String, String> refused = new ConcurrentHashMap<>();
         steps.tell("writes too late", assignment -> {
@@ -279,8 +279,8 @@ class TakeOverIT {
         AtomicReference<String> outcome = new AtomicReference<>("");
         steps.tell("stands still", assignment -> {
             String run = assignment.rootId();
-            records.change(Kind.SHUTDOWN, run, "test-ovs", "", before -> "what was true");
-            outcome.set(outcome(() -> records.change(Kind.SHUTDOWN, run, "test-ovs", "", before -> {
+            records.change(MemoKind.SHUTDOWN, run, "test-ovs", "", before -> "what was true");
+            outcome.set(outcome(() -> records.change(MemoKind.SHUTDOWN, run, "test-ovs", "", before -> {
                 // another thread, since this one is within the transaction of the write
                 CompletableFuture.runAsync(() -> set(run, OF_LIVING_ENGINE)).join();
                 return "what a stale engine believes";
@@ -292,7 +292,7 @@ class TakeOverIT {
         await().atMost(PATIENCE).until(() -> !outcome.get().isEmpty());
 
         assertThat(outcome).hasValue("superseded");
-        assertThat(records.of(Kind.SHUTDOWN, run)).contains("what was true");
+        assertThat(records.of(MemoKind.SHUTDOWN, run)).contains("what was true");
         runtime.deleteProcessInstance(run, "the test is over");
         // the clean-up reads the records of all runs
         jdbc.sql("delete from shutdown_record where root_id = ?").param(run).update();

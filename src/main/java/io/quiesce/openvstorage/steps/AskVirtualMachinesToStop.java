@@ -18,9 +18,9 @@ import org.springframework.stereotype.Component;
 @Component
 final class AskVirtualMachinesToStop implements Step {
 
-    private final MachinesOfPlan machines;
+    private final GuestsOfPlan machines;
 
-    AskVirtualMachinesToStop(MachinesOfPlan machines) {
+    AskVirtualMachinesToStop(GuestsOfPlan machines) {
         this.machines = machines;
     }
 

@@ -1,8 +1,8 @@
 package io.quiesce.openvstorage.steps;
 
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.Flush;
 import io.quiesce.openvstorage.VirtualMachine;
+import io.quiesce.openvstorage.VolumeSample;
 import io.quiesce.steps.Sighting;
 import io.quiesce.transcript.Sample;
 import java.util.List;
@@ -25,7 +25,7 @@ record BeforePowerOff(
         List<Sample> flush,
         boolean forced,
         boolean isFirst,
-        Optional<Flush.Sample> volumes,
+        Optional<VolumeSample> volumes,
         Map<Target, List<VirtualMachine>> machines,
         Map<Target, String> notKnown,
         Map<Target, Sighting> earlier,

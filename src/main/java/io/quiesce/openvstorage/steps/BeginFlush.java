@@ -2,6 +2,7 @@ package io.quiesce.openvstorage.steps;
 
 import io.quiesce.openvstorage.Volume;
 import io.quiesce.openvstorage.Volumes;
+import io.quiesce.transcript.RecordedDecision;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -26,10 +27,10 @@ import org.springframework.stereotype.Component;
 final class BeginFlush implements Step {
 
     private final FlushPhase phase;
-    private final Records records;
+    private final ShutdownRecords records;
     private final Transcript transcript;
 
-    BeginFlush(FlushPhase phase, Records records, Transcript transcript) {
+    BeginFlush(FlushPhase phase, ShutdownRecords records, Transcript transcript) {
         this.phase = phase;
         this.records = records;
         this.transcript = transcript;
@@ -38,7 +39,7 @@ final class BeginFlush implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         String rootId = assignment.rootId();
-        if (isAnew(records.of(rootId), transcript.lastDecisions(rootId, 1))) {
+        if (isRetry(records.of(rootId), transcript.lastDecisions(rootId, 1))) {
             Outcome removed = phase.run(assignment, name(), Volumes::end, (ended, leftOut) -> Outcome.done());
             if (!(removed instanceof Outcome.Done)) {
                 return removed;
@@ -52,7 +53,7 @@ final class BeginFlush implements Step {
     }
 
     /** Whether a person chose to retry the flush. The old snapshots lack the data written since the first attempt. */
-    static boolean isAnew(ShutdownRecord record, List<Transcript.Decision> last) {
+    static boolean isRetry(ShutdownRecord record, List<RecordedDecision> last) {
         return record.flushed()
                 && last.stream().anyMatch(decision -> decision.choice().equals("retry"));
     }

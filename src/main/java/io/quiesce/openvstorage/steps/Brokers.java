@@ -5,7 +5,7 @@ import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.Broker;
 import io.quiesce.openvstorage.BrokerLook;
-import io.quiesce.openvstorage.HealthLook;
+import io.quiesce.openvstorage.NodeExaminer;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.steps.Skipped;
 import java.time.Clock;
@@ -38,7 +38,7 @@ final class Brokers {
      * until Arakoon has a master.
      */
     boolean areElsewhere(List<Broker> brokers, CommandRunner runner) {
-        HealthLook look = new HealthLook(runner, clock);
+        NodeExaminer look = new NodeExaminer(runner, clock);
         return fanOut.over(brokers.stream().map(Broker::node).toList(), look::facts).values().stream()
                 .flatMap(reading -> reading.asOptional().stream())
                 .anyMatch(node -> node.isMaster() && !node.hasBroker());

@@ -6,13 +6,13 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.VPool;
 import io.quiesce.openvstorage.BugReport;
-import io.quiesce.openvstorage.BugReport.Decided;
+import io.quiesce.openvstorage.BugReportDecision;
+import io.quiesce.openvstorage.BugReportHost;
 import io.quiesce.openvstorage.Inquiry;
-import io.quiesce.openvstorage.Inquiry.Answers;
-import io.quiesce.openvstorage.Inquiry.Wanted;
+import io.quiesce.openvstorage.Inquiry.NodeDossier;
+import io.quiesce.openvstorage.Inquiry.WantedLogs;
 import io.quiesce.openvstorage.Problem;
 import io.quiesce.plan.Moments;
-import io.quiesce.steps.Drains;
 import io.quiesce.transcript.Transcript;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -45,10 +45,10 @@ final class BugReportAuthor {
         this.clock = clock;
     }
 
-    Map<Target, Answers> askNodes(Cluster cluster, List<Problem> problems, CommandRunner runner) {
+    Map<Target, NodeDossier> askNodes(Cluster cluster, List<Problem> problems, CommandRunner runner) {
         Set<String> nodes = new LinkedHashSet<>(NodeTargets.names(cluster));
-        Map<Target, Wanted> wanted = new LinkedHashMap<>();
-        NodeTargets.all(cluster).forEach(target -> wanted.put(target, Wanted.of(target.node(), problems, nodes)));
+        Map<Target, WantedLogs> wanted = new LinkedHashMap<>();
+        NodeTargets.all(cluster).forEach(target -> wanted.put(target, WantedLogs.of(target.node(), problems, nodes)));
         int kibPerLog = Inquiry.kibPerLog((int) wanted.values().stream()
                 .filter(logs -> logs.concerned() || !logs.anywhere().isEmpty())
                 .count());
@@ -56,11 +56,11 @@ final class BugReportAuthor {
         Inquiry inquiry = new Inquiry(runner, clock);
         return fanOut.over(
                 wanted.keySet(),
-                target -> inquiry.ask(target, vpools, wanted.getOrDefault(target, Wanted.NOTHING), kibPerLog));
+                target -> inquiry.ask(target, vpools, wanted.getOrDefault(target, WantedLogs.NOTHING), kibPerLog));
     }
 
-    BugReport report(String rootId, Cluster cluster, HealthRecord record, Map<Target, Answers> answers) {
-        List<BugReport.Host> hosts = new ArrayList<>();
+    BugReport report(String rootId, Cluster cluster, HealthRecord record, Map<Target, NodeDossier> answers) {
+        List<BugReportHost> hosts = new ArrayList<>();
         Map<String, String> logs = new TreeMap<>();
         Map<String, String> missing = new TreeMap<>();
         answers.forEach((target, answer) -> {
@@ -81,7 +81,7 @@ final class BugReportAuthor {
                 missing);
     }
 
-    private static String summary(HealthRecord record, Collection<Answers> answers) {
+    private static String summary(HealthRecord record, Collection<NodeDossier> answers) {
         long silent = answers.stream()
                 .filter(answer -> answer.facts().asOptional().isEmpty())
                 .count();
@@ -96,10 +96,11 @@ final class BugReportAuthor {
     }
 
     /** Returns the decisions made at <i>Resolve services</i>, the earliest first. */
-    private List<Decided> decisions(String rootId) {
-        List<Decided> decisions = new ArrayList<>(transcript.lastDecisions(rootId, MOST_DECISIONS).stream()
+    private List<BugReportDecision> decisions(String rootId) {
+        List<BugReportDecision> decisions = new ArrayList<>(transcript.lastDecisions(rootId, MOST_DECISIONS).stream()
                 .filter(decision -> decision.task().equals(RESOLVE))
-                .map(decision -> new Decided(decision.at(), decision.person(), decision.choice(), decision.comment()))
+                .map(decision ->
+                        new BugReportDecision(decision.at(), decision.person(), decision.choice(), decision.comment()))
                 .toList());
         Collections.reverse(decisions);
         return decisions;

@@ -4,10 +4,10 @@ import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.openvstorage.Comparison;
-import io.quiesce.openvstorage.Comparison.Before;
 import io.quiesce.openvstorage.Comparison.Difference;
 import io.quiesce.openvstorage.RestartPlan;
-import io.quiesce.plan.Debt;
+import io.quiesce.openvstorage.StateBeforeShutdown;
+import io.quiesce.plan.DebtKind;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.transcript.Debts;
 import io.quiesce.transcript.Transcript;
@@ -41,7 +41,7 @@ import org.springframework.stereotype.Component;
 final class CompareWithBefore implements Step {
 
     private final ApprovedPlan plans;
-    private final Records records;
+    private final ShutdownRecords records;
     private final Inventory inventory;
     private final Transcript transcript;
     private final Debts debts;
@@ -50,7 +50,7 @@ final class CompareWithBefore implements Step {
 
     CompareWithBefore(
             ApprovedPlan plans,
-            Records records,
+            ShutdownRecords records,
             Inventory inventory,
             Transcript transcript,
             Debts debts,
@@ -79,8 +79,8 @@ final class CompareWithBefore implements Step {
         return report(assignment, differences, DifferencesView.of(differences, shutdown));
     }
 
-    private static Before before(RestartPlan plan, ShutdownRecord record) {
-        return new Before(
+    private static StateBeforeShutdown before(RestartPlan plan, ShutdownRecord record) {
+        return new StateBeforeShutdown(
                 plan.cluster(),
                 record.roles(),
                 record.services(),
@@ -103,7 +103,7 @@ final class CompareWithBefore implements Step {
     private Outcome report(Assignment assignment, List<Difference> differences, DifferencesView view) {
         debts.keep(
                 assignment.rootId(),
-                Debt.Kind.DIFFERENT,
+                DebtKind.DIFFERENT,
                 differences.stream()
                         .filter(difference -> !difference.isMore())
                         .map(difference -> difference.where() + ", " + difference.subject())

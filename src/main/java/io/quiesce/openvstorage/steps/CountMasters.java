@@ -2,6 +2,7 @@ package io.quiesce.openvstorage.steps;
 
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.QuorumGuard;
+import io.quiesce.openvstorage.QuorumVerdict;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.transcript.Transcript;
@@ -41,10 +42,11 @@ final class CountMasters implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        ShutdownPlan plan = plans.of(assignment.rootId(), SurveyedPlan.class).plan();
+        ShutdownPlan plan =
+                plans.of(assignment.rootId(), SurveyedShutdown.class).plan();
         Target server = new Target(plan.cluster(), plan.server());
-        QuorumGuard.Verdict quorum = masters.without(server, assignment.runner());
-        if (quorum instanceof QuorumGuard.Verdict.Refused refused) {
+        QuorumVerdict quorum = masters.without(server, assignment.runner());
+        if (quorum instanceof QuorumVerdict.MustStayOn refused) {
             String reason = keptOnline.report(assignment.rootId(), server.node(), refused.why());
             return Outcome.done(Map.of("quorumStays", false, "keptOnline", reason));
         }

@@ -7,30 +7,30 @@ import java.util.Optional;
 /** Whether the power of a silent node may be cut, as far as the node and its own power control tell. Pure. */
 sealed interface CutOff {
 
-    record May() implements CutOff {}
+    record MayBeCut() implements CutOff {}
 
     /** The node's power is already off. */
-    record Over() implements CutOff {}
+    record AlreadyPowerless() implements CutOff {}
 
     /** The power must not be cut now, but the obstacle may clear by itself. */
     record NotNow(String why) implements CutOff {}
 
     /** Only a person can cut the power. */
-    record ByHand(String why) implements CutOff {}
+    record OnlyByHand(String why) implements CutOff {}
 
     /** @param power the state that the node's power control reports; empty if no power control can cut the power */
     static CutOff of(Sighting seen, Optional<PowerState> power) {
         if (power.isEmpty()) {
-            return new ByHand("no power control cuts it off, a person has to");
+            return new OnlyByHand("no power control cuts it off, a person has to");
         }
-        if (power.get() instanceof PowerState.Unknown unknown) {
+        if (power.get() instanceof PowerState.PowerUnknown unknown) {
             return new NotNow("its power control could not be asked: " + unknown.why());
         }
         if (power.get() instanceof PowerState.Off) {
-            return new Over();
+            return new AlreadyPowerless();
         }
         return seen.isNoWay()
                 ? new NotNow("nobody gets as far as it now, so it may have come up, and it was not cut off")
-                : new May();
+                : new MayBeCut();
     }
 }

@@ -19,10 +19,10 @@ import org.springframework.stereotype.Component;
 final class DeleteSnapshots implements Step {
 
     private final FlushPhase phase;
-    private final Records records;
+    private final ShutdownRecords records;
     private final Transcript transcript;
 
-    DeleteSnapshots(FlushPhase phase, Records records, Transcript transcript) {
+    DeleteSnapshots(FlushPhase phase, ShutdownRecords records, Transcript transcript) {
         this.phase = phase;
         this.records = records;
         this.transcript = transcript;
@@ -31,7 +31,7 @@ final class DeleteSnapshots implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         return phase.run(assignment, name(), Volumes::end, (ended, leftOut) -> {
-            List<Volume> left = ended.left(leftOut);
+            List<Volume> left = ended.unflushedVolumes(leftOut);
             if (!left.isEmpty()) {
                 return phase.undeleted(assignment, name(), ended, left);
             }

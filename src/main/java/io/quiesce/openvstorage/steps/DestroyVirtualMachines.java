@@ -22,9 +22,9 @@ import org.springframework.stereotype.Component;
 final class DestroyVirtualMachines implements Step {
 
     private final ConfirmedForce force;
-    private final MachinesOfPlan machines;
+    private final GuestsOfPlan machines;
 
-    DestroyVirtualMachines(ConfirmedForce force, MachinesOfPlan machines) {
+    DestroyVirtualMachines(ConfirmedForce force, GuestsOfPlan machines) {
         this.force = force;
         this.machines = machines;
     }
@@ -32,8 +32,8 @@ final class DestroyVirtualMachines implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         force.mustBeConfirmed(assignment, "destroy");
-        Machines running = machines.read(assignment);
-        Machines agreed =
+        RunningGuests running = machines.read(assignment);
+        RunningGuests agreed =
                 force.listedNames(assignment.rootId()).map(running::only).orElse(running);
         return machines.stop(
                 assignment,

@@ -1,21 +1,20 @@
 package io.quiesce.openvstorage.steps;
 
 import io.quiesce.openvstorage.Comparison.Difference;
-import io.quiesce.plan.Naming;
 import io.quiesce.plan.Moments;
-import io.quiesce.steps.Drains;
+import io.quiesce.plan.Naming;
 import io.quiesce.steps.Excerpt;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** The differences from the state before a shutdown, worded and shortened for the form. */
-record DifferencesView(String headline, List<Row> rows) {
+record DifferencesView(String headline, List<DifferenceRow> rows) {
 
     private static final int MOST_ROWS = 200;
     private static final int LONGEST_STATE = 400;
 
-    record Row(String where, String subject, String before, String now) {}
+    record DifferenceRow(String where, String subject, String before, String now) {}
 
     static final DifferencesView WITHOUT_RECORD =
             new DifferencesView("There is no record of the time before: nothing to compare with.", List.of());
@@ -41,8 +40,8 @@ record DifferencesView(String headline, List<Row> rows) {
         return all.isEmpty() ? "Nothing differs" : "Nothing is missing";
     }
 
-    private static Row row(Difference difference) {
-        return new Row(
+    private static DifferenceRow row(Difference difference) {
+        return new DifferenceRow(
                 difference.where(),
                 difference.subject(),
                 Excerpt.of(difference.before(), LONGEST_STATE),

@@ -7,19 +7,19 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.openvstorage.Arakoon;
 import io.quiesce.openvstorage.Flush;
-import io.quiesce.openvstorage.HealthLook;
-import io.quiesce.openvstorage.HealthLook.Quick;
+import io.quiesce.openvstorage.MachineListing;
 import io.quiesce.openvstorage.MemberState;
+import io.quiesce.openvstorage.NodeBasics;
+import io.quiesce.openvstorage.NodeExaminer;
 import io.quiesce.openvstorage.NodeFacts;
 import io.quiesce.openvstorage.OpenVStorage;
 import io.quiesce.openvstorage.RabbitMq;
 import io.quiesce.openvstorage.RabbitState;
 import io.quiesce.openvstorage.Survey;
+import io.quiesce.openvstorage.VPoolAccess;
 import io.quiesce.openvstorage.VirtualMachines;
-import io.quiesce.openvstorage.VirtualMachines.Listed;
+import io.quiesce.openvstorage.VolumeReport;
 import io.quiesce.openvstorage.Volumes;
-import io.quiesce.openvstorage.Volumes.Access;
-import io.quiesce.openvstorage.Volumes.Seen;
 import io.quiesce.steps.Sighting;
 import io.quiesce.steps.StillThere;
 import java.time.Clock;
@@ -48,29 +48,30 @@ final class EnvironmentLook {
     }
 
     /** All readings of one node. */
-    private record Visit(
-            Reading<Quick> node,
-            Optional<Reading<Listed>> machines,
-            Optional<Reading<Seen>> volumes,
+    private record SurveyReadings(
+            Reading<NodeBasics> node,
+            Optional<Reading<MachineListing>> machines,
+            Optional<Reading<VolumeReport>> volumes,
             Optional<Reading<Map<String, MemberState>>> arakoon,
             Optional<Reading<RabbitState>> rabbit) {}
 
     Survey survey(Cluster cluster, CommandRunner runner) {
 
-        Map<Target, Visit> visits = fanOut.over(NodeTargets.all(cluster), target -> visit(cluster, target, runner));
+        Map<Target, SurveyReadings> visits =
+                fanOut.over(NodeTargets.all(cluster), target -> visit(cluster, target, runner));
         return new Survey(
                 cluster,
-                readings(visits, visit -> Optional.of(visit.node().map(Quick::facts))),
-                readings(visits, Visit::volumes),
-                readings(visits, Visit::machines),
-                readings(visits, Visit::arakoon),
-                readings(visits, Visit::rabbit),
-                quickParts(visits, Quick::daemons),
-                quickParts(visits, Quick::disks),
+                readings(visits, visit -> Optional.of(visit.node().map(NodeBasics::facts))),
+                readings(visits, SurveyReadings::volumes),
+                readings(visits, SurveyReadings::machines),
+                readings(visits, SurveyReadings::arakoon),
+                readings(visits, SurveyReadings::rabbit),
+                quickParts(visits, NodeBasics::daemons),
+                quickParts(visits, NodeBasics::disks),
                 provedOff(visits, runner));
     }
 
-    private static <T> Map<Target, T> quickParts(Map<Target, Visit> visits, Function<Quick, T> part) {
+    private static <T> Map<Target, T> quickParts(Map<Target, SurveyReadings> visits, Function<NodeBasics, T> part) {
         Map<Target, T> parts = new TreeMap<>();
         visits.forEach(
                 (target, visit) -> visit.node().asOptional().ifPresent(quick -> parts.put(target, part.apply(quick))));
@@ -78,9 +79,9 @@ final class EnvironmentLook {
     }
 
     /** Only a power control proves that a silent node is off; a closed port alone may be a host that hangs. */
-    private Set<Target> provedOff(Map<Target, Visit> visits, CommandRunner runner) {
+    private Set<Target> provedOff(Map<Target, SurveyReadings> visits, CommandRunner runner) {
         Set<Target> silent = visits.entrySet().stream()
-                .filter(visit -> visit.getValue().node() instanceof Reading.NotRead<Quick> failed
+                .filter(visit -> visit.getValue().node() instanceof Reading.NotRead<NodeBasics> failed
                         && Sighting.mayBeOff(failed.result()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
@@ -93,15 +94,16 @@ final class EnvironmentLook {
                 .collect(Collectors.toSet());
     }
 
-    private Visit visit(Cluster cluster, Target target, CommandRunner runner) {
-        Reading<Quick> node = new HealthLook(runner, clock).configured(target, cluster.vpools());
-        if (!(node instanceof Reading.Read<Quick> read)) {
-            return new Visit(node, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    private SurveyReadings visit(Cluster cluster, Target target, CommandRunner runner) {
+        Reading<NodeBasics> node = new NodeExaminer(runner, clock).basicsAndConfiguration(target, cluster.vpools());
+        if (!(node instanceof Reading.Read<NodeBasics> read)) {
+            return new SurveyReadings(node, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         }
         NodeFacts facts = read.value().facts();
-        List<Access> pools = Flush.asks(Map.of(target, facts), cluster.vpools()).getOrDefault(target, List.of());
+        List<VPoolAccess> pools =
+                Flush.accessesByNode(Map.of(target, facts), cluster.vpools()).getOrDefault(target, List.of());
         boolean isBackend = facts.role().equals(Optional.of(OpenVStorage.BACKEND));
-        return new Visit(
+        return new SurveyReadings(
                 node,
                 readIf(!isBackend, () -> new VirtualMachines(runner).list(target)),
                 readIf(!pools.isEmpty(), () -> new Volumes(runner).list(target, pools)),
@@ -114,7 +116,7 @@ final class EnvironmentLook {
     }
 
     private static <T> Map<Target, Reading<T>> readings(
-            Map<Target, Visit> visits, Function<Visit, Optional<Reading<T>>> part) {
+            Map<Target, SurveyReadings> visits, Function<SurveyReadings, Optional<Reading<T>>> part) {
         Map<Target, Reading<T>> readings = new TreeMap<>();
         visits.forEach((target, visit) -> part.apply(visit).ifPresent(reading -> readings.put(target, reading)));
         return readings;

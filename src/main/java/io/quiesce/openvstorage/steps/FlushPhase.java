@@ -3,12 +3,12 @@ package io.quiesce.openvstorage.steps;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.Flush;
 import io.quiesce.openvstorage.ShutdownPlan;
+import io.quiesce.openvstorage.VPoolAccess;
 import io.quiesce.openvstorage.Volume;
+import io.quiesce.openvstorage.VolumeReport;
+import io.quiesce.openvstorage.VolumeSample;
 import io.quiesce.openvstorage.Volumes;
-import io.quiesce.openvstorage.Volumes.Access;
-import io.quiesce.openvstorage.Volumes.Seen;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
@@ -25,18 +25,18 @@ import org.springframework.stereotype.Component;
 final class FlushPhase {
 
     private final ApprovedPlan plans;
-    private final Records records;
+    private final ShutdownRecords records;
     private final FanOut fanOut;
 
-    FlushPhase(ApprovedPlan plans, Records records, FanOut fanOut) {
+    FlushPhase(ApprovedPlan plans, ShutdownRecords records, FanOut fanOut) {
         this.plans = plans;
         this.records = records;
         this.fanOut = fanOut;
     }
 
     /** The request that a phase sends to one node. */
-    interface Question {
-        Reading<Seen> ask(Volumes volumes, Target target, List<Access> pools, String snapshot);
+    interface FlushRequest {
+        Reading<VolumeReport> ask(Volumes volumes, Target target, List<VPoolAccess> pools, String snapshot);
     }
 
     /**
@@ -45,28 +45,31 @@ final class FlushPhase {
      * @param leftOut the nodes, vPools and volumes (as {@code vpool/id}) that a person decided to go on without
      * @param silent nodes that did not answer at all
      */
-    record Answers(ShutdownPlan plan, Flush.Sample sample, Set<String> leftOut, Set<String> silent) {
+    record FlushAnswers(ShutdownPlan plan, VolumeSample sample, Set<String> leftOut, Set<String> silent) {
 
         /** Returns a failure if a node or a vPool stayed silent. Callers treat that failure as temporary. */
         Optional<Failure> silence(String step) {
-            return FlushOf.silence(step, sample, leftOut).map(failure -> failure.withSilent(silent));
+            return PlannedFlush.silence(step, sample, leftOut).map(failure -> failure.withSilent(silent));
         }
     }
 
-    Answers ask(Assignment assignment, Question request) {
+    FlushAnswers ask(Assignment assignment, FlushRequest request) {
         String rootId = assignment.rootId();
-        ShutdownPlan plan = plans.of(rootId, SurveyedPlan.class).plan();
+        ShutdownPlan plan = plans.of(rootId, SurveyedShutdown.class).plan();
         Volumes volumes = new Volumes(assignment.runner());
         Set<String> silent = ConcurrentHashMap.newKeySet();
-        Flush.Sample sample = FlushOf.over(plan, fanOut, (target, pools) -> {
-            Reading<Seen> reading = request.ask(volumes, target, pools, LeftoverNames.snapshot(rootId));
-            if (reading instanceof Reading.NotRead<Seen> failed && failed.isSilence()) {
+        VolumeSample sample = PlannedFlush.over(plan, fanOut, (target, pools) -> {
+            Reading<VolumeReport> reading = request.ask(volumes, target, pools, LeftoverNames.snapshot(rootId));
+            if (reading instanceof Reading.NotRead<VolumeReport> failed && failed.isSilence()) {
                 silent.add(target.node());
             }
             return reading;
         });
-        return new Answers(
-                plan, sample, FlushOf.leftOut(plan, sample, records.of(rootId).leftOut()), silent);
+        return new FlushAnswers(
+                plan,
+                sample,
+                PlannedFlush.leftOut(plan, sample, records.of(rootId).leftOut()),
+                silent);
     }
 
     /**
@@ -75,8 +78,11 @@ final class FlushPhase {
      * @param then receives the answers and the names that people left out; not called if a node or vPool was silent
      */
     Outcome run(
-            Assignment assignment, String step, Question request, BiFunction<Flush.Sample, Set<String>, Outcome> then) {
-        Answers answers = ask(assignment, request);
+            Assignment assignment,
+            String step,
+            FlushRequest request,
+            BiFunction<VolumeSample, Set<String>, Outcome> then) {
+        FlushAnswers answers = ask(assignment, request);
         Optional<Failure> silence = answers.silence(step);
         return silence.isPresent()
                 ? Outcome.disturbed(remember(assignment, silence.get()))
@@ -84,14 +90,16 @@ final class FlushPhase {
     }
 
     /** Fails the step because of volumes that waiting will not flush. A person then decides. */
-    Outcome stuck(Assignment assignment, String step, Flush.Sample sample, List<Volume> volumes) {
-        ShutdownPlan plan = plans.of(assignment.rootId(), SurveyedPlan.class).plan();
+    Outcome stuck(Assignment assignment, String step, VolumeSample sample, List<Volume> volumes) {
+        ShutdownPlan plan =
+                plans.of(assignment.rootId(), SurveyedShutdown.class).plan();
         return Outcome.failed(remember(assignment, FlushSentences.stuck(step, plan, sample, volumes)));
     }
 
     /** Fails the step because snapshots are left. Another try may delete them. */
-    Outcome undeleted(Assignment assignment, String step, Flush.Sample sample, List<Volume> volumes) {
-        ShutdownPlan plan = plans.of(assignment.rootId(), SurveyedPlan.class).plan();
+    Outcome undeleted(Assignment assignment, String step, VolumeSample sample, List<Volume> volumes) {
+        ShutdownPlan plan =
+                plans.of(assignment.rootId(), SurveyedShutdown.class).plan();
         return Outcome.disturbed(remember(assignment, FlushSentences.undeleted(step, plan, sample, volumes)));
     }
 

@@ -1,9 +1,9 @@
 package io.quiesce.openvstorage.steps;
 
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.Flush;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.Volume;
+import io.quiesce.openvstorage.VolumeSample;
 import io.quiesce.openvstorage.VolumeState;
 import io.quiesce.plan.Naming;
 import io.quiesce.steps.Failures;
@@ -31,7 +31,7 @@ final class FlushSentences {
                 .skippedBy("Nothing of these vPools is flushed, whatever they hold.");
     }
 
-    static Failure stuck(String step, ShutdownPlan plan, Flush.Sample sample, List<Volume> volumes) {
+    static Failure stuck(String step, ShutdownPlan plan, VolumeSample sample, List<Volume> volumes) {
         String text = "%s cannot be flushed as things stand: %s."
                 .formatted(Naming.counted(volumes.size(), "volume"), listing(plan, sample, volumes));
         return Failure.of(step, text)
@@ -40,7 +40,7 @@ final class FlushSentences {
                         "These volumes are not flushed. What was written to them last stays on the node that owned them.");
     }
 
-    static Failure undeleted(String step, ShutdownPlan plan, Flush.Sample sample, List<Volume> volumes) {
+    static Failure undeleted(String step, ShutdownPlan plan, VolumeSample sample, List<Volume> volumes) {
         String text = "The snapshot of this run could not be deleted on %s: %s."
                 .formatted(Naming.counted(volumes.size(), "volume"), listing(plan, sample, volumes));
         return Failure.of(step, text)
@@ -48,14 +48,14 @@ final class FlushSentences {
                 .skippedBy("The snapshot may stay on these volumes until somebody deletes it.");
     }
 
-    static List<String> snapshotsOnSilentNodes(Flush.Sample sample, String snapshot) {
+    static List<String> snapshotsOnSilentNodes(VolumeSample sample, String snapshot) {
         return sample.notRead().entrySet().stream()
                 .map(node -> "%s: snapshots named %s may be left: %s"
                         .formatted(node.getKey().node(), snapshot, node.getValue()))
                 .toList();
     }
 
-    private static String listing(ShutdownPlan plan, Flush.Sample sample, List<Volume> volumes) {
+    private static String listing(ShutdownPlan plan, VolumeSample sample, List<Volume> volumes) {
         return volumes.stream()
                 .limit(MOST_LISTED)
                 .map(volume -> label(plan, volume) + " on " + owner(sample, volume) + ": "
@@ -70,8 +70,8 @@ final class FlushSentences {
     }
 
     /** Describes the progress of the nodes that answer. The sentence is added to the failure about silent nodes. */
-    static String progressOfOthers(Flush.Sample sample, Set<String> leftOut) {
-        long left = sample.left(leftOut).stream()
+    static String progressOfOthers(VolumeSample sample, Set<String> leftOut) {
+        long left = sample.unflushedVolumes(leftOut).stream()
                 .filter(volume -> sample.holders().containsKey(volume.key()))
                 .count();
         return left == 0
@@ -90,7 +90,7 @@ final class FlushSentences {
         };
     }
 
-    static String owner(Flush.Sample sample, Volume volume) {
+    static String owner(VolumeSample sample, Volume volume) {
         Target holder = sample.holders().get(volume.key());
         return holder == null ? volume.owner().orElse("unknown owner") : holder.node();
     }

@@ -4,7 +4,7 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.BrokerStart;
 import io.quiesce.openvstorage.ForcedBoot;
-import io.quiesce.openvstorage.Repairing;
+import io.quiesce.openvstorage.RepairOutcome;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.ConfirmedForce;
@@ -62,7 +62,8 @@ final class ForceBootRabbitMq implements Step {
         force.mustBeConfirmed(assignment, "force_boot");
         RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
         String confirmedNode = rabbitRecords.of(assignment.rootId()).force();
-        Optional<Target> target = BrokerStart.forced(brokers.look(plan, assignment.rootId(), assignment.runner()))
+        Optional<Target> target = BrokerStart.forcedBootCandidate(
+                        brokers.look(plan, assignment.rootId(), assignment.runner()))
                 .filter(candidate -> candidate.node().equals(confirmedNode));
         if (target.isEmpty()) {
             transcript.note(
@@ -71,17 +72,17 @@ final class ForceBootRabbitMq implements Step {
                             + ": no boot of RabbitMQ was forced, since things are not as they were shown any more");
             return Outcome.done();
         }
-        Reading<ForcedBoot.Outcome> reading = new ForcedBoot(assignment.runner()).force(target.get());
-        return reading instanceof Reading.NotRead<ForcedBoot.Outcome> failed
+        Reading<ForcedBoot.BootOutcome> reading = new ForcedBoot(assignment.runner()).force(target.get());
+        return reading instanceof Reading.NotRead<ForcedBoot.BootOutcome> failed
                 ? Outcome.disturbed(failure(target.get(), failed.why()))
                 : recordOutcome(assignment, target.get(), reading.asOptional().orElseThrow());
     }
 
-    private Outcome recordOutcome(Assignment assignment, Target target, ForcedBoot.Outcome outcome) {
-        if (outcome instanceof ForcedBoot.Outcome.Refused refused) {
+    private Outcome recordOutcome(Assignment assignment, Target target, ForcedBoot.BootOutcome outcome) {
+        if (outcome instanceof ForcedBoot.BootOutcome.BootRefused refused) {
             return Outcome.failed(failure(target, refused.why()));
         }
-        String text = outcome instanceof ForcedBoot.Outcome.Forced forced
+        String text = outcome instanceof ForcedBoot.BootOutcome.BootForced forced
                 ? "the boot of RabbitMQ was forced; " + startSentence(forced.start())
                 : "no boot of RabbitMQ was forced, since it runs";
         transcript.note(assignment.rootId(), target.node() + ": " + text);
@@ -89,12 +90,12 @@ final class ForceBootRabbitMq implements Step {
         return Outcome.done();
     }
 
-    private static String startSentence(Reading<Repairing.Outcome> reading) {
-        if (reading instanceof Reading.NotRead<Repairing.Outcome> failed) {
+    private static String startSentence(Reading<RepairOutcome> reading) {
+        if (reading instanceof Reading.NotRead<RepairOutcome> failed) {
             return "whether its start worked is not known: " + failed.why();
         }
-        Repairing.Outcome outcome = reading.asOptional().orElseThrow();
-        return outcome instanceof Repairing.Outcome.StillDown down
+        RepairOutcome outcome = reading.asOptional().orElseThrow();
+        return outcome instanceof RepairOutcome.StillDown down
                 ? ("its start did not help: " + down.said() + " " + down.start()).strip()
                 : "it was started";
     }

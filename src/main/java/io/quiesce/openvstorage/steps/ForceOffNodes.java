@@ -44,10 +44,10 @@ final class ForceOffNodes implements Step {
     private final ApprovedPlan plans;
     private final ConfirmedForce force;
     private final PowerCut powerCut;
-    private final StartSettings settings;
+    private final RestartTimeouts settings;
     private final Clock clock;
 
-    ForceOffNodes(ApprovedPlan plans, ConfirmedForce force, PowerCut powerCut, StartSettings settings, Clock clock) {
+    ForceOffNodes(ApprovedPlan plans, ConfirmedForce force, PowerCut powerCut, RestartTimeouts settings, Clock clock) {
         this.plans = plans;
         this.force = force;
         this.powerCut = powerCut;

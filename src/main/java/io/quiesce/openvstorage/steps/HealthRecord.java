@@ -1,6 +1,7 @@
 package io.quiesce.openvstorage.steps;
 
 import io.quiesce.openvstorage.Problem;
+import io.quiesce.openvstorage.QueueSample;
 import io.quiesce.openvstorage.Queues;
 import io.quiesce.openvstorage.Repair;
 import java.time.Instant;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  */
 record HealthRecord(
         Optional<Instant> since,
-        Optional<Queues.Sample> queues,
+        Optional<QueueSample> queues,
         Optional<Instant> queuesAt,
         List<Problem> problems,
         List<Repair> tried,
@@ -51,7 +52,7 @@ record HealthRecord(
     }
 
     /** Keeps the old sample while a queue grows, so that the check can tell how long the queue has been growing. */
-    HealthRecord withQueues(Optional<Queues.Sample> latest, Instant now) {
+    HealthRecord withQueues(Optional<QueueSample> latest, Instant now) {
         boolean grows = queues.isPresent()
                 && latest.isPresent()
                 && !Queues.growing(queues.get(), latest.get()).isEmpty();

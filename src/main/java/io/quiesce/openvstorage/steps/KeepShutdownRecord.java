@@ -17,9 +17,9 @@ import org.springframework.stereotype.Component;
 final class KeepShutdownRecord implements JavaDelegate {
 
     private final ApprovedPlan plans;
-    private final Records records;
+    private final ShutdownRecords records;
 
-    KeepShutdownRecord(ApprovedPlan plans, Records records) {
+    KeepShutdownRecord(ApprovedPlan plans, ShutdownRecords records) {
         this.plans = plans;
         this.records = records;
     }
@@ -27,7 +27,7 @@ final class KeepShutdownRecord implements JavaDelegate {
     @Override
     public void execute(DelegateExecution execution) {
         String rootId = ((ExecutionEntity) execution).getRootProcessInstanceId();
-        SurveyedPlan surveyed = plans.of(rootId, SurveyedPlan.class);
+        SurveyedShutdown surveyed = plans.of(rootId, SurveyedShutdown.class);
         records.change(rootId, record -> record.withCluster(surveyed.roles(), surveyed.services(), surveyed.known())
                 .withLeftOut(surveyed.plan().leftOut()));
     }

@@ -1,12 +1,12 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.openvstorage.MachineToStart;
 import io.quiesce.openvstorage.PastShutdown;
-import io.quiesce.openvstorage.RestartPlan.Machine;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.plan.Debt;
-import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.plan.DebtKind;
 import io.quiesce.plan.Moments;
-import io.quiesce.steps.Drains;
+import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.transcript.Debts;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,12 +26,12 @@ final class LastShutdown {
     /** The end events at which the restart runbook, or a copy of it, has brought the environment back. */
     private static final List<String> BACK = List.of("End_EnvironmentIsBack", "End_EnvironmentIsBackWithOpenIssues");
 
-    private final Records records;
+    private final ShutdownRecords records;
     private final ApprovedPlan plans;
     private final Debts debts;
     private final ObjectProvider<HistoryService> history;
 
-    LastShutdown(Records records, ApprovedPlan plans, Debts debts, ObjectProvider<HistoryService> history) {
+    LastShutdown(ShutdownRecords records, ApprovedPlan plans, Debts debts, ObjectProvider<HistoryService> history) {
         this.records = records;
         this.plans = plans;
         this.debts = debts;
@@ -44,7 +44,7 @@ final class LastShutdown {
         return records.toUndo(cluster, broughtBack).map(this::pastShutdown);
     }
 
-    private PastShutdown pastShutdown(Records.Kept dated) {
+    private PastShutdown pastShutdown(ShutdownRecords.DatedShutdownRecord dated) {
         Optional<HistoricProcessInstance> run = historyOf(dated.run());
         ShutdownRecord record = dated.record();
         return new PastShutdown(
@@ -54,7 +54,7 @@ final class LastShutdown {
                 record.roles(),
                 record.stoppedNodes(),
                 record.machines().stream()
-                        .map(machine -> new Machine(machine.node(), machine.name()))
+                        .map(machine -> new MachineToStart(machine.node(), machine.name()))
                         .toList(),
                 record.known(),
                 unflushed(dated.run()));
@@ -62,12 +62,13 @@ final class LastShutdown {
 
     /** Returns the volumes that the run did not flush, including those that a person left out at the start. */
     private List<String> unflushed(String rootId) {
-        Optional<ShutdownPlan> plan = plans.made(rootId, SurveyedPlan.class).map(SurveyedPlan::plan);
+        Optional<ShutdownPlan> plan =
+                plans.latest(rootId, SurveyedShutdown.class).map(SurveyedShutdown::plan);
         Map<String, String> disks = plan.map(ShutdownPlan::disks).orElse(Map.of());
         List<String> unflushed = new ArrayList<>();
         plan.ifPresent(made -> unflushed.addAll(made.disksLeftOut()));
         for (Debt debt : debts.of(List.of(rootId)).getOrDefault(rootId, List.of())) {
-            if (debt.kind() == Debt.Kind.UNFLUSHED) {
+            if (debt.kind() == DebtKind.UNFLUSHED) {
                 // debts stored by earlier releases hold only the volume key, without the disk name
                 debt.things().forEach(volume -> unflushed.add(disks.getOrDefault(volume, volume)));
             }

@@ -7,14 +7,14 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.VPool;
 import io.quiesce.lease.Leases;
-import io.quiesce.openvstorage.Flush;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.VPoolProbe;
 import io.quiesce.openvstorage.Volume;
+import io.quiesce.openvstorage.VolumeSample;
 import io.quiesce.openvstorage.Volumes;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.RecordPerRun;
-import io.quiesce.steps.StackSupport;
+import io.quiesce.steps.StackRemains;
 import io.quiesce.work.Assignment;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 final class LeftOnVolumes {
 
     private final ApprovedPlan plans;
-    private final Records records;
+    private final ShutdownRecords records;
     private final RecordPerRun<HealthRecord> healthRecords;
     private final Leases leases;
     private final Inventory inventory;
@@ -35,7 +35,7 @@ final class LeftOnVolumes {
 
     LeftOnVolumes(
             ApprovedPlan plans,
-            Records records,
+            ShutdownRecords records,
             RecordPerRun<HealthRecord> healthRecords,
             Leases leases,
             Inventory inventory,
@@ -48,12 +48,12 @@ final class LeftOnVolumes {
         this.fanOut = fanOut;
     }
 
-    StackSupport.Remains remove(Assignment assignment) {
+    StackRemains remove(Assignment assignment) {
         List<String> done = new ArrayList<>();
         List<String> left = new ArrayList<>();
         removeSnapshots(assignment, done, left);
         removeProbeFiles(assignment, done, left);
-        return new StackSupport.Remains(done, left);
+        return new StackRemains(done, left);
     }
 
     private void removeSnapshots(Assignment assignment, List<String> done, List<String> left) {
@@ -61,16 +61,18 @@ final class LeftOnVolumes {
         if (!records.of(rootId).flushed()) {
             return;
         }
-        Optional<ShutdownPlan> plan = plans.made(rootId, SurveyedPlan.class).map(SurveyedPlan::plan);
+        Optional<ShutdownPlan> plan =
+                plans.latest(rootId, SurveyedShutdown.class).map(SurveyedShutdown::plan);
         if (plan.isEmpty()) {
             return;
         }
         String snapshot = LeftoverNames.snapshot(rootId);
         Volumes volumes = new Volumes(assignment.runner());
-        Flush.Sample ended = FlushOf.over(plan.get(), fanOut, (target, pools) -> volumes.end(target, pools, snapshot));
+        VolumeSample ended =
+                PlannedFlush.over(plan.get(), fanOut, (target, pools) -> volumes.end(target, pools, snapshot));
 
         List<String> doubts = new ArrayList<>(FlushSentences.snapshotsOnSilentNodes(ended, snapshot));
-        for (Volume volume : ended.left(Set.copyOf(plan.get().leftOut()))) {
+        for (Volume volume : ended.unflushedVolumes(Set.copyOf(plan.get().leftOut()))) {
             doubts.add(volume.key() + ": a snapshot named " + snapshot + " may be left: "
                     + volume.state().word());
         }

@@ -3,7 +3,7 @@ package io.quiesce.openvstorage.steps;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.Broker;
 import io.quiesce.openvstorage.BrokerStart;
-import io.quiesce.openvstorage.BrokerStart.Next;
+import io.quiesce.openvstorage.BrokerStart.BrokerAction;
 import io.quiesce.openvstorage.Repair;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.steps.ApprovedPlan;
@@ -67,22 +67,23 @@ final class LookAtRabbitMq implements Step {
         List<Broker> states = brokers.look(plan, rootId, assignment.runner());
         Instant now = Instant.now(clock);
         RabbitRecord record = rabbitRecords.of(rootId);
-        Duration quiet = record.quiet(now);
-        Next next = BrokerStart.next(states, record.tried(), quiet, settings.patience());
+        Duration quiet = record.quietTime(now);
+        BrokerAction next = BrokerStart.next(states, record.tried(), quiet, settings.patience());
         // read the configuration only before starting a broker or asking a person: it is slow while masters boot
-        if ((next instanceof Next.Begin || next instanceof Next.Ask)
+        if ((next instanceof BrokerAction.Begin || next instanceof BrokerAction.AskAboutBrokers)
                 && brokers.areElsewhere(states, assignment.runner())) {
             transcript.note(rootId, "RabbitMQ runs on other machines, so none is started on the masters");
-            next = new Next.AllRun();
+            next = new BrokerAction.AllRun();
         }
-        List<Repair> due = next instanceof Next.Begin begin ? begin.repairs() : List.of();
-        String forced = BrokerStart.forced(states).map(Target::node).orElse("");
-        rabbitRecords.change(rootId, before -> before.looked(due, forced));
+        List<Repair> due = next instanceof BrokerAction.Begin begin ? begin.repairs() : List.of();
+        String forced =
+                BrokerStart.forcedBootCandidate(states).map(Target::node).orElse("");
+        rabbitRecords.change(rootId, before -> before.afterLook(due, forced));
         return Outcome.done(
                 Map.of(
-                        "rabbitRuns", next instanceof Next.AllRun,
-                        "rabbitStartable", next instanceof Next.Begin,
-                        "worthWaiting", next instanceof Next.Wait,
+                        "rabbitRuns", next instanceof BrokerAction.AllRun,
+                        "rabbitStartable", next instanceof BrokerAction.Begin,
+                        "worthWaiting", next instanceof BrokerAction.AwaitBrokers,
                         "nextLook", LookAtServices.pause(quiet).toString()),
                 Map.of("rabbit", RabbitView.of(plan, states, record.tried(), next, now)));
     }

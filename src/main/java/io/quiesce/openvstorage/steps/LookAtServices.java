@@ -3,9 +3,9 @@ package io.quiesce.openvstorage.steps;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
-import io.quiesce.openvstorage.Checkup;
-import io.quiesce.openvstorage.Health;
-import io.quiesce.openvstorage.Repairs;
+import io.quiesce.openvstorage.ClusterAnswers;
+import io.quiesce.openvstorage.Diagnosis;
+import io.quiesce.openvstorage.RepairOrder;
 import io.quiesce.steps.Pauses;
 import io.quiesce.steps.RecordPerRun;
 import io.quiesce.work.Assignment;
@@ -50,7 +50,7 @@ final class LookAtServices implements Step {
 
     private final Leases leases;
     private final Inventory inventory;
-    private final Examination examination;
+    private final ClusterExaminer examination;
     private final RecordPerRun<HealthRecord> healthRecords;
     private final TroubleLogs logs;
     private final Clock clock;
@@ -58,7 +58,7 @@ final class LookAtServices implements Step {
     LookAtServices(
             Leases leases,
             Inventory inventory,
-            Examination examination,
+            ClusterExaminer examination,
             RecordPerRun<HealthRecord> healthRecords,
             TroubleLogs logs,
             Clock clock) {
@@ -73,17 +73,17 @@ final class LookAtServices implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         Lease lease = leases.ofRun(assignment.rootId());
-        Optional<Checkup> checkup = examination.lookAtNodes(inventory.require(lease.cluster()), assignment);
+        Optional<ClusterAnswers> checkup = examination.lookAtNodes(inventory.require(lease.cluster()), assignment);
         if (checkup.isEmpty()) {
             return Outcome.again(BETWEEN_SAMPLES);
         }
-        Health health = examination.diagnose(checkup.get(), lease, assignment);
+        Diagnosis health = examination.diagnose(checkup.get(), lease, assignment);
         return outcome(assignment, lease, checkup.get(), health);
     }
 
-    private Outcome outcome(Assignment assignment, Lease lease, Checkup checkup, Health health) {
+    private Outcome outcome(Assignment assignment, Lease lease, ClusterAnswers checkup, Diagnosis health) {
         HealthRecord record = healthRecords.of(assignment.rootId());
-        Repairs.Next next = Repairs.next(health.problems(), record.tries());
+        RepairOrder.NextRepairs next = RepairOrder.next(health.problems(), record.tries());
         Instant now = Instant.now(clock);
         Duration waited = Duration.between(record.since().orElse(now), now);
         boolean withinLimit = waited.compareTo(Duration.parse(lease.setting("drainLimit"))) < 0;

@@ -6,12 +6,12 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.FirstStage;
-import io.quiesce.openvstorage.HealthLook;
-import io.quiesce.openvstorage.HealthLook.Quick;
+import io.quiesce.openvstorage.NodeBasics;
+import io.quiesce.openvstorage.NodeExaminer;
 import io.quiesce.openvstorage.RestartPlan;
-import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.plan.Moments;
-import io.quiesce.steps.Drains;
+import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.steps.AwaitedNodeRow;
 import io.quiesce.steps.NodesView;
 import io.quiesce.steps.OwnControllers;
 import io.quiesce.steps.Pauses;
@@ -80,7 +80,7 @@ final class LookForNodes implements Step {
         String group = assignment.input("group");
         RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
         List<Target> targets = RestartSelection.of(plan, assignment);
-        Map<Target, NodesView.Row> missing = missingNodes(targets, group, Set.copyOf(plan.known()), assignment);
+        Map<Target, AwaitedNodeRow> missing = missingNodes(targets, group, Set.copyOf(plan.known()), assignment);
         Duration waited = Duration.between(Instant.parse(assignment.input("waitingSince")), Instant.now(clock));
         return Outcome.done(
                 Map.of("nodesUp", missing.isEmpty(), "nextLook", pause(waited).toString()),
@@ -93,9 +93,9 @@ final class LookForNodes implements Step {
                                 List.copyOf(missing.values()))));
     }
 
-    private Map<Target, NodesView.Row> missingNodes(
+    private Map<Target, AwaitedNodeRow> missingNodes(
             List<Target> targets, String group, Set<String> oldProblems, Assignment assignment) {
-        Map<Target, NodesView.Row> missing = new TreeMap<>();
+        Map<Target, AwaitedNodeRow> missing = new TreeMap<>();
         if (targets.isEmpty()) {
             return missing;
         }
@@ -110,7 +110,7 @@ final class LookForNodes implements Step {
         Set<Target> up =
                 targets.stream().filter(target -> !missing.containsKey(target)).collect(Collectors.toSet());
         if (!up.isEmpty() && !group.equals("extras")) {
-            HealthLook look = new HealthLook(assignment.runner(), clock);
+            NodeExaminer look = new NodeExaminer(assignment.runner(), clock);
             fanOut.over(up, target -> obstacle(group, target, look, oldProblems))
                     .forEach((target, obstacle) ->
                             obstacle.ifPresent(text -> missing.put(target, row(target, "up, but " + text, true))));
@@ -118,19 +118,19 @@ final class LookForNodes implements Step {
         return missing;
     }
 
-    private static NodesView.Row row(Target target, String state, boolean answers) {
-        return new NodesView.Row("node " + target.node(), target.node(), state, answers);
+    private static AwaitedNodeRow row(Target target, String state, boolean answers) {
+        return new AwaitedNodeRow("node " + target.node(), target.node(), state, answers);
     }
 
-    private static Optional<String> obstacle(String group, Target target, HealthLook look, Set<String> oldProblems) {
-        Reading<Quick> reading = Reading.readable(() -> look.quick(target, List.of()));
-        if (reading instanceof NotRead<Quick> failed) {
+    private static Optional<String> obstacle(String group, Target target, NodeExaminer look, Set<String> oldProblems) {
+        Reading<NodeBasics> reading = Reading.readable(() -> look.basics(target, List.of()));
+        if (reading instanceof NotRead<NodeBasics> failed) {
             return Optional.of("it could not be looked at: " + failed.why());
         }
-        Quick quick = reading.asOptional().orElseThrow();
+        NodeBasics quick = reading.asOptional().orElseThrow();
         return group.equals("masters")
-                ? FirstStage.master(quick)
-                : FirstStage.backend(target.node(), quick, oldProblems);
+                ? FirstStage.obstacleOfMaster(quick)
+                : FirstStage.obstacleOfBackend(target.node(), quick, oldProblems);
     }
 
     /** A tenth of the time waited so far, within bounds. */

@@ -7,11 +7,12 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.openvstorage.Arakoon;
-import io.quiesce.openvstorage.ArakoonHealth;
-import io.quiesce.openvstorage.HealthLook;
+import io.quiesce.openvstorage.ArakoonCensus;
 import io.quiesce.openvstorage.MemberState;
+import io.quiesce.openvstorage.NodeExaminer;
 import io.quiesce.openvstorage.NodeFacts;
 import io.quiesce.openvstorage.QuorumGuard;
+import io.quiesce.openvstorage.QuorumVerdict;
 import io.quiesce.openvstorage.Survey;
 import java.time.Clock;
 import java.util.Map;
@@ -34,13 +35,13 @@ final class MasterCount {
     }
 
     /** Decides from the readings of a fresh survey. */
-    static QuorumGuard.Verdict without(Target server, Survey survey) {
+    static QuorumVerdict without(Target server, Survey survey) {
         return QuorumGuard.decide(
-                ArakoonHealth.count(survey.cluster(), survey.nodes(), survey.arakoon()), server.node());
+                ArakoonCensus.count(survey.cluster(), survey.nodes(), survey.arakoon()), server.node());
     }
 
     /** Decides by asking every node now. */
-    QuorumGuard.Verdict without(Target server, CommandRunner runner) {
+    QuorumVerdict without(Target server, CommandRunner runner) {
         Cluster cluster = inventory.require(server.cluster());
 
         Map<Target, Reading<NodeFacts>> nodes = new TreeMap<>();
@@ -49,14 +50,14 @@ final class MasterCount {
             nodes.put(target, readings.node());
             readings.masters().ifPresent(reading -> masters.put(target, reading));
         });
-        return QuorumGuard.decide(ArakoonHealth.count(cluster, nodes, masters), server.node());
+        return QuorumGuard.decide(ArakoonCensus.count(cluster, nodes, masters), server.node());
     }
 
-    private record Count(Reading<NodeFacts> node, Optional<Reading<Map<String, MemberState>>> masters) {}
+    private record QuorumReadings(Reading<NodeFacts> node, Optional<Reading<Map<String, MemberState>>> masters) {}
 
-    private Count read(Target target, CommandRunner runner) {
-        Reading<NodeFacts> node = new HealthLook(runner, clock).facts(target);
-        return new Count(
+    private QuorumReadings read(Target target, CommandRunner runner) {
+        Reading<NodeFacts> node = new NodeExaminer(runner, clock).facts(target);
+        return new QuorumReadings(
                 node,
                 node.asOptional().map(facts -> Reading.readable(() -> new Arakoon(runner).members(target, facts))));
     }

@@ -4,14 +4,14 @@ import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.lease.Machines;
-import io.quiesce.openvstorage.BugReport.Decided;
+import io.quiesce.lease.NodeMachines;
+import io.quiesce.openvstorage.BugReportDecision;
 import io.quiesce.openvstorage.KnownNames;
-import io.quiesce.openvstorage.KnownNames.Person;
+import io.quiesce.openvstorage.MachineListing;
 import io.quiesce.openvstorage.NodeFacts;
 import io.quiesce.openvstorage.OpenVStorage;
+import io.quiesce.openvstorage.PersonToMask;
 import io.quiesce.openvstorage.VirtualMachines;
-import io.quiesce.openvstorage.VirtualMachines.Listed;
 import io.quiesce.work.Assignment;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,12 +33,13 @@ final class NamesForMask {
     /** More names would make the masking pattern slow. No team is this large. */
     private static final int MOST_PEOPLE = 1_000;
 
-    private final Machines machines;
-    private final Records shutdowns;
+    private final NodeMachines machines;
+    private final ShutdownRecords shutdowns;
     private final ObjectProvider<IdentityService> identity;
     private final FanOut fanOut;
 
-    NamesForMask(Machines machines, Records shutdowns, ObjectProvider<IdentityService> identity, FanOut fanOut) {
+    NamesForMask(
+            NodeMachines machines, ShutdownRecords shutdowns, ObjectProvider<IdentityService> identity, FanOut fanOut) {
         this.machines = machines;
         this.shutdowns = shutdowns;
         this.identity = identity;
@@ -50,24 +51,28 @@ final class NamesForMask {
      *
      * @param decisions supply the names of people who decided, because their accounts may have been deleted
      */
-    KnownNames of(Cluster cluster, Map<Target, NodeFacts> facts, Collection<Decided> decisions, Assignment assignment) {
+    KnownNames of(
+            Cluster cluster,
+            Map<Target, NodeFacts> facts,
+            Collection<BugReportDecision> decisions,
+            Assignment assignment) {
         Map<String, String> hosts = new HashMap<>();
-        machines.known(cluster.name()).forEach((node, machine) -> hosts.put(node, machine.name()));
+        machines.lastApproved(cluster.name()).forEach((node, machine) -> hosts.put(node, machine.name()));
         return new KnownNames(hosts, machineNames(cluster, facts, assignment), people(decisions, assignment));
     }
 
     private Set<String> machineNames(Cluster cluster, Map<Target, NodeFacts> facts, Assignment assignment) {
-        Set<String> names = new TreeSet<>(shutdowns.machines(cluster.name()));
+        Set<String> names = new TreeSet<>(shutdowns.machineNames(cluster.name()));
         List<Target> hypervisors = facts.entrySet().stream()
                 .filter(node -> !node.getValue().role().equals(Optional.of(OpenVStorage.BACKEND)))
                 .map(Map.Entry::getKey)
                 .toList();
         if (!hypervisors.isEmpty()) {
             VirtualMachines libvirt = new VirtualMachines(assignment.runner());
-            Map<Target, Reading<Listed>> listings =
+            Map<Target, Reading<MachineListing>> listings =
                     fanOut.over(hypervisors, target -> Reading.readable(() -> libvirt.list(target)));
-            for (Reading<Listed> listing : listings.values()) {
-                if (listing instanceof Reading.Read<Listed> read) {
+            for (Reading<MachineListing> listing : listings.values()) {
+                if (listing instanceof Reading.Read<MachineListing> read) {
                     read.value().machines().forEach(machine -> names.add(machine.name()));
                 }
             }
@@ -75,18 +80,18 @@ final class NamesForMask {
         return names;
     }
 
-    private List<Person> people(Collection<Decided> decisions, Assignment assignment) {
-        List<Person> people = new ArrayList<>();
+    private List<PersonToMask> people(Collection<BugReportDecision> decisions, Assignment assignment) {
+        List<PersonToMask> people = new ArrayList<>();
         identity.getObject()
                 .createUserQuery()
                 .listPage(0, MOST_PEOPLE)
-                .forEach(user -> people.add(new Person(
+                .forEach(user -> people.add(new PersonToMask(
                         user.getId(),
                         Objects.requireNonNullElse(user.getFirstName(), ""),
                         Objects.requireNonNullElse(user.getLastName(), ""),
                         Objects.requireNonNullElse(user.getEmail(), ""))));
-        people.add(Person.of(assignment.person()));
-        decisions.forEach(decision -> people.add(Person.of(decision.person())));
+        people.add(PersonToMask.of(assignment.person()));
+        decisions.forEach(decision -> people.add(PersonToMask.of(decision.person())));
         return people;
     }
 }

@@ -4,14 +4,13 @@ import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
+import io.quiesce.openvstorage.MachineListing;
 import io.quiesce.openvstorage.NodeFacts;
 import io.quiesce.openvstorage.NodeLook;
 import io.quiesce.openvstorage.OpenVStorage;
 import io.quiesce.openvstorage.VirtualMachines;
-import io.quiesce.openvstorage.VirtualMachines.Listed;
 import java.time.Clock;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,13 +21,13 @@ import java.util.TreeMap;
  * @param facts one reading for each node
  * @param machines one reading for each node that answered, except backend nodes, which run no virtual machines
  */
-record NodesNow(Map<Target, Reading<NodeFacts>> facts, Map<Target, Reading<Listed>> machines) {
+record NodesNow(Map<Target, Reading<NodeFacts>> facts, Map<Target, Reading<MachineListing>> machines) {
 
-    private record Visit(Reading<NodeFacts> facts, Optional<Reading<Listed>> machines) {}
+    private record FactsAndGuests(Reading<NodeFacts> facts, Optional<Reading<MachineListing>> machines) {}
 
     static NodesNow look(Collection<Target> targets, CommandRunner runner, FanOut fanOut, Clock clock) {
         Map<Target, Reading<NodeFacts>> facts = new TreeMap<>();
-        Map<Target, Reading<Listed>> machines = new TreeMap<>();
+        Map<Target, Reading<MachineListing>> machines = new TreeMap<>();
         if (!targets.isEmpty()) {
             fanOut.over(targets, target -> visit(target, runner, clock)).forEach((target, visit) -> {
                 facts.put(target, visit.facts());
@@ -38,12 +37,13 @@ record NodesNow(Map<Target, Reading<NodeFacts>> facts, Map<Target, Reading<Liste
         return new NodesNow(facts, machines);
     }
 
-    private static Visit visit(Target target, CommandRunner runner, Clock clock) {
+    private static FactsAndGuests visit(Target target, CommandRunner runner, Clock clock) {
         Reading<NodeFacts> facts = Reading.readable(() -> new NodeLook(runner, clock).look(target));
         if (facts instanceof Reading.Read<NodeFacts> read
                 && !read.value().role().equals(Optional.of(OpenVStorage.BACKEND))) {
-            return new Visit(facts, Optional.of(Reading.readable(() -> new VirtualMachines(runner).list(target))));
+            return new FactsAndGuests(
+                    facts, Optional.of(Reading.readable(() -> new VirtualMachines(runner).list(target))));
         }
-        return new Visit(facts, Optional.empty());
+        return new FactsAndGuests(facts, Optional.empty());
     }
 }

@@ -6,6 +6,7 @@ import io.quiesce.inventory.Stack;
 import io.quiesce.openvstorage.OpenVStorage;
 import io.quiesce.plan.Debt;
 import io.quiesce.steps.LeaveOut;
+import io.quiesce.steps.StackRemains;
 import io.quiesce.steps.StackSupport;
 import io.quiesce.steps.StartSetting;
 import io.quiesce.work.Assignment;
@@ -47,13 +48,13 @@ public final class OpenVStorageSupport implements StackSupport {
                     "vms",
                     StartSetting.choice("vms", "stop", "refuse", "stop")));
 
-    private final ObjectProvider<Records> records;
+    private final ObjectProvider<ShutdownRecords> records;
     private final ObjectProvider<LeftOnVolumes> leftOnVolumes;
     private final ObjectProvider<OwedByShutdown> owed;
     private final ObjectProvider<PowerOffGate> gate;
 
     OpenVStorageSupport(
-            ObjectProvider<Records> records,
+            ObjectProvider<ShutdownRecords> records,
             ObjectProvider<LeftOnVolumes> leftOnVolumes,
             ObjectProvider<OwedByShutdown> owed,
             ObjectProvider<PowerOffGate> gate) {
@@ -84,7 +85,7 @@ public final class OpenVStorageSupport implements StackSupport {
     }
 
     @Override
-    public Remains cleanUp(Assignment assignment) {
+    public StackRemains cleanUp(Assignment assignment) {
         return leftOnVolumes.getObject().remove(assignment);
     }
 

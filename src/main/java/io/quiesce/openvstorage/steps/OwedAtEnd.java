@@ -1,10 +1,11 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.openvstorage.NodeToPowerOff;
+import io.quiesce.openvstorage.PoolToFlush;
 import io.quiesce.openvstorage.ShutdownPlan;
-import io.quiesce.openvstorage.ShutdownPlan.NodeEntry;
 import io.quiesce.plan.Debt;
-import io.quiesce.plan.Debt.Kind;
-import io.quiesce.steps.Drains;
+import io.quiesce.plan.DebtKind;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.transcript.Sample;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,18 +36,18 @@ record OwedAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> notFlushe
      * @param flush the last sample of the flush; empty if there was none
      * @param rest the unflushed volumes stored with that sample, with their sizes; may be incomplete
      */
-    List<Debt> all(boolean isAnyNodeOff, Optional<Sample> flush, List<Drains.Row> rest) {
+    List<Debt> all(boolean isAnyNodeOff, Optional<Sample> flush, List<DrainRow> rest) {
         List<Debt> debts = new ArrayList<>();
         if (isAnyNodeOff) {
             unflushed(flush, rest).ifPresent(debts::add);
         }
-        Debt.of(Kind.NODES_ON, nodesLeftOn()).ifPresent(debts::add);
+        Debt.of(DebtKind.NODES_ON, nodesLeftOn()).ifPresent(debts::add);
         Stream<String> snapshots = record.flushed() ? volumes() : notDeleted.stream();
-        Debt.of(Kind.SNAPSHOTS, snapshots.map(this::label).toList()).ifPresent(debts::add);
+        Debt.of(DebtKind.SNAPSHOTS, snapshots.map(this::label).toList()).ifPresent(debts::add);
         return debts;
     }
 
-    private Optional<Debt> unflushed(Optional<Sample> flush, List<Drains.Row> rest) {
+    private Optional<Debt> unflushed(Optional<Sample> flush, List<DrainRow> rest) {
         Map<String, String> sizes = new TreeMap<>();
         rest.forEach(row -> sizes.put(row.what(), row.left()));
         Set<String> named =
@@ -60,7 +61,7 @@ record OwedAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> notFlushe
         return named.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Debt(
-                        Kind.UNFLUSHED,
+                        DebtKind.UNFLUSHED,
                         named.size() + (int) Math.max(0, unnamed),
                         named.stream()
                                 .map(volume -> labelWithSize(volume, sizes))
@@ -85,7 +86,7 @@ record OwedAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> notFlushe
                 .distinct();
     }
 
-    private static Stream<String> volumes(ShutdownPlan.Pool pool) {
+    private static Stream<String> volumes(PoolToFlush pool) {
         return pool.volumes().stream().map(volume -> pool.vpool() + "/" + volume);
     }
 
@@ -95,7 +96,7 @@ record OwedAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> notFlushe
                 ? List.of()
                 : Stream.of(plan.extras(), plan.masters(), plan.backends())
                         .flatMap(List::stream)
-                        .map(NodeEntry::node)
+                        .map(NodeToPowerOff::node)
                         .filter(node -> !record.isStopped(node))
                         .toList();
     }

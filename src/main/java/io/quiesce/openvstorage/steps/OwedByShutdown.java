@@ -3,9 +3,11 @@ package io.quiesce.openvstorage.steps;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
+import io.quiesce.openvstorage.MachineToStop;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.VirtualMachine;
 import io.quiesce.plan.Debt;
+import io.quiesce.plan.DebtKind;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Drains;
 import io.quiesce.steps.RecordPerRun;
@@ -27,7 +29,7 @@ import org.springframework.stereotype.Component;
 final class OwedByShutdown {
 
     private final ApprovedPlan plans;
-    private final Records records;
+    private final ShutdownRecords records;
     private final RecordPerRun<HealthRecord> healthRecords;
     private final Transcript transcript;
     private final Skipped skipped;
@@ -36,7 +38,7 @@ final class OwedByShutdown {
 
     OwedByShutdown(
             ApprovedPlan plans,
-            Records records,
+            ShutdownRecords records,
             RecordPerRun<HealthRecord> healthRecords,
             Transcript transcript,
             Skipped skipped,
@@ -54,7 +56,7 @@ final class OwedByShutdown {
     List<Debt> of(String rootId) {
         List<Debt> debts = new ArrayList<>();
         plan(rootId).ifPresent(plan -> debts.addAll(debtsOfPlan(rootId, plan)));
-        Debt.of(Debt.Kind.PROBE_FILES, healthRecords.of(rootId).probed()).ifPresent(debts::add);
+        Debt.of(DebtKind.PROBE_FILES, healthRecords.of(rootId).probed()).ifPresent(debts::add);
         return debts;
     }
 
@@ -66,7 +68,7 @@ final class OwedByShutdown {
                 records.of(rootId),
                 skipped.of(rootId, Set.of(Step.nameOf(BeginFlush.class), Step.nameOf(SampleFlush.class))),
                 skipped.of(rootId, Set.of(Step.nameOf(DeleteSnapshots.class))));
-        boolean isAnyNodeOff = !transcript.askedToGoOff(rootId).isEmpty();
+        boolean isAnyNodeOff = !transcript.powerOffRequests(rootId).isEmpty();
         return owed.all(isAnyNodeOff, last, last.map(drains::read).orElse(List.of()));
     }
 
@@ -77,8 +79,8 @@ final class OwedByShutdown {
         if (plan.isEmpty() || record.machines().isEmpty()) {
             return List.of();
         }
-        Machines now =
-                Machines.read(plan.get(), node -> nodes.get(node) != NodePresence.UP, assignment.runner(), fanOut);
+        RunningGuests now =
+                RunningGuests.read(plan.get(), node -> nodes.get(node) != NodePresence.UP, assignment.runner(), fanOut);
         Set<String> running = now.running().values().stream()
                 .flatMap(List::stream)
                 .map(VirtualMachine::name)
@@ -91,7 +93,7 @@ final class OwedByShutdown {
         });
         return record.machines().stream()
                 .filter(machine -> !running.contains(machine.name()) && !silent.contains(machine.node()))
-                .map(ShutdownPlan.Machine::name)
+                .map(MachineToStop::name)
                 .toList();
     }
 
@@ -99,6 +101,6 @@ final class OwedByShutdown {
     private Optional<ShutdownPlan> plan(String rootId) {
         return records.of(rootId).equals(ShutdownRecord.EMPTY)
                 ? Optional.empty()
-                : plans.made(rootId, SurveyedPlan.class).map(SurveyedPlan::plan);
+                : plans.latest(rootId, SurveyedShutdown.class).map(SurveyedShutdown::plan);
     }
 }

@@ -40,7 +40,7 @@ final class PowerCut {
 
     StillPowered cutSilentNodes(List<Target> targets, CommandRunner runner) {
         StillPowered powered = new StillPowered(new TreeMap<>(), new TreeMap<>());
-        Map<Target, Sighting> silent = stillThere.silent(targets, runner);
+        Map<Target, Sighting> silent = stillThere.silentNodes(targets, runner);
         if (silent.isEmpty()) {
             return powered;
         }
@@ -49,7 +49,7 @@ final class PowerCut {
         powered.byHand().putAll(controllers.notToCut(toCut, runner));
         toCut.removeAll(powered.byHand().keySet());
         // checking the controllers takes time, so spare any node that has come up meanwhile
-        toCut.retainAll(stillThere.silent(toCut, runner).keySet());
+        toCut.retainAll(stillThere.silentNodes(toCut, runner).keySet());
         if (!toCut.isEmpty()) {
             fanOut.over(toCut, target -> cutOff(target, power))
                     .forEach((target, why) ->
@@ -63,11 +63,11 @@ final class PowerCut {
         List<Target> candidates = new ArrayList<>();
         fanOut.over(silent.keySet(), target -> state(target, power)).forEach((target, state) -> {
             CutOff cutOff = CutOff.of(Objects.requireNonNull(silent.get(target)), state);
-            if (cutOff instanceof CutOff.ByHand byHand) {
+            if (cutOff instanceof CutOff.OnlyByHand byHand) {
                 powered.byHand().put(target, byHand.why());
             } else if (cutOff instanceof CutOff.NotNow notNow) {
                 powered.notYet().put(target, notNow.why());
-            } else if (cutOff instanceof CutOff.May) {
+            } else if (cutOff instanceof CutOff.MayBeCut) {
                 candidates.add(target);
             }
         });
@@ -86,7 +86,7 @@ final class PowerCut {
     /** Returns empty once the node's power is off, or else the reason why it may still be on. */
     private static Optional<String> cutOff(Target target, Power power) {
         Switched switched = power.forceOff(target);
-        if (switched instanceof Switched.Refused refused) {
+        if (switched instanceof Switched.SwitchRefused refused) {
             return Optional.of("its power control refused to cut it off: " + refused.why());
         }
         if (switched instanceof Switched.NotSent notSent) {

@@ -1,11 +1,12 @@
 package io.quiesce.openvstorage.steps;
 
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.Flush;
+import io.quiesce.openvstorage.NodeToPowerOff;
 import io.quiesce.openvstorage.OpenVStorage;
+import io.quiesce.openvstorage.PoolToFlush;
 import io.quiesce.openvstorage.ShutdownPlan;
-import io.quiesce.openvstorage.ShutdownPlan.NodeEntry;
 import io.quiesce.openvstorage.Volume;
+import io.quiesce.openvstorage.VolumeSample;
 import io.quiesce.openvstorage.VolumeState;
 import io.quiesce.steps.Sighting;
 import io.quiesce.work.Failure;
@@ -78,7 +79,7 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
 
     private List<String> promisedVolumes() {
         List<String> promised = new ArrayList<>();
-        for (ShutdownPlan.Pool pool : plan.pools()) {
+        for (PoolToFlush pool : plan.pools()) {
             if (!leftOut.contains(pool.node()) && !leftOut.contains(pool.vpool())) {
                 pool.volumes().stream()
                         .map(volume -> pool.vpool() + "/" + volume)
@@ -94,9 +95,9 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
         if (seen.volumes().isEmpty() || mastersOff() > 0) {
             return Optional.empty();
         }
-        Flush.Sample sample = seen.volumes().get();
+        VolumeSample sample = seen.volumes().get();
         Optional<Failure> silence =
-                FlushOf.silence(Step.nameOf(PowerOffNodes.class), sample, Set.copyOf(record.leftOut()));
+                PlannedFlush.silence(Step.nameOf(PowerOffNodes.class), sample, Set.copyOf(record.leftOut()));
         if (silence.isPresent()) {
             return silence.map(failure -> failure.skippedBy(PowerOffSentences.ALL_STAY_ON));
         }
@@ -145,11 +146,11 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
      *
      * @param going the nodes that are to go off now
      */
-    List<Target> before(Set<String> going) {
+    List<Target> nodesBefore(Set<String> going) {
         List<String> order = Stream.concat(plan.extras().stream(), plan.masters().stream())
-                .map(NodeEntry::node)
+                .map(NodeToPowerOff::node)
                 .toList();
-        boolean backendsGo = plan.backends().stream().map(NodeEntry::node).anyMatch(going::contains);
+        boolean backendsGo = plan.backends().stream().map(NodeToPowerOff::node).anyMatch(going::contains);
         int firstGoing = order.stream()
                 .filter(going::contains)
                 .findFirst()

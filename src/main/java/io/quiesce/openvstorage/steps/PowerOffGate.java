@@ -21,11 +21,11 @@ final class PowerOffGate {
 
     private final AnyPlan plans;
     private final Inventory inventory;
-    private final Records records;
+    private final ShutdownRecords records;
     private final Skipped skipped;
     private final PowerOffLook look;
 
-    PowerOffGate(AnyPlan plans, Inventory inventory, Records records, Skipped skipped, PowerOffLook look) {
+    PowerOffGate(AnyPlan plans, Inventory inventory, ShutdownRecords records, Skipped skipped, PowerOffLook look) {
         this.plans = plans;
         this.inventory = inventory;
         this.records = records;
@@ -54,7 +54,7 @@ final class PowerOffGate {
             return Optional.empty();
         }
         Set<String> nodes = going.stream().map(Target::node).collect(Collectors.toCollection(TreeSet::new));
-        if (plans.of(assignment.rootId()) instanceof SurveyedPlan surveyed) {
+        if (plans.of(assignment.rootId()) instanceof SurveyedShutdown surveyed) {
             return owed(assignment, surveyed.plan(), nodes).map(Owed::failure);
         }
         String text =

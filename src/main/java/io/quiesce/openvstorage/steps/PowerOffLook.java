@@ -4,11 +4,11 @@ import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.Flush;
-import io.quiesce.openvstorage.QuorumGuard;
+import io.quiesce.openvstorage.QuorumVerdict;
 import io.quiesce.openvstorage.ShutdownPlan;
+import io.quiesce.openvstorage.VolumeReport;
+import io.quiesce.openvstorage.VolumeSample;
 import io.quiesce.openvstorage.Volumes;
-import io.quiesce.openvstorage.Volumes.Seen;
 import io.quiesce.steps.ConfirmedForce;
 import io.quiesce.steps.Sighting;
 import io.quiesce.steps.StillThere;
@@ -29,7 +29,8 @@ final class PowerOffLook {
     /** Keeps the list of excluded volumes somewhat below the length limit of a Linux command line. */
     private static final int MOST_EXCEPTED = 2000;
 
-    private static final Reading<Seen> NOTHING = new Reading.Read<>(new Seen(Set.of(), List.of(), List.of()));
+    private static final Reading<VolumeReport> NOTHING =
+            new Reading.Read<>(new VolumeReport(Set.of(), List.of(), List.of()));
 
     private final Transcript transcript;
     private final ConfirmedForce force;
@@ -49,12 +50,12 @@ final class PowerOffLook {
     BeforePowerOff before(Set<String> going, PowerOffDebts debts, Assignment assignment) {
         ShutdownPlan plan = debts.plan();
         String rootId = assignment.rootId();
-        Set<String> off = transcript.askedToGoOff(rootId).keySet();
+        Set<String> off = transcript.powerOffRequests(rootId).keySet();
         List<Sample> flush = transcript.samples(rootId, SampleFlush.DRAIN);
-        Optional<Flush.Sample> volumes =
+        Optional<VolumeSample> volumes =
                 debts.canVolumesBeAsked() ? Optional.of(volumes(plan, off, assignment)) : Optional.empty();
         // reading the volumes may take minutes, so list the machines afterwards: a person may have started one
-        Machines machines = Machines.read(plan, debts.record()::isStopped, assignment.runner(), fanOut);
+        RunningGuests machines = RunningGuests.read(plan, debts.record()::isStopped, assignment.runner(), fanOut);
         return new BeforePowerOff(
                 flush,
                 !flush.isEmpty()
@@ -62,13 +63,13 @@ final class PowerOffLook {
                 off.isEmpty(),
                 volumes,
                 machines.running(),
-                machines.notKnown(off),
-                sightings(debts.before(going), assignment.runner()),
+                machines.upButUnread(off),
+                sightings(debts.nodesBefore(going), assignment.runner()),
                 plan.ofOneServer() ? quorumLost(plan, assignment.runner()) : Optional.empty());
     }
 
     /** Ignores silent nodes once the power-off has begun. The step that powers such a node off handles its silence. */
-    private Flush.Sample volumes(ShutdownPlan plan, Set<String> off, Assignment assignment) {
+    private VolumeSample volumes(ShutdownPlan plan, Set<String> off, Assignment assignment) {
         Volumes volumes = new Volumes(assignment.runner());
         String snapshot = LeftoverNames.snapshot(assignment.rootId());
         Set<String> volumesOfOffNodes = plan.pools().stream()
@@ -76,12 +77,13 @@ final class PowerOffLook {
                 .flatMap(pool -> pool.volumes().stream())
                 .limit(MOST_EXCEPTED)
                 .collect(Collectors.toSet());
-        return FlushOf.over(plan, fanOut, (target, pools) -> {
+        return PlannedFlush.over(plan, fanOut, (target, pools) -> {
             if (off.contains(target.node())) {
                 return NOTHING;
             }
-            Reading<Seen> seen = volumes.leftovers(target, pools, snapshot, volumesOfOffNodes);
-            boolean isSilent = seen instanceof Reading.NotRead<Seen> failed && Sighting.mayBeOff(failed.result());
+            Reading<VolumeReport> seen = volumes.leftovers(target, pools, snapshot, volumesOfOffNodes);
+            boolean isSilent =
+                    seen instanceof Reading.NotRead<VolumeReport> failed && Sighting.mayBeOff(failed.result());
             return isSilent && !off.isEmpty() ? NOTHING : seen;
         });
     }
@@ -92,7 +94,7 @@ final class PowerOffLook {
 
     /** Counts the masters again. Since the count in the diagram, the run may have waited hours for a decision. */
     private Optional<String> quorumLost(ShutdownPlan plan, CommandRunner runner) {
-        QuorumGuard.Verdict quorum = masters.without(new Target(plan.cluster(), plan.server()), runner);
-        return quorum instanceof QuorumGuard.Verdict.Refused refused ? Optional.of(refused.why()) : Optional.empty();
+        QuorumVerdict quorum = masters.without(new Target(plan.cluster(), plan.server()), runner);
+        return quorum instanceof QuorumVerdict.MustStayOn refused ? Optional.of(refused.why()) : Optional.empty();
     }
 }

@@ -1,8 +1,8 @@
 package io.quiesce.openvstorage.steps;
 
 import io.quiesce.command.Target;
+import io.quiesce.openvstorage.NodeToPowerOff;
 import io.quiesce.openvstorage.ShutdownPlan;
-import io.quiesce.openvstorage.ShutdownPlan.NodeEntry;
 import io.quiesce.openvstorage.steps.PowerOffGate.Owed;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.DrainSettings;
@@ -33,7 +33,7 @@ import org.springframework.stereotype.Component;
                 + "did what the approved plan promised. All volumes are flushed, and no snapshot of this "
                 + "run is left. No virtual machine runs. The nodes that go before are down. If one server "
                 + "goes off alone, the cluster keeps its quorum.",
-        parts = Selection.class,
+        parts = PowerOffSelection.class,
         destructive = true,
         plan = true,
         inOrder = "group",
@@ -48,7 +48,7 @@ import org.springframework.stereotype.Component;
 final class PowerOffNodes implements Step {
 
     private final ApprovedPlan plans;
-    private final Records records;
+    private final ShutdownRecords records;
     private final PowerOffGate gate;
     private final OwnControllers controllers;
     private final GoOffRequest request;
@@ -57,7 +57,7 @@ final class PowerOffNodes implements Step {
 
     PowerOffNodes(
             ApprovedPlan plans,
-            Records records,
+            ShutdownRecords records,
             PowerOffGate gate,
             OwnControllers controllers,
             GoOffRequest request,
@@ -74,9 +74,10 @@ final class PowerOffNodes implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        ShutdownPlan plan = plans.of(assignment.rootId(), SurveyedPlan.class).plan();
+        ShutdownPlan plan =
+                plans.of(assignment.rootId(), SurveyedShutdown.class).plan();
         Map<Target, String> machineIds = new TreeMap<>();
-        for (NodeEntry node : Selection.stillOn(plan, records.of(assignment.rootId()), assignment)) {
+        for (NodeToPowerOff node : PowerOffSelection.stillOn(plan, records.of(assignment.rootId()), assignment)) {
             machineIds.put(new Target(plan.cluster(), node.node()), node.machineId());
         }
         if (machineIds.isEmpty()) {

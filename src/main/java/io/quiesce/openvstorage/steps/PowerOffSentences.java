@@ -25,7 +25,7 @@ final class PowerOffSentences {
 
     static Failure noFlush(List<String> promised) {
         return debt("The plan promised to flush %s, and this run has not flushed any: %s. No node goes off before."
-                .formatted(Naming.counted(promised.size(), "volume"), Naming.some(promised, MOST_NAMED)));
+                .formatted(Naming.counted(promised.size(), "volume"), Naming.firstFew(promised, MOST_NAMED)));
     }
 
     static Failure notFlushed(long volumes) {
@@ -41,7 +41,7 @@ final class PowerOffSentences {
 
     static Failure snapshotsArriving(List<String> volumes) {
         return debt("A new snapshot is on its way to the backend: %s. No node goes off before it has arrived."
-                        .formatted(Naming.some(volumes, MOST_NAMED)))
+                        .formatted(Naming.firstFew(volumes, MOST_NAMED)))
                 .withObjects(volumes);
     }
 

@@ -25,7 +25,7 @@ record RabbitRecord(Optional<Instant> since, List<Repair> due, List<Repair> trie
     }
 
     /** Returns the time since the last action. */
-    Duration quiet(Instant now) {
+    Duration quietTime(Instant now) {
         return since.map(moment -> Duration.between(moment, now)).orElse(Duration.ZERO);
     }
 
@@ -33,7 +33,7 @@ record RabbitRecord(Optional<Instant> since, List<Repair> due, List<Repair> trie
         return since.isPresent() ? this : new RabbitRecord(Optional.of(moment), due, tried, force);
     }
 
-    RabbitRecord looked(List<Repair> calledFor, String forced) {
+    RabbitRecord afterLook(List<Repair> calledFor, String forced) {
         return new RabbitRecord(since, calledFor, tried, forced);
     }
 

@@ -1,6 +1,6 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.openvstorage.BrokerStart;
+import io.quiesce.openvstorage.BrokerPatience;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -31,7 +31,7 @@ record RabbitSettings(
         return duration.isNegative() || duration.isZero();
     }
 
-    BrokerStart.Patience patience() {
-        return new BrokerStart.Patience(bootsWithin, waitsWithin, settlesWithin);
+    BrokerPatience patience() {
+        return new BrokerPatience(bootsWithin, waitsWithin, settlesWithin);
     }
 }

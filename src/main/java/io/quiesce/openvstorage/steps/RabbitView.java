@@ -3,11 +3,10 @@ package io.quiesce.openvstorage.steps;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.Broker;
 import io.quiesce.openvstorage.BrokerStart;
-import io.quiesce.openvstorage.BrokerStart.Next;
+import io.quiesce.openvstorage.BrokerStart.BrokerAction;
 import io.quiesce.openvstorage.Repair;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.plan.Moments;
-import io.quiesce.steps.Drains;
 import io.quiesce.steps.Excerpt;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,27 +26,34 @@ import java.util.Optional;
  * @param rows the masters in start order
  */
 record RabbitView(
-        String headline, String at, String order, String why, String force, List<Forced> what, List<Row> rows) {
+        String headline,
+        String at,
+        String order,
+        String why,
+        String force,
+        List<ForcedBootRow> what,
+        List<BrokerRow> rows) {
 
     private static final int LONGEST_STATE = 400;
 
     /** One master. */
-    record Row(String order, String node, String state, String tried) {}
+    record BrokerRow(String order, String node, String state, String tried) {}
 
     /** The effect of a forced boot, and its node. */
-    record Forced(String what, String node) {}
+    record ForcedBootRow(String what, String node) {}
 
-    static RabbitView of(RestartPlan plan, List<Broker> brokers, List<Repair> tried, Next next, Instant at) {
+    static RabbitView of(RestartPlan plan, List<Broker> brokers, List<Repair> tried, BrokerAction next, Instant at) {
         long running = brokers.stream().filter(Broker::runs).count();
-        Optional<Target> forced = BrokerStart.forced(brokers);
+        Optional<Target> forced = BrokerStart.forcedBootCandidate(brokers);
         return new RabbitView(
                 "RabbitMQ runs on %d of %d masters".formatted(running, brokers.size()),
                 Moments.text(at),
                 orderSentence(plan),
-                next instanceof Next.Ask ask ? ask.why() : "",
+                next instanceof BrokerAction.AskAboutBrokers ask ? ask.why() : "",
                 forceSentence(forced, running),
                 forced
-                        .map(target -> new Forced("RabbitMQ boots without waiting for the others", target.node()))
+                        .map(target ->
+                                new ForcedBootRow("RabbitMQ boots without waiting for the others", target.node()))
                         .stream()
                         .toList(),
                 rows(brokers, tried));
@@ -70,14 +76,14 @@ record RabbitView(
                         .formatted(plan.masters().get(0));
     }
 
-    private static List<Row> rows(List<Broker> brokers, List<Repair> tried) {
+    private static List<BrokerRow> rows(List<Broker> brokers, List<Repair> tried) {
         List<Target> triedNodes = tried.stream().map(Repair::target).toList();
-        List<Row> rows = new ArrayList<>();
+        List<BrokerRow> rows = new ArrayList<>();
         for (Broker broker : brokers) {
-            rows.add(new Row(
+            rows.add(new BrokerRow(
                     String.valueOf(rows.size() + 1),
                     broker.node().node(),
-                    Excerpt.of(broker.said(), LONGEST_STATE),
+                    Excerpt.of(broker.description(), LONGEST_STATE),
                     timesText(Collections.frequency(triedNodes, broker.node()))));
         }
         return rows;

@@ -21,10 +21,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class RearmAnswerLimit implements JavaDelegate {
 
-    private final StartSettings settings;
+    private final RestartTimeouts settings;
     private final Clock clock;
 
-    RearmAnswerLimit(StartSettings settings, Clock clock) {
+    RearmAnswerLimit(RestartTimeouts settings, Clock clock) {
         this.settings = settings;
         this.clock = clock;
     }

@@ -16,17 +16,17 @@ import org.springframework.stereotype.Component;
 @Component
 final class RecordRunningVirtualMachines implements Step {
 
-    private final MachinesOfPlan machinesOfPlan;
-    private final Records records;
+    private final GuestsOfPlan machinesOfPlan;
+    private final ShutdownRecords records;
 
-    RecordRunningVirtualMachines(MachinesOfPlan machinesOfPlan, Records records) {
+    RecordRunningVirtualMachines(GuestsOfPlan machinesOfPlan, ShutdownRecords records) {
         this.machinesOfPlan = machinesOfPlan;
         this.records = records;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
-        Machines machines = machinesOfPlan.read(assignment);
+        RunningGuests machines = machinesOfPlan.read(assignment);
         if (!machines.notRead().isEmpty()) {
             return Outcome.disturbed(
                     machines.failure(name(), "The virtual machines of these nodes are neither recorded nor stopped."));

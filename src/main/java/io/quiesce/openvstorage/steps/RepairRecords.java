@@ -2,7 +2,8 @@ package io.quiesce.openvstorage.steps;
 
 import io.quiesce.lease.Leases;
 import io.quiesce.steps.RecordPerRun;
-import io.quiesce.transcript.RunRecords;
+import io.quiesce.transcript.MemoKind;
+import io.quiesce.transcript.RunMemos;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -11,12 +12,12 @@ import org.springframework.context.annotation.Configuration;
 final class RepairRecords {
 
     @Bean
-    RecordPerRun<HealthRecord> healthRecords(RunRecords rows, Leases leases) {
-        return new RecordPerRun<>(rows, RunRecords.Kind.HEALTH, leases, HealthRecord.EMPTY, HealthRecord.class);
+    RecordPerRun<HealthRecord> healthRecords(RunMemos rows, Leases leases) {
+        return new RecordPerRun<>(rows, MemoKind.HEALTH, leases, HealthRecord.EMPTY, HealthRecord.class);
     }
 
     @Bean
-    RecordPerRun<RabbitRecord> rabbitRecords(RunRecords rows, Leases leases) {
-        return new RecordPerRun<>(rows, RunRecords.Kind.RABBITMQ, leases, RabbitRecord.EMPTY, RabbitRecord.class);
+    RecordPerRun<RabbitRecord> rabbitRecords(RunMemos rows, Leases leases) {
+        return new RecordPerRun<>(rows, MemoKind.RABBITMQ, leases, RabbitRecord.EMPTY, RabbitRecord.class);
     }
 }

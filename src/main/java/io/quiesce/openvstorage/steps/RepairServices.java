@@ -4,8 +4,9 @@ import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.Repair;
-import io.quiesce.openvstorage.Repairing;
-import io.quiesce.openvstorage.Repairs;
+import io.quiesce.openvstorage.RepairOrder;
+import io.quiesce.openvstorage.RepairOutcome;
+import io.quiesce.openvstorage.ServiceStarter;
 import io.quiesce.steps.RecordPerRun;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
@@ -43,13 +44,13 @@ final class RepairServices implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         HealthRecord record = healthRecords.of(assignment.rootId());
-        List<Repair> batch = Repairs.next(record.problems(), record.tries()).batch();
+        List<Repair> batch = RepairOrder.next(record.problems(), record.tries()).batch();
         if (batch.isEmpty()) {
             return Outcome.done();
         }
         Map<Target, List<Repair>> byNode =
                 batch.stream().collect(Collectors.groupingBy(Repair::target, TreeMap::new, Collectors.toList()));
-        Repairing repairing = new Repairing(assignment.runner());
+        ServiceStarter repairing = new ServiceStarter(assignment.runner());
         fanOut.over(byNode.keySet(), target -> repairInTurn(byNode.getOrDefault(target, List.of()), repairing))
                 .values()
                 .forEach(notes -> notes.forEach(note -> transcript.note(assignment.rootId(), note)));
@@ -57,35 +58,35 @@ final class RepairServices implements Step {
         return Outcome.done();
     }
 
-    private static List<String> repairInTurn(List<Repair> repairs, Repairing repairing) {
+    private static List<String> repairInTurn(List<Repair> repairs, ServiceStarter repairing) {
         return repairs.stream().map(repair -> repair(repair, repairing)).toList();
     }
 
     /** Does the repair, and returns a note about its result. */
-    static String repair(Repair repair, Repairing repairing) {
+    static String repair(Repair repair, ServiceStarter repairing) {
         return sentence(repair, Reading.readable(() -> repairing.repair(repair)));
     }
 
-    private static String sentence(Repair repair, Reading<Repairing.Outcome> reading) {
+    private static String sentence(Repair repair, Reading<RepairOutcome> reading) {
         String what = "%s: %s %s"
                 .formatted(repair.target().node(), repair.verb().name().toLowerCase(Locale.ROOT), repair.service());
-        if (reading instanceof Reading.NotRead<Repairing.Outcome> failed) {
+        if (reading instanceof Reading.NotRead<RepairOutcome> failed) {
             return what + " is not known to have worked: " + failed.why();
         }
-        Repairing.Outcome outcome = reading.asOptional().orElseThrow();
-        if (outcome instanceof Repairing.Outcome.Runs runs) {
+        RepairOutcome outcome = reading.asOptional().orElseThrow();
+        if (outcome instanceof RepairOutcome.ServiceRuns runs) {
             return what + " worked: " + runs.said();
         }
-        if (outcome instanceof Repairing.Outcome.RanAlready ran) {
+        if (outcome instanceof RepairOutcome.ServiceRanAlready ran) {
             return what + " was not needed: " + ran.said();
         }
-        if (outcome instanceof Repairing.Outcome.Waits waits) {
+        if (outcome instanceof RepairOutcome.ServiceWaits waits) {
             return what + " was done, and it waits for its gate: " + waits.said();
         }
-        if (outcome instanceof Repairing.Outcome.NotInstalled none) {
+        if (outcome instanceof RepairOutcome.NotInstalled none) {
             return what + " was not done, it is not installed: " + none.said();
         }
-        Repairing.Outcome.StillDown down = (Repairing.Outcome.StillDown) outcome;
+        RepairOutcome.StillDown down = (RepairOutcome.StillDown) outcome;
         return (what + " did not help: " + down.said() + " " + down.start()).strip();
     }
 }

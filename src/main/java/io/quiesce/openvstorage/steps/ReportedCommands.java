@@ -1,8 +1,8 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.openvstorage.BugReport.Ran;
+import io.quiesce.openvstorage.BugReportCommand;
 import io.quiesce.openvstorage.Problem;
-import io.quiesce.openvstorage.Problem.Severity;
+import io.quiesce.openvstorage.ProblemSeverity;
 import io.quiesce.transcript.SentCommands;
 import io.quiesce.transcript.SentCommands.Sent;
 import java.util.ArrayList;
@@ -34,14 +34,14 @@ final class ReportedCommands {
      *
      * @param nodes the names of all nodes of the cluster
      */
-    List<Ran> of(String rootId, List<Problem> problems, Set<String> nodes) {
+    List<BugReportCommand> of(String rootId, List<Problem> problems, Set<String> nodes) {
         List<Problem> serious = problems.stream()
-                .filter(problem -> problem.severity() != Severity.NOTICE)
+                .filter(problem -> problem.severity() != ProblemSeverity.NOTICE)
                 .toList();
         Set<String> affectedNodes = new TreeSet<>();
         serious.forEach(
                 problem -> affectedNodes.addAll(nodes.contains(problem.where()) ? Set.of(problem.where()) : nodes));
-        return chosen(
+        return select(
                 sent.acts(rootId, REPAIR, affectedNodes, MOST_READ),
                 sent.ofLastWork(rootId, LOOK, affectedNodes, MOST_READ),
                 serious,
@@ -49,7 +49,7 @@ final class ReportedCommands {
     }
 
     /** Prefers repairs to looks if there are too many. Keeps only the latest of a command repeated on one node. */
-    static List<Ran> chosen(
+    static List<BugReportCommand> select(
             Collection<Sent> repairs, Collection<Sent> looks, Collection<Problem> problems, Set<String> nodes) {
         Set<List<String>> distinctLines = new HashSet<>();
         List<Sent> all = new ArrayList<>(repairs);
@@ -59,16 +59,16 @@ final class ReportedCommands {
                 .filter(command -> distinctLines.add(List.of(command.node(), command.line())))
                 .limit(MOST)
                 .sorted(Comparator.comparingLong(Sent::no))
-                .map(command -> ran(command).about(problemsShownBy(command, problems, nodes)))
+                .map(command -> ran(command).excerptFor(problemsShownBy(command, problems, nodes)))
                 .toList();
     }
 
     private static List<Problem> problemsShownBy(Sent sent, Collection<Problem> problems, Set<String> nodes) {
-        Ran ran = ran(sent);
-        return problems.stream().filter(problem -> ran.tellsOf(problem, nodes)).toList();
+        BugReportCommand ran = ran(sent);
+        return problems.stream().filter(problem -> ran.concerns(problem, nodes)).toList();
     }
 
-    private static Ran ran(Sent sent) {
-        return new Ran(sent.at(), sent.node(), sent.line(), sent.ended(), sent.printed());
+    private static BugReportCommand ran(Sent sent) {
+        return new BugReportCommand(sent.at(), sent.node(), sent.line(), sent.ended(), sent.printed());
     }
 }

@@ -7,9 +7,9 @@ import org.springframework.stereotype.Component;
 @Component
 final class ResolveFailureRule implements DecisionRule {
 
-    private final Records records;
+    private final ShutdownRecords records;
 
-    ResolveFailureRule(Records records) {
+    ResolveFailureRule(ShutdownRecords records) {
         this.records = records;
     }
 

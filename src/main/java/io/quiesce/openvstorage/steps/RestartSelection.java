@@ -48,9 +48,9 @@ final class RestartSelection {
                 switch (group) {
                     case "backends" -> plan.backends();
                     case "extras" -> plan.extras();
-                    case "masters" -> List.of(Selection.master(plan.masters(), position, SKIPPING));
+                    case "masters" -> List.of(PowerOffSelection.master(plan.masters(), position, SKIPPING));
                     default ->
-                        throw Selection.refused(
+                        throw PowerOffSelection.refusal(
                                 "The group is '%s', expected backends, masters or extras.".formatted(group), SKIPPING);
                 };
         return NodeTargets.of(plan.cluster(), nodes);

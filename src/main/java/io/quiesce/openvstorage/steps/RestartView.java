@@ -5,14 +5,13 @@ import io.quiesce.command.NodePresence;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.lease.Lease;
+import io.quiesce.openvstorage.MachineToStart;
 import io.quiesce.openvstorage.PastShutdown;
-import io.quiesce.openvstorage.RestartFindings.State;
+import io.quiesce.openvstorage.PresenceBeforeRestart;
 import io.quiesce.openvstorage.RestartPlan;
-import io.quiesce.openvstorage.RestartPlan.Machine;
 import io.quiesce.openvstorage.steps.PlanTable.PlanTableRow;
-import io.quiesce.plan.Naming;
 import io.quiesce.plan.Moments;
-import io.quiesce.steps.Drains;
+import io.quiesce.plan.Naming;
 import io.quiesce.steps.ShownFinding;
 import java.time.Duration;
 import java.util.List;
@@ -29,14 +28,14 @@ record RestartView(
         String from,
         List<PlanTableRow> steps,
         List<ShownFinding> findings,
-        List<Machine> vms) {
+        List<MachineToStart> vms) {
 
     static RestartView of(
             Lease lease,
             Cluster cluster,
             SurveyedRestart surveyed,
             Optional<PastShutdown> before,
-            Map<String, State> states) {
+            Map<String, PresenceBeforeRestart> states) {
         RestartPlan plan = surveyed.plan();
         Optional<PastShutdown> ofServers = before.filter(PastShutdown::isOfServers);
         return new RestartView(
@@ -71,7 +70,7 @@ record RestartView(
 
     /** @param isShort whether to omit the nodes that are already on, as most are after a single-server stop */
     private static List<PlanTableRow> steps(
-            Cluster cluster, RestartPlan plan, Map<String, State> states, boolean isShort) {
+            Cluster cluster, RestartPlan plan, Map<String, PresenceBeforeRestart> states, boolean isShort) {
         PlanTable table = new PlanTable();
         SwitchOnRows switchOn = new SwitchOnRows(table, cluster, states, isShort);
         switchOn.add(plan.backends(), "backend", "its disks are mounted");
@@ -88,12 +87,13 @@ record RestartView(
         return table.rows();
     }
 
-    private record SwitchOnRows(PlanTable table, Cluster cluster, Map<String, State> states, boolean isShort) {
+    private record SwitchOnRows(
+            PlanTable table, Cluster cluster, Map<String, PresenceBeforeRestart> states, boolean isShort) {
 
         void add(List<String> nodes, String role, String goal) {
             table.nextNumber();
             for (String node : nodes) {
-                State state = states.get(node);
+                PresenceBeforeRestart state = states.get(node);
                 if (state == null || state.presence() != NodePresence.UP) {
                     table.add(node, role, action(node) + " and wait until " + goal);
                 } else if (!isShort) {

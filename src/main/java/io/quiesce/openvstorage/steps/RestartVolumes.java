@@ -8,13 +8,13 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.Flush;
-import io.quiesce.openvstorage.HealthLook;
+import io.quiesce.openvstorage.NodeExaminer;
 import io.quiesce.openvstorage.NodeFacts;
+import io.quiesce.openvstorage.VPoolAccess;
 import io.quiesce.openvstorage.Volume;
+import io.quiesce.openvstorage.VolumeReport;
 import io.quiesce.openvstorage.VolumeState;
 import io.quiesce.openvstorage.Volumes;
-import io.quiesce.openvstorage.Volumes.Access;
-import io.quiesce.openvstorage.Volumes.Seen;
 import io.quiesce.plan.Naming;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
@@ -55,7 +55,7 @@ final class RestartVolumes implements Step {
     private final Transcript transcript;
     private final Leases leases;
     private final Inventory inventory;
-    private final AsBefore priorProblems;
+    private final PriorProblems priorProblems;
     private final FanOut fanOut;
     private final Clock clock;
 
@@ -63,7 +63,7 @@ final class RestartVolumes implements Step {
             Transcript transcript,
             Leases leases,
             Inventory inventory,
-            AsBefore priorProblems,
+            PriorProblems priorProblems,
             FanOut fanOut,
             Clock clock) {
         this.transcript = transcript;
@@ -90,17 +90,17 @@ final class RestartVolumes implements Step {
         cluster.vpools().forEach(vpool -> toDo.add(vpool.name()));
         List<String> notes = new ArrayList<>();
         poolsByNode(cluster, assignment).forEach((target, served) -> {
-            List<Access> pools =
+            List<VPoolAccess> pools =
                     served.stream().filter(pool -> toDo.contains(pool.vpool())).toList();
             if (pools.isEmpty()) {
                 return;
             }
-            Reading<Seen> reading =
-                    Reading.readable(() -> volumes.restart(target, pools, ids(priorProblems.of(lease), pools)));
-            if (reading instanceof Reading.Read<Seen> read) {
+            Reading<VolumeReport> reading = Reading.readable(
+                    () -> volumes.restart(target, pools, idsStoppedBefore(priorProblems.of(lease), pools)));
+            if (reading instanceof Reading.Read<VolumeReport> read) {
                 toDo.removeAll(read.value().listed());
-                notes.addAll(told(read.value()));
-            } else if (reading instanceof Reading.NotRead<Seen> failed) {
+                notes.addAll(resultNotes(read.value()));
+            } else if (reading instanceof Reading.NotRead<VolumeReport> failed) {
                 notes.add(target.node() + ": whether volumes were restarted is not known: " + failed.why());
             }
         });
@@ -117,19 +117,19 @@ final class RestartVolumes implements Step {
         }
     }
 
-    private Map<Target, List<Access>> poolsByNode(Cluster cluster, Assignment assignment) {
-        HealthLook look = new HealthLook(assignment.runner(), clock);
+    private Map<Target, List<VPoolAccess>> poolsByNode(Cluster cluster, Assignment assignment) {
+        NodeExaminer look = new NodeExaminer(assignment.runner(), clock);
 
         Map<Target, NodeFacts> nodes = new TreeMap<>();
         fanOut.over(NodeTargets.all(cluster), look::facts)
                 .forEach((target, reading) -> reading.asOptional().ifPresent(facts -> nodes.put(target, facts)));
-        return Flush.asks(nodes, cluster.vpools());
+        return Flush.accessesByNode(nodes, cluster.vpools());
     }
 
     /** Returns the ids of the volumes in these vPools that already did not run before the shutdown. */
-    static Set<String> ids(Set<String> oldProblems, List<Access> pools) {
+    static Set<String> idsStoppedBefore(Set<String> oldProblems, List<VPoolAccess> pools) {
         Set<String> ids = new HashSet<>();
-        for (Access pool : pools) {
+        for (VPoolAccess pool : pools) {
             String prefix = pool.vpool() + "/";
             oldProblems.stream()
                     .filter(key -> key.startsWith(prefix))
@@ -139,7 +139,7 @@ final class RestartVolumes implements Step {
     }
 
     /** Describes the results of the restart, in one sentence per vPool and result. */
-    static List<String> told(Seen seen) {
+    static List<String> resultNotes(VolumeReport seen) {
         Map<String, List<String>> ids = new TreeMap<>();
         for (Volume volume : seen.volumes()) {
             String what = volume.state() == VolumeState.PRESENT
@@ -150,7 +150,7 @@ final class RestartVolumes implements Step {
                     .add(volume.id());
         }
         List<String> notes = new ArrayList<>();
-        ids.forEach((what, volumes) -> notes.add(what + Naming.some(volumes, NAMED)));
+        ids.forEach((what, volumes) -> notes.add(what + Naming.firstFew(volumes, NAMED)));
         seen.listed().stream()
                 .filter(vpool -> seen.volumes().stream()
                         .noneMatch(volume -> volume.vpool().equals(vpool)))

@@ -9,10 +9,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class RunsForRestart implements NeededRuns {
 
-    private final Records records;
+    private final ShutdownRecords records;
     private final LastShutdown lastShutdown;
 
-    RunsForRestart(Records records, LastShutdown lastShutdown) {
+    RunsForRestart(ShutdownRecords records, LastShutdown lastShutdown) {
         this.records = records;
         this.lastShutdown = lastShutdown;
     }
@@ -21,7 +21,7 @@ final class RunsForRestart implements NeededRuns {
     public Set<String> now() {
         Set<String> needed = new LinkedHashSet<>();
         for (String cluster : records.clusters()) {
-            needed.addAll(records.readForRestart(cluster));
+            needed.addAll(records.runsNeededByRestart(cluster));
             lastShutdown.lastRestart(cluster).ifPresent(restart -> needed.add(restart.getId()));
         }
         return needed;

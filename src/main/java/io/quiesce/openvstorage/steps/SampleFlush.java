@@ -1,6 +1,7 @@
 package io.quiesce.openvstorage.steps;
 
 import io.quiesce.openvstorage.Volumes;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.steps.Drains;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -41,8 +42,8 @@ final class SampleFlush implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        FlushPhase.Answers answers = phase.ask(assignment, Volumes::pollAndBegin);
-        List<Drains.Row> rows = FlushOf.rows(answers.plan(), answers.sample(), answers.leftOut());
+        FlushPhase.FlushAnswers answers = phase.ask(assignment, Volumes::pollAndBegin);
+        List<DrainRow> rows = PlannedFlush.rows(answers.plan(), answers.sample(), answers.leftOut());
         Optional<Failure> silence = answers.silence(name());
         if (silence.isEmpty()) {
             return drains.sampled(assignment, DRAIN, "volumes", rows);

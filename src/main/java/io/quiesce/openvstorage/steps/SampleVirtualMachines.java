@@ -2,6 +2,7 @@ package io.quiesce.openvstorage.steps;
 
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.steps.Drains;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -24,10 +25,10 @@ final class SampleVirtualMachines implements Step {
     private static final String UNIT = "virtual machines";
 
     private final ApprovedPlan plans;
-    private final MachinesOfPlan machinesOfPlan;
+    private final GuestsOfPlan machinesOfPlan;
     private final Drains drains;
 
-    SampleVirtualMachines(ApprovedPlan plans, MachinesOfPlan machinesOfPlan, Drains drains) {
+    SampleVirtualMachines(ApprovedPlan plans, GuestsOfPlan machinesOfPlan, Drains drains) {
         this.plans = plans;
         this.machinesOfPlan = machinesOfPlan;
         this.drains = drains;
@@ -35,9 +36,10 @@ final class SampleVirtualMachines implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        ShutdownPlan plan = plans.of(assignment.rootId(), SurveyedPlan.class).plan();
-        Machines machines = machinesOfPlan.read(plan, assignment);
-        List<Drains.Row> rows = machines.rows(plan);
+        ShutdownPlan plan =
+                plans.of(assignment.rootId(), SurveyedShutdown.class).plan();
+        RunningGuests machines = machinesOfPlan.read(plan, assignment);
+        List<DrainRow> rows = machines.rows(plan);
         if (!machines.notRead().isEmpty()) {
             // lets the run page keep showing the progress of the other nodes
             drains.keep(assignment, DRAIN, UNIT, rows);

@@ -1,6 +1,6 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.openvstorage.ShutdownPlan.NodeEntry;
+import io.quiesce.openvstorage.NodeToPowerOff;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.work.Described;
 import io.quiesce.work.Failure;
@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
         name = "Select nodes",
         text = "Takes the chosen nodes from the approved plan; those that are off already are left out. "
                 + "It asks no node.",
-        parts = Selection.class,
+        parts = PowerOffSelection.class,
         inOrder = "group",
         owes = "powerOffNodes",
         doneWhen = "!nodesLeft",
@@ -26,9 +26,9 @@ import org.springframework.stereotype.Component;
 final class SelectNodes implements JavaDelegate {
 
     private final ApprovedPlan plans;
-    private final Records records;
+    private final ShutdownRecords records;
 
-    SelectNodes(ApprovedPlan plans, Records records) {
+    SelectNodes(ApprovedPlan plans, ShutdownRecords records) {
         this.plans = plans;
         this.records = records;
     }
@@ -38,8 +38,8 @@ final class SelectNodes implements JavaDelegate {
         String rootId = ((ExecutionEntity) execution).getRootProcessInstanceId();
         try {
             ShutdownRecord record = records.of(rootId);
-            List<NodeEntry> selected = Selection.of(
-                    plans.of(rootId, SurveyedPlan.class).plan(),
+            List<NodeToPowerOff> selected = PowerOffSelection.of(
+                    plans.of(rootId, SurveyedShutdown.class).plan(),
                     Objects.toString(execution.getVariable("group"), ""),
                     Objects.toString(execution.getVariable("position"), ""));
             execution.setVariable("nodesLeft", selected.stream().anyMatch(node -> !record.isStopped(node.node())));

@@ -1,11 +1,10 @@
 package io.quiesce.openvstorage.steps;
 
 import io.quiesce.openvstorage.Problem;
-import io.quiesce.openvstorage.Problem.Severity;
-import io.quiesce.openvstorage.Subject;
-import io.quiesce.plan.Naming;
+import io.quiesce.openvstorage.ProblemSeverity;
+import io.quiesce.openvstorage.SubjectKind;
 import io.quiesce.plan.Moments;
-import io.quiesce.steps.Drains;
+import io.quiesce.plan.Naming;
 import io.quiesce.steps.Excerpt;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,13 +12,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The problems that a health check found, worded and shortened for the form. */
-record ServicesView(String headline, String at, List<Row> rows, String logs) {
+record ServicesView(String headline, String at, List<ProblemRow> rows, String logs) {
 
     private static final int MOST_ROWS = 200;
     private static final int LONGEST_STATE = 400;
     private static final int LONGEST_LOGS = 12_000;
 
-    record Row(String where, String subject, String state, String expected) {}
+    record ProblemRow(String where, String subject, String state, String expected) {}
 
     static ServicesView of(List<Problem> problems, Instant at, String logs) {
         return new ServicesView(
@@ -30,11 +29,11 @@ record ServicesView(String headline, String at, List<Row> rows, String logs) {
     }
 
     static String headline(List<Problem> problems) {
-        long services = withSeverity(problems, Severity.FAULT)
-                .filter(problem -> problem.subject().kind() == Subject.Kind.SERVICE)
+        long services = withSeverity(problems, ProblemSeverity.FAULT)
+                .filter(problem -> problem.subject().kind() == SubjectKind.SERVICE)
                 .count();
-        long others = withSeverity(problems, Severity.FAULT).count() - services;
-        long unknown = withSeverity(problems, Severity.UNKNOWN).count();
+        long others = withSeverity(problems, ProblemSeverity.FAULT).count() - services;
+        long unknown = withSeverity(problems, ProblemSeverity.UNKNOWN).count();
         List<String> parts = new ArrayList<>();
         if (services > 0) {
             parts.add(Naming.counted(services, "service") + Naming.verb(services, " is down", " are down"));
@@ -48,12 +47,12 @@ record ServicesView(String headline, String at, List<Row> rows, String logs) {
         return parts.isEmpty() ? "services and vPools are healthy" : String.join(", ", parts);
     }
 
-    private static Stream<Problem> withSeverity(List<Problem> problems, Severity severity) {
+    private static Stream<Problem> withSeverity(List<Problem> problems, ProblemSeverity severity) {
         return problems.stream().filter(problem -> problem.severity() == severity);
     }
 
-    private static Row row(Problem problem) {
-        return new Row(
+    private static ProblemRow row(Problem problem) {
+        return new ProblemRow(
                 problem.where(),
                 problem.subject().toString(),
                 Excerpt.of(problem.state(), LONGEST_STATE),

@@ -1,7 +1,7 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.openvstorage.MachineToStop;
 import io.quiesce.openvstorage.OpenVStorage;
-import io.quiesce.openvstorage.ShutdownPlan;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * @param machines the virtual machines that ran before the first was asked to stop, with their autostart flags
  * @param roles the role that each running node reported; empty until just before the first power-off
  * @param services the units that ran on each node
- * @param known the problems that existed before the shutdown, see {@link io.quiesce.openvstorage.Survey#known}
+ * @param known the problems that existed before the shutdown, see {@link io.quiesce.openvstorage.Survey#problemKeys}
  * @param flushed whether flush snapshots still need deleting. Set before the first is made. Cleared once all are
  *     deleted, except those that people left out
  * @param failed the objects of the last failure: volumes as {@code vpool/id}, nodes and vPools by name
@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * @param stopped the nodes that went down, in the order in which they were seen down
  */
 record ShutdownRecord(
-        List<ShutdownPlan.Machine> machines,
+        List<MachineToStop> machines,
         Map<String, String> roles,
         Map<String, List<String>> services,
         List<String> known,
@@ -50,8 +50,8 @@ record ShutdownRecord(
     }
 
     /** Adds running machines. A machine that is already recorded keeps its first entry. */
-    ShutdownRecord withMachines(List<ShutdownPlan.Machine> running) {
-        Map<String, ShutdownPlan.Machine> all = new TreeMap<>();
+    ShutdownRecord withMachines(List<MachineToStop> running) {
+        Map<String, MachineToStop> all = new TreeMap<>();
         running.forEach(machine -> all.put(machine.node() + "/" + machine.name(), machine));
         machines.forEach(machine -> all.put(machine.node() + "/" + machine.name(), machine));
         return new ShutdownRecord(List.copyOf(all.values()), roles, services, known, flushed, failed, leftOut, stopped);
@@ -72,7 +72,7 @@ record ShutdownRecord(
      * Drops an earlier machine if this record lists one of the same name on any node. A machine that has moved must not
      * run twice.
      */
-    private List<ShutdownPlan.Machine> notRunningElsewhere(List<ShutdownPlan.Machine> earlier) {
+    private List<MachineToStop> notRunningElsewhere(List<MachineToStop> earlier) {
         return earlier.stream()
                 .filter(machine -> machines.stream().noneMatch(ran -> ran.name().equals(machine.name())))
                 .toList();

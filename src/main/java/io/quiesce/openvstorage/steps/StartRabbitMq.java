@@ -3,8 +3,8 @@ package io.quiesce.openvstorage.steps;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.Repair;
-import io.quiesce.openvstorage.Repairing;
 import io.quiesce.openvstorage.RestartPlan;
+import io.quiesce.openvstorage.ServiceStarter;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.RecordPerRun;
 import io.quiesce.transcript.Transcript;
@@ -61,7 +61,7 @@ final class StartRabbitMq implements Step {
         if (due.isEmpty()) {
             return Outcome.done();
         }
-        Repairing repairing = new Repairing(assignment.runner());
+        ServiceStarter repairing = new ServiceStarter(assignment.runner());
         fanOut.over(due.keySet(), target -> RepairServices.repair(Objects.requireNonNull(due.get(target)), repairing))
                 .values()
                 .forEach(text -> transcript.note(assignment.rootId(), text));

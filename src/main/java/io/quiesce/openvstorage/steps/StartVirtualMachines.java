@@ -33,7 +33,7 @@ final class StartVirtualMachines implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        RanBefore machines = RanBefore.of(
+        GuestsToRestart machines = GuestsToRestart.of(
                 plans.of(assignment.rootId(), SurveyedRestart.class).plan());
         if (machines.isEmpty()) {
             return Outcome.done();
@@ -41,6 +41,6 @@ final class StartVirtualMachines implements Step {
         Map<Target, String> problems = machines.start(new VirtualMachines(assignment.runner()), fanOut);
         return problems.isEmpty()
                 ? Outcome.done()
-                : Outcome.disturbed(Failures.onNodes(name(), problems, RanBefore.SKIPPING));
+                : Outcome.disturbed(Failures.onNodes(name(), problems, GuestsToRestart.SKIPPING));
     }
 }

@@ -5,14 +5,14 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.PastShutdown;
+import io.quiesce.openvstorage.PresenceBeforeRestart;
 import io.quiesce.openvstorage.RestartFindings;
-import io.quiesce.openvstorage.RestartFindings.State;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.plan.Finding;
 import io.quiesce.steps.ApprovedPlan;
-import io.quiesce.steps.ApprovedPlan.Shown;
 import io.quiesce.steps.OwnControllers;
 import io.quiesce.steps.PlanSurvey;
+import io.quiesce.steps.ShownPlan;
 import io.quiesce.steps.StillThere;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -68,10 +68,11 @@ final class SurveyBeforeRestart implements PlanSurvey {
     public Outcome run(Assignment assignment) {
         Lease lease = leases.ofRun(assignment.rootId());
         Cluster cluster = inventory.require(lease.cluster());
-        Map<String, State> states = new TreeMap<>();
+        Map<String, PresenceBeforeRestart> states = new TreeMap<>();
         stillThere
                 .ask(NodeTargets.all(cluster), assignment.runner())
-                .forEach((target, seen) -> states.put(target.node(), new State(seen.presence(), seen.state())));
+                .forEach((target, seen) ->
+                        states.put(target.node(), new PresenceBeforeRestart(seen.presence(), seen.state())));
         Optional<PastShutdown> before = lastShutdown.of(cluster.name());
         RestartPlan plan = RestartPlan.of(cluster, before);
         Optional<String> undoneBy = before.flatMap(shutdown -> lastShutdown.undoneBy(cluster.name(), shutdown));
@@ -79,7 +80,7 @@ final class SurveyBeforeRestart implements PlanSurvey {
         findings.addAll(controllers.beforeRestart(cluster.name(), assignment.runner()));
         SurveyedRestart surveyed =
                 new SurveyedRestart(plan, findings.stream().sorted().toList());
-        Shown shown = plans.keep(
+        ShownPlan shown = plans.keep(
                 assignment.rootId(), surveyed, this, RestartView.of(lease, cluster, surveyed, before, states));
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "masterCount", plan.masters().size()),

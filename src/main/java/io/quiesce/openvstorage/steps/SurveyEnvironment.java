@@ -10,10 +10,10 @@ import io.quiesce.openvstorage.Survey;
 import io.quiesce.openvstorage.SurveyFindings;
 import io.quiesce.plan.Finding;
 import io.quiesce.steps.ApprovedPlan;
-import io.quiesce.steps.ApprovedPlan.Shown;
 import io.quiesce.steps.EngineHost;
 import io.quiesce.steps.LeaveOut;
 import io.quiesce.steps.PlanSurvey;
+import io.quiesce.steps.ShownPlan;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -42,7 +42,7 @@ final class SurveyEnvironment implements PlanSurvey {
     private final EnvironmentLook look;
     private final ApprovedPlan plans;
     private final EngineHost engineHost;
-    private final SurveyedMachines hostFindings;
+    private final EnvironmentHostFindings hostFindings;
 
     SurveyEnvironment(
             Leases leases,
@@ -50,7 +50,7 @@ final class SurveyEnvironment implements PlanSurvey {
             EnvironmentLook look,
             ApprovedPlan plans,
             EngineHost engineHost,
-            SurveyedMachines hostFindings) {
+            EnvironmentHostFindings hostFindings) {
         this.leases = leases;
         this.inventory = inventory;
         this.look = look;
@@ -60,8 +60,8 @@ final class SurveyEnvironment implements PlanSurvey {
     }
 
     @Override
-    public Class<SurveyedPlan> plan() {
-        return SurveyedPlan.class;
+    public Class<SurveyedShutdown> plan() {
+        return SurveyedShutdown.class;
     }
 
     @Override
@@ -75,9 +75,9 @@ final class SurveyEnvironment implements PlanSurvey {
         Set<String> vpools = cluster.vpools().stream().map(VPool::name).collect(Collectors.toSet());
         Set<String> leftOut = new TreeSet<>(LeaveOut.of(lease).names());
         leftOut.removeIf(name -> !vpools.contains(name) && cluster.node(name).isEmpty());
-        SurveyedPlan plan = SurveyedPlan.of(
+        SurveyedShutdown plan = SurveyedShutdown.of(
                 whole.without(leftOut), LeftOutOfPlan.findings(whole, findings, vpools, leftOut), survey);
-        Shown shown = plans.keep(assignment.rootId(), plan, this, PlanView.of(lease, plan));
+        ShownPlan shown = plans.keep(assignment.rootId(), plan, this, ShutdownView.of(lease, plan));
         int masterCount = plan.plan().masters().size();
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "masterCount", masterCount), Map.of("planView", shown.view()));

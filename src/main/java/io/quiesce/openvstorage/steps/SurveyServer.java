@@ -5,16 +5,16 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
-import io.quiesce.openvstorage.QuorumGuard;
+import io.quiesce.openvstorage.QuorumVerdict;
 import io.quiesce.openvstorage.ServerFindings;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.Survey;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Finding.Severity;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.steps.ApprovedPlan;
-import io.quiesce.steps.ApprovedPlan.Shown;
 import io.quiesce.steps.EngineHost;
 import io.quiesce.steps.PlanSurvey;
+import io.quiesce.steps.ShownPlan;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -46,7 +46,7 @@ final class SurveyServer implements PlanSurvey {
     private final ApprovedPlan plans;
     private final EngineHost engineHost;
     private final KeptOnline keptOnline;
-    private final SurveyedMachines hostFindings;
+    private final EnvironmentHostFindings hostFindings;
 
     SurveyServer(
             Leases leases,
@@ -55,7 +55,7 @@ final class SurveyServer implements PlanSurvey {
             ApprovedPlan plans,
             EngineHost engineHost,
             KeptOnline keptOnline,
-            SurveyedMachines hostFindings) {
+            EnvironmentHostFindings hostFindings) {
         this.leases = leases;
         this.inventory = inventory;
         this.look = look;
@@ -66,8 +66,8 @@ final class SurveyServer implements PlanSurvey {
     }
 
     @Override
-    public Class<SurveyedPlan> plan() {
-        return SurveyedPlan.class;
+    public Class<SurveyedShutdown> plan() {
+        return SurveyedShutdown.class;
     }
 
     @Override
@@ -76,13 +76,13 @@ final class SurveyServer implements PlanSurvey {
         Cluster cluster = inventory.require(lease.cluster());
         Target server = new Target(cluster.name(), lease.setting("node"));
         Survey survey = look.survey(cluster, assignment.runner());
-        QuorumGuard.Verdict quorum = MasterCount.without(server, survey);
+        QuorumVerdict quorum = MasterCount.without(server, survey);
         List<Finding> findings = hostFindings.addTo(
                 ServerFindings.of(survey, server, lease.setting("vms").equals("stop"), quorum, engineHost.ids()),
                 survey,
                 assignment);
-        SurveyedPlan plan = SurveyedPlan.of(ShutdownPlan.ofServer(survey, server), findings, survey);
-        Shown shown = plans.keep(assignment.rootId(), plan, this, PlanView.of(lease, plan));
+        SurveyedShutdown plan = SurveyedShutdown.of(ShutdownPlan.ofServer(survey, server), findings, survey);
+        ShownPlan shown = plans.keep(assignment.rootId(), plan, this, ShutdownView.of(lease, plan));
         String obstacles = obstacles(findings, server);
         String reason = obstacles.isEmpty() ? "" : keptOnline.report(assignment.rootId(), server.node(), obstacles);
         return Outcome.done(
@@ -92,7 +92,7 @@ final class SurveyServer implements PlanSurvey {
 
     private static String obstacles(List<Finding> findings, Target server) {
         return findings.stream()
-                .filter(finding -> finding.severity() == Severity.BLOCKS)
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
                 .map(finding -> finding.subject().equals(server.node())
                         ? finding.text()
                         : finding.subject() + ": " + finding.text())

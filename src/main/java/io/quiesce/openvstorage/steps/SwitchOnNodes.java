@@ -5,7 +5,7 @@ import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Excerpt;
 import io.quiesce.steps.SwitchOnRequest;
-import io.quiesce.steps.SwitchOnRequest.Progress;
+import io.quiesce.steps.SwitchOnRequest.SwitchOnProgress;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -42,12 +42,12 @@ final class SwitchOnNodes implements Step {
 
     private final ApprovedPlan plans;
     private final SwitchOnRequest request;
-    private final StartSettings settings;
+    private final RestartTimeouts settings;
     private final Transcript transcript;
     private final Clock clock;
 
     SwitchOnNodes(
-            ApprovedPlan plans, SwitchOnRequest request, StartSettings settings, Transcript transcript, Clock clock) {
+            ApprovedPlan plans, SwitchOnRequest request, RestartTimeouts settings, Transcript transcript, Clock clock) {
         this.plans = plans;
         this.request = request;
         this.settings = settings;
@@ -58,16 +58,16 @@ final class SwitchOnNodes implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
-        Map<Target, Progress> answers = request.send(assignment, RestartSelection.of(plan, assignment));
+        Map<Target, SwitchOnProgress> answers = request.send(assignment, RestartSelection.of(plan, assignment));
         StringBuilder notes = new StringBuilder();
         answers.forEach((target, answer) -> {
-            if (!answer.said().isEmpty()) {
-                String text = target.node() + ": " + answer.said();
+            if (!answer.remark().isEmpty()) {
+                String text = target.node() + ": " + answer.remark();
                 transcript.note(assignment.rootId(), text);
                 notes.append(text).append(".\n");
             }
         });
-        boolean underWay = answers.values().stream().allMatch(Progress::underWay);
+        boolean underWay = answers.values().stream().allMatch(SwitchOnProgress::underWay);
         return Outcome.done(Map.of(
                 "answerLimit",
                 (underWay ? settings.answerWithin() : Duration.ZERO).toString(),

@@ -4,9 +4,10 @@ import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.Logs;
-import io.quiesce.openvstorage.NodeCheck;
+import io.quiesce.openvstorage.NodeAnswers;
 import io.quiesce.openvstorage.NodeFacts;
 import io.quiesce.openvstorage.Problem;
+import io.quiesce.openvstorage.ProblemSeverity;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,20 +27,20 @@ final class TroubleLogs {
     }
 
     /** The failing services of one reachable node. */
-    private record Trouble(NodeFacts facts, List<String> services) {}
+    private record FailingServices(NodeFacts facts, List<String> services) {}
 
     /** Returns the log lines under a heading per node and service; empty if no reachable node has a failing service. */
-    String of(Map<Target, NodeCheck> nodes, List<Problem> problems, CommandRunner runner) {
-        Map<Target, Trouble> troubles = new TreeMap<>();
+    String of(Map<Target, NodeAnswers> nodes, List<Problem> problems, CommandRunner runner) {
+        Map<Target, FailingServices> troubles = new TreeMap<>();
         nodes.forEach((target, node) -> node.facts().ifPresent(facts -> {
             List<String> services = problems.stream()
                     .filter(problem -> problem.where().equals(target.node()))
-                    .filter(problem -> problem.severity() == Problem.Severity.FAULT)
+                    .filter(problem -> problem.severity() == ProblemSeverity.FAULT)
                     .flatMap(problem -> problem.services().stream())
                     .distinct()
                     .toList();
             if (!services.isEmpty()) {
-                troubles.put(target, new Trouble(facts, services));
+                troubles.put(target, new FailingServices(facts, services));
             }
         }));
         StringBuilder text = new StringBuilder();
@@ -52,7 +53,7 @@ final class TroubleLogs {
         return text.toString().strip();
     }
 
-    private static String lines(Logs logs, Target target, Trouble trouble) {
+    private static String lines(Logs logs, Target target, FailingServices trouble) {
         StringBuilder text = new StringBuilder();
         logs.lastLines(target, trouble.facts(), trouble.services(), LINES)
                 .asOptional()

@@ -75,7 +75,9 @@ final class WaitForBackend implements Step {
                         obstacles.put(target.node(), "not looked at: " + failed.why());
                         return;
                     }
-                    List<String> down = FirstStage.notYet(reading.asOptional().orElseThrow()).stream()
+                    List<String> down = FirstStage.stoppedAlbaServices(
+                                    reading.asOptional().orElseThrow())
+                            .stream()
                             .filter(service -> !oldProblems.contains(target.node() + "/" + service))
                             .toList();
                     if (!down.isEmpty()) {

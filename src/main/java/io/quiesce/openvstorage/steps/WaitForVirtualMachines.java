@@ -33,7 +33,7 @@ final class WaitForVirtualMachines implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        RanBefore machines = RanBefore.of(
+        GuestsToRestart machines = GuestsToRestart.of(
                 plans.of(assignment.rootId(), SurveyedRestart.class).plan());
         if (machines.isEmpty()) {
             return Outcome.done();
@@ -44,6 +44,6 @@ final class WaitForVirtualMachines implements Step {
         Map<Target, String> problems = machines.notRunning(new VirtualMachines(assignment.runner()), fanOut);
         return problems.isEmpty()
                 ? Outcome.done()
-                : Outcome.disturbed(Failures.onNodes(name(), problems, RanBefore.SKIPPING));
+                : Outcome.disturbed(Failures.onNodes(name(), problems, GuestsToRestart.SKIPPING));
     }
 }

@@ -34,7 +34,7 @@ import org.springframework.stereotype.Component;
         text = "The step waits until none of the chosen nodes answers any more. If the power control of "
                 + "a node can be read, its power must be off too. The step looks less and less often. It "
                 + "waits as long as the setting quiesce.drain.down-within says.",
-        parts = Selection.class,
+        parts = PowerOffSelection.class,
         needs = "powerOffNodes")
 @Component
 final class WaitUntilDown implements Step {
@@ -43,7 +43,7 @@ final class WaitUntilDown implements Step {
     private static final Duration LONGEST = Duration.ofSeconds(2);
 
     private final ApprovedPlan plans;
-    private final Records records;
+    private final ShutdownRecords records;
     private final DrainSettings settings;
     private final StillThere stillThere;
     private final OwnControllers controllers;
@@ -52,7 +52,7 @@ final class WaitUntilDown implements Step {
 
     WaitUntilDown(
             ApprovedPlan plans,
-            Records records,
+            ShutdownRecords records,
             DrainSettings settings,
             StillThere stillThere,
             OwnControllers controllers,
@@ -69,8 +69,9 @@ final class WaitUntilDown implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        ShutdownPlan plan = plans.of(assignment.rootId(), SurveyedPlan.class).plan();
-        List<Target> waitedFor = Selection.stillOn(plan, records.of(assignment.rootId()), assignment).stream()
+        ShutdownPlan plan =
+                plans.of(assignment.rootId(), SurveyedShutdown.class).plan();
+        List<Target> waitedFor = PowerOffSelection.stillOn(plan, records.of(assignment.rootId()), assignment).stream()
                 .map(node -> new Target(plan.cluster(), node.node()))
                 .toList();
         Map<Target, Sighting> up = waitedFor.isEmpty() ? Map.of() : lookAt(waitedFor, assignment);

@@ -5,12 +5,12 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.BugReport;
-import io.quiesce.openvstorage.Inquiry.Answers;
+import io.quiesce.openvstorage.Inquiry.NodeDossier;
 import io.quiesce.openvstorage.Mask;
 import io.quiesce.openvstorage.NodeFacts;
 import io.quiesce.steps.RecordPerRun;
+import io.quiesce.transcript.BugReportText;
 import io.quiesce.transcript.BugReports;
-import io.quiesce.transcript.BugReports.Form;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -75,7 +75,7 @@ final class WriteBugReport implements Step {
         }
         Cluster cluster = found.get();
         HealthRecord record = healthRecords.of(rootId);
-        Map<Target, Answers> answers = author.askNodes(cluster, record.problems(), assignment.runner());
+        Map<Target, NodeDossier> answers = author.askNodes(cluster, record.problems(), assignment.runner());
         BugReport report = author.report(rootId, cluster, record, answers);
         Map<Target, NodeFacts> facts = facts(answers);
         Mask mask = new Mask(cluster, facts, names.of(cluster, facts, report.decisions(), assignment));
@@ -90,13 +90,13 @@ final class WriteBugReport implements Step {
                 .formatted(number, report.title(), logs);
     }
 
-    private static Map<Target, NodeFacts> facts(Map<Target, Answers> answers) {
+    private static Map<Target, NodeFacts> facts(Map<Target, NodeDossier> answers) {
         Map<Target, NodeFacts> facts = new TreeMap<>();
         answers.forEach((target, answer) -> answer.facts().asOptional().ifPresent(found -> facts.put(target, found)));
         return facts;
     }
 
-    private static Form form(BugReport report) {
-        return new Form(report.title(), report.markdown(), report.logs());
+    private static BugReportText form(BugReport report) {
+        return new BugReportText(report.title(), report.markdown(), report.logs());
     }
 }

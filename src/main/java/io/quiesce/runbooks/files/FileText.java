@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param text the text; if there is a fault, only its ASCII characters are sure to be right
  * @param fault why the file could not be decoded; empty if decoding succeeded
  */
-public record FileText(String text, Optional<Fault> fault) {
+public record FileText(String text, Optional<DecodingFault> fault) {
 
     /**
      * Why a file cannot be read.
@@ -17,7 +17,7 @@ public record FileText(String text, Optional<Fault> fault) {
      * @param problem what is wrong with it, a sentence
      * @param remedy what to do, a sentence
      */
-    public record Fault(String problem, String remedy) {}
+    public record DecodingFault(String problem, String remedy) {}
 
     public static FileText of(String text) {
         return new FileText(text, Optional.empty());
@@ -28,6 +28,7 @@ public record FileText(String text, Optional<Fault> fault) {
     }
 
     static FileText unreadable(byte[] bytes, String problem, String remedy) {
-        return new FileText(new String(bytes, StandardCharsets.ISO_8859_1), Optional.of(new Fault(problem, remedy)));
+        return new FileText(
+                new String(bytes, StandardCharsets.ISO_8859_1), Optional.of(new DecodingFault(problem, remedy)));
     }
 }

@@ -31,7 +31,7 @@ record Feel(FeelEngine engine, Map<String, @Nullable Object> values) {
     }
 
     String text(String expression) {
-        return written(value(expression));
+        return asText(value(expression));
     }
 
     /** Returns a copy with one more variable. */
@@ -41,7 +41,7 @@ record Feel(FeelEngine engine, Map<String, @Nullable Object> values) {
         return new Feel(engine, more);
     }
 
-    static String written(@Nullable Object value) {
+    static String asText(@Nullable Object value) {
         if (value == null) {
             return "";
         }

@@ -2,11 +2,6 @@ package io.quiesce.runbooks.forms;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.json.Json;
-import io.quiesce.runbooks.forms.AskedForm.Choice;
-import io.quiesce.runbooks.forms.AskedForm.Field;
-import io.quiesce.runbooks.forms.AskedForm.Kind;
-import io.quiesce.runbooks.forms.AskedForm.Option;
-import io.quiesce.runbooks.forms.AskedForm.Part;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -43,10 +38,10 @@ public final class FormReader {
     private static final class FormPass {
 
         private final Feel feel;
-        private final List<Part> parts = new ArrayList<>();
-        private final List<Field> fields = new ArrayList<>();
+        private final List<FormPart> parts = new ArrayList<>();
+        private final List<FormField> fields = new ArrayList<>();
         private final Map<String, String> explained = new TreeMap<>();
-        private List<Option> options = List.of();
+        private List<FormOption> options = List.of();
         private List<String> names = List.of();
         private String title = "";
         private String comment = "";
@@ -112,7 +107,7 @@ public final class FormReader {
                 title = lines.remove(0);
             }
             if (!lines.isEmpty()) {
-                parts.add(new Part(Kind.text, "", lines, List.of(), List.of()));
+                parts.add(new FormPart(FormPartKind.text, "", lines, List.of(), List.of()));
             }
         }
 
@@ -120,11 +115,12 @@ public final class FormReader {
         private void output(String template) {
             List<String> lines = FormText.filled(template, feel).lines().toList();
             if (!lines.isEmpty()) {
-                parts.add(new Part(Kind.output, lines.get(0), lines.subList(1, lines.size()), List.of(), List.of()));
+                parts.add(new FormPart(
+                        FormPartKind.output, lines.get(0), lines.subList(1, lines.size()), List.of(), List.of()));
             }
         }
 
-        private Part table(JsonNode table) {
+        private FormPart table(JsonNode table) {
             List<String> keys = new ArrayList<>();
             List<String> heads = new ArrayList<>();
             table.path("columns").forEach(column -> {
@@ -135,11 +131,11 @@ public final class FormReader {
             if (feel.value(table.path("dataSource").asText().replaceFirst("^=", "")) instanceof Iterable<?> items) {
                 for (Object item : items) {
                     Map<?, ?> row = item instanceof Map<?, ?> map ? map : Map.of();
-                    rows.add(
-                            keys.stream().map(key -> Feel.written(row.get(key))).toList());
+                    rows.add(keys.stream().map(key -> Feel.asText(row.get(key))).toList());
                 }
             }
-            return new Part(Kind.table, FormText.filled(table.path("label").asText(), feel), List.of(), heads, rows);
+            return new FormPart(
+                    FormPartKind.table, FormText.filled(table.path("label").asText(), feel), List.of(), heads, rows);
         }
 
         private void field(JsonNode field, String type) {
@@ -149,7 +145,7 @@ public final class FormReader {
                 comment = label;
             } else if (!key.isEmpty() && !key.equals(DECISION)) {
                 Object present = feel.values().get(key);
-                fields.add(new Field(
+                fields.add(new FormField(
                         key,
                         type,
                         label,
@@ -168,10 +164,10 @@ public final class FormReader {
         }
 
         /** Reads a field's options from the form itself, from a variable, or from an expression. */
-        private List<Option> options(JsonNode field) {
-            List<Option> options = new ArrayList<>();
+        private List<FormOption> options(JsonNode field) {
+            List<FormOption> options = new ArrayList<>();
             field.path("values")
-                    .forEach(value -> options.add(new Option(
+                    .forEach(value -> options.add(new FormOption(
                             value.path("value").asText(), value.path("label").asText())));
             String source = field.has("valuesKey")
                     ? field.path("valuesKey").asText()
@@ -179,13 +175,13 @@ public final class FormReader {
             if (!source.isEmpty() && feel.value(source) instanceof Iterable<?> items) {
                 for (Object item : items) {
                     Map<?, ?> option = item instanceof Map<?, ?> map ? map : Map.of("value", item, "label", item);
-                    options.add(new Option(Feel.written(option.get("value")), Feel.written(option.get("label"))));
+                    options.add(new FormOption(Feel.asText(option.get("value")), Feel.asText(option.get("label"))));
                 }
             }
             return options;
         }
 
-        private Choice choice(Option option) {
+        private FormChoice choice(FormOption option) {
             String name = name(option.label());
             String inLabel = option.label()
                     .substring(name.length())
@@ -195,7 +191,7 @@ public final class FormReader {
                     .filter(text -> !text.isEmpty())
                     .map(FormPass::sentence)
                     .collect(Collectors.joining(" "));
-            return new Choice(option.value(), name, cost);
+            return new FormChoice(option.value(), name, cost);
         }
 
         private static String name(String label) {

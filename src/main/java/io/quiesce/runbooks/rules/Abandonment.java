@@ -29,7 +29,7 @@ final class Abandonment {
                 .flatMap(call -> firstUncaught(contents, call, phase).stream()));
     }
 
-    private static Optional<Breach> firstUncaught(Contents contents, Call call, Diagram phase) {
+    private static Optional<Breach> firstUncaught(Contents contents, PhaseCall call, Diagram phase) {
         return phase.ends()
                 .filter(end -> Outcomes.value(end).equals(Optional.of(ABANDONED)) && !isCaught(contents, call, end))
                 .findFirst()
@@ -43,12 +43,12 @@ final class Abandonment {
     }
 
     /** Whether any activity follows the call. The next iteration of the call's own loop counts too. */
-    private static boolean goesOn(Call call) {
+    private static boolean goesOn(PhaseCall call) {
         return call.activity().getLoopCharacteristics() != null
                 || call.diagram().laterThan(call.activity()).stream().anyMatch(Activity.class::isInstance);
     }
 
-    private static boolean isAskedFor(Call call) {
+    private static boolean isAskedFor(PhaseCall call) {
         List<String> outcome = Outcomes.takenBack(call);
         Set<FlowNode> after = call.diagram().laterThan(call.activity());
         return call.diagram()
@@ -58,7 +58,7 @@ final class Abandonment {
                 .anyMatch(outcome::contains);
     }
 
-    private static boolean isCaught(Contents contents, Call call, EndEvent end) {
+    private static boolean isCaught(Contents contents, PhaseCall call, EndEvent end) {
         return codesOf(end)
                 .anyMatch(code -> Caught.onTheWayUp(
                         contents, call.diagram(), call.activity(), event -> interrupts(event) && catches(event, code)));

@@ -22,7 +22,7 @@ final class Branches {
      * @param ends the paths at the non-terminating ends of branches
      * @param forks the branches of each fork, by its id
      */
-    static List<Path> over(List<Path> ends, Map<String, Set<String>> forks) {
+    static List<Path> finishedPaths(List<Path> ends, Map<String, Set<String>> forks) {
         Map<String, List<Path>> byBranch = new HashMap<>();
         ends.forEach(
                 path -> path.branches().forEach(branch -> byBranch.computeIfAbsent(branch, any -> new ArrayList<>())

@@ -63,7 +63,7 @@ final class CallRules {
                 && (called == null || !contents.read().mayHold(called));
     }
 
-    private static Breach missingProcess(Contents contents, Call call) {
+    private static Breach missingProcess(Contents contents, PhaseCall call) {
         String called = call.activity().getCalledElement();
         if (called == null) {
             return call.breach(

@@ -92,7 +92,7 @@ final class Condition {
     }
 
     /** Returns the variable values that follow from the condition having this outcome. */
-    Map<String, String> learned(boolean outcome) {
+    Map<String, String> impliedValues(boolean outcome) {
         Map<String, String> learned = new HashMap<>();
         tree.ifPresent(node -> learn(node, outcome, learned));
         return learned;

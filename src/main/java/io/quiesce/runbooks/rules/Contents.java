@@ -60,17 +60,17 @@ record Contents(
     }
 
     /** The forms, in the order of their ids. */
-    Collection<Form> forms() {
+    Collection<ParsedForm> forms() {
         return read.forms().values();
     }
 
-    Optional<Form> form(@Nullable String id) {
+    Optional<ParsedForm> form(@Nullable String id) {
         return Optional.ofNullable(read.forms().get(String.valueOf(id)));
     }
 
     /** Returns the variables that a form submits; none if the form is missing. */
     Set<String> submittedBy(@Nullable String formId) {
-        return form(formId).map(Form::keys).orElse(Set.of());
+        return form(formId).map(ParsedForm::keys).orElse(Set.of());
     }
 
     /** Returns the ids of the given processes and of all that they call, directly or indirectly. */
@@ -131,10 +131,10 @@ record Contents(
 
     /** Whether only whole-cluster runbooks reach the process. Ignores unknown runbooks, which another rule reports. */
     boolean isAboutNoNode(Diagram diagram) {
-        List<Originals.Start> starts = runbooksOf(diagram).stream()
+        List<RunbookStartVariables> starts = runbooksOf(diagram).stream()
                 .flatMap(id -> originals.startOf(id).stream())
                 .toList();
-        return !starts.isEmpty() && starts.stream().noneMatch(Originals.Start::isForOneNode);
+        return !starts.isEmpty() && starts.stream().noneMatch(RunbookStartVariables::isForOneNode);
     }
 
     private List<String> runbooksOf(Diagram diagram) {
@@ -145,13 +145,13 @@ record Contents(
     }
 
     /** Returns the call activities in the deployment that call this process. */
-    List<Call> callsOf(Diagram called) {
+    List<PhaseCall> callsOf(Diagram called) {
         return calls().filter(call -> called.id().equals(call.activity().getCalledElement()))
                 .toList();
     }
 
-    Stream<Call> calls() {
-        return all().flatMap(diagram -> diagram.all(CallActivity.class).map(call -> new Call(diagram, call)));
+    Stream<PhaseCall> calls() {
+        return all().flatMap(diagram -> diagram.all(CallActivity.class).map(call -> new PhaseCall(diagram, call)));
     }
 
     /** The process that a call names, if it is in the deployment. */

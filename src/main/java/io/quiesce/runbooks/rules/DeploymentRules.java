@@ -7,5 +7,5 @@ import java.util.List;
 public interface DeploymentRules {
 
     /** Returns the breaches, ordered by file; empty if the deployment may take effect. */
-    List<Breach> broken(Submission submission);
+    List<Breach> breaches(Submission submission);
 }

@@ -111,7 +111,7 @@ final class Diagram {
     }
 
     /** Returns the XML element behind a flow element. */
-    Element written(FlowElement element) {
+    Element xmlOf(FlowElement element) {
         return Objects.requireNonNull(written.get(element.getId()));
     }
 

@@ -128,12 +128,12 @@ public record DrawnAct(
                     .flatMap(gateway -> diagram.flowsFrom(gateway).stream())
                     .filter(flow -> diagram.flowsFrom(flow.getSource()).size() > 1)
                     // approval precedes all acts, so it is not listed as a condition
-                    .filter(flow -> !isTakenFor(flow, Set.of(Question.APPROVE)))
+                    .filter(flow -> !isTakenFor(flow, Set.of(DrawnQuestion.APPROVE)))
                     .forEach(flow -> reachedWithout.put(flow, reached(diagram, scope, flow)));
             Set<String> force = diagram.all(UserTask.class)
-                    .flatMap(task -> Question.of(task).forceful().stream())
+                    .flatMap(task -> DrawnQuestion.of(task).forceful().stream())
                     .collect(Collectors.toSet());
-            force.add(Question.CONFIRM);
+            force.add(DrawnQuestion.CONFIRM);
             for (FlowNode node : all) {
                 ReachConditions here = way;
                 for (SequenceFlow flow : reachedWithout.keySet()) {

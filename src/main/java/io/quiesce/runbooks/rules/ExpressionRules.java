@@ -29,7 +29,7 @@ final class ExpressionRules {
     }
 
     private static Stream<Breach> ofExpression(Diagram diagram, FlowElement element, String text) {
-        Expressions.Read read = Expressions.read(text);
+        Expressions.ParsedExpression read = Expressions.read(text);
         if (read.callsMethod()) {
             return Stream.of(diagram.breach(
                     Rule.FOREIGN_CODE,
@@ -58,7 +58,7 @@ final class ExpressionRules {
                         "Write all of it into one expression: ${variable} or ${variable == 'value'}.")));
     }
 
-    private static Stream<Breach> ofForm(Form form) {
+    private static Stream<Breach> ofForm(ParsedForm form) {
         return form.fields().stream().flatMap(field -> expressions(field).stream()
                 .filter(text -> !FEEL.parseExpression(text.substring(1)).isSuccess())
                 .map(text -> form.breach(

@@ -38,26 +38,26 @@ final class Expressions {
      * @param fault the parse error, if any
      * @param callsMethod whether it calls a method and is not a {@link DateExpression}
      */
-    record Read(Set<String> variables, Optional<String> fault, boolean callsMethod) {}
+    record ParsedExpression(Set<String> variables, Optional<String> fault, boolean callsMethod) {}
 
     static boolean isPlain(String text) {
         return !text.contains("${") && !text.contains("#{");
     }
 
-    static Read read(String text) {
+    static ParsedExpression read(String text) {
         try {
-            return new Read(variables(new Builder(), text), Optional.empty(), false);
+            return new ParsedExpression(variables(new Builder(), text), Optional.empty(), false);
         } catch (TreeBuilderException unreadable) {
             return withMethods(text);
         }
     }
 
-    private static Read withMethods(String text) {
+    private static ParsedExpression withMethods(String text) {
         try {
             Builder lenient = new Builder(Builder.Feature.METHOD_INVOCATIONS);
-            return new Read(variables(lenient, text), Optional.empty(), !DateExpression.matches(text));
+            return new ParsedExpression(variables(lenient, text), Optional.empty(), !DateExpression.matches(text));
         } catch (TreeBuilderException unreadable) {
-            return new Read(Set.of(), Optional.of(String.valueOf(unreadable.getMessage())), false);
+            return new ParsedExpression(Set.of(), Optional.of(String.valueOf(unreadable.getMessage())), false);
         }
     }
 
@@ -73,7 +73,7 @@ final class Expressions {
     /** Returns an element's expressions, except its mappings, its delegate expression and those of nested elements. */
     static List<String> of(Diagram diagram, FlowElement element) {
         List<String> found = new ArrayList<>();
-        gather(diagram.written(element), true, element instanceof UserTask, found);
+        gather(diagram.xmlOf(element), true, element instanceof UserTask, found);
         return found;
     }
 

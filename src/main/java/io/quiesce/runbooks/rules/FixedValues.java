@@ -28,17 +28,17 @@ final class FixedValues {
     private final Contents contents;
 
     /** The constants that each process assigns itself, by process id and variable name. */
-    private final Map<String, Map<String, List<Given>>> ofProcesses = new HashMap<>();
+    private final Map<String, Map<String, List<AssignedConstant>>> ofProcesses = new HashMap<>();
 
     FixedValues(Contents contents) {
         this.contents = contents;
     }
 
     /** A value, and the element of a diagram that gives it. */
-    record Given(Diagram diagram, BaseElement where, String value) {}
+    record AssignedConstant(Diagram diagram, BaseElement where, String value) {}
 
     /** Returns the constants that a variable of a process may hold. */
-    Stream<Given> of(Diagram diagram, String variable) {
+    Stream<AssignedConstant> of(Diagram diagram, String variable) {
         return trace(diagram, variable, new HashSet<>()).distinct();
     }
 
@@ -48,7 +48,7 @@ final class FixedValues {
         return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
     }
 
-    private Stream<Given> trace(Diagram diagram, String variable, Set<String> visited) {
+    private Stream<AssignedConstant> trace(Diagram diagram, String variable, Set<String> visited) {
         if (!visited.add(diagram.id() + " " + variable)) {
             return Stream.empty();
         }
@@ -60,8 +60,8 @@ final class FixedValues {
                 contents.callsOf(diagram).stream().flatMap(call -> ofCall(call, variable, visited)));
     }
 
-    private static Map<String, List<Given>> ofProcess(Diagram diagram) {
-        Map<String, List<Given>> given = new HashMap<>();
+    private static Map<String, List<AssignedConstant>> ofProcess(Diagram diagram) {
+        Map<String, List<AssignedConstant>> given = new HashMap<>();
         diagram.all(FlowElement.class).forEach(element -> {
             // the inputs of a step are local to its task, and are checked there
             if (element instanceof Activity && !(element instanceof ServiceTask)) {
@@ -76,13 +76,13 @@ final class FixedValues {
     }
 
     private static void add(
-            Map<String, List<Given>> given, String name, String text, Diagram diagram, FlowElement element) {
+            Map<String, List<AssignedConstant>> given, String name, String text, Diagram diagram, FlowElement element) {
         constant(text).filter(value -> !value.isBlank()).ifPresent(value -> given.computeIfAbsent(
                         name, any -> new ArrayList<>())
-                .add(new Given(diagram, element, value)));
+                .add(new AssignedConstant(diagram, element, value)));
     }
 
-    private Stream<Given> ofCall(Call call, String variable, Set<String> visited) {
+    private Stream<AssignedConstant> ofCall(PhaseCall call, String variable, Set<String> visited) {
         return Diagram.extensions(call.activity(), CamundaIn.class).flatMap(in -> {
             if (in.getCamundaVariables() != null) {
                 return trace(call.diagram(), variable, visited);
@@ -99,7 +99,8 @@ final class FixedValues {
             Optional<String> source = variable(expression);
             return source.isPresent()
                     ? trace(call.diagram(), source.get(), visited)
-                    : constant(expression).stream().map(text -> new Given(call.diagram(), call.activity(), text));
+                    : constant(expression).stream()
+                            .map(text -> new AssignedConstant(call.diagram(), call.activity(), text));
         });
     }
 

@@ -79,8 +79,9 @@ final class FormRules {
 
     /** An editor may add fields, as long as no step uses the same name for something else. */
     private static Stream<String> misfits(Contents contents, FormUse use) {
-        Originals.Start start = contents.originals().startOf(use.diagram().id()).orElse(null);
-        Form form = contents.form(use.ref()).orElse(null);
+        RunbookStartVariables start =
+                contents.originals().startOf(use.diagram().id()).orElse(null);
+        ParsedForm form = contents.form(use.ref()).orElse(null);
         if (start == null || form == null) {
             return Stream.empty();
         }
@@ -95,7 +96,7 @@ final class FormRules {
                 notGiven.stream().filter(start.required()::contains).map(key -> FormSentences.missingKey(form, key)));
     }
 
-    private static Stream<String> ofEditor(Contents contents, Form form, String key, Set<String> notGiven) {
+    private static Stream<String> ofEditor(Contents contents, ParsedForm form, String key, Set<String> notGiven) {
         Optional<String> meant = Names.surelyMeant(key, notGiven);
         if (meant.isPresent()) {
             return Stream.of(FormSentences.misspelledKey(form, key, meant.get()));
@@ -116,13 +117,13 @@ final class FormRules {
     }
 
     private static List<Breach> choiceMisfits(Contents contents, FormUse use) {
-        List<String> choices = Question.listProperty(use.node(), "choices");
+        List<String> choices = DrawnQuestion.listProperty(use.node(), "choices");
         if (choices.isEmpty()) {
             return List.of(FormSentences.noChoices(use));
         }
         List<Breach> breaches = new ArrayList<>();
         for (String property : List.of("commentFor", "forceful")) {
-            Question.listProperty(use.node(), property).stream()
+            DrawnQuestion.listProperty(use.node(), property).stream()
                     .filter(word -> !choices.contains(word))
                     .forEach(word -> breaches.add(FormSentences.unknownChoice(use, property, word, choices)));
         }
@@ -133,10 +134,10 @@ final class FormRules {
     }
 
     /** Skips a form whose options come from a variable or an expression. They are known only at run time. */
-    private static Optional<Breach> optionMisfit(FormUse use, Form form, List<String> choices) {
+    private static Optional<Breach> optionMisfit(FormUse use, ParsedForm form, List<String> choices) {
         List<JsonNode> decisions = form.answers().stream()
                 .filter(answer -> answer.variable().equals("decision") && !answer.isPart())
-                .map(Form.Answer::field)
+                .map(ParsedForm.SubmittedField::field)
                 .toList();
         if (decisions.stream().anyMatch(field -> field.has("valuesKey") || field.has("valuesExpression"))) {
             return Optional.empty();

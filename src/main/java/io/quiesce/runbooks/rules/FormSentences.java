@@ -42,7 +42,7 @@ final class FormSentences {
                 "Choose 'Camunda Form', the form's id, and the binding 'deployment'.");
     }
 
-    static Breach textWithoutLimit(Form form, JsonNode field, int longest) {
+    static Breach textWithoutLimit(ParsedForm form, JsonNode field, int longest) {
         return form.breach(
                 Rule.TEXT_WITHOUT_LIMIT,
                 field,
@@ -50,18 +50,18 @@ final class FormSentences {
                 "Set its 'Maximum length' to %d at the most.".formatted(longest));
     }
 
-    static String missingKey(Form form, String key) {
+    static String missingKey(ParsedForm form, String key) {
         return form.shows(key)
                 ? "The form '%s' does not hand over '%s', since the field is disabled or in a group with a path"
                         .formatted(form.id(), key)
                 : "The form '%s' does not ask for '%s', which the runbook needs".formatted(form.id(), key);
     }
 
-    static String misspelledKey(Form form, String key, String meant) {
+    static String misspelledKey(ParsedForm form, String key, String meant) {
         return "The form '%s' hands over '%s', and perhaps '%s' is meant".formatted(form.id(), key, meant);
     }
 
-    static String reservedKey(Form form, String key) {
+    static String reservedKey(ParsedForm form, String key) {
         return "The form '%s' hands over '%s', which steps use for themselves".formatted(form.id(), key);
     }
 
@@ -80,7 +80,7 @@ final class FormSentences {
                 "Correct the word, or add it to 'choices'.");
     }
 
-    static Breach otherOptions(FormUse use, Form form, Set<String> offered, List<String> choices) {
+    static Breach otherOptions(FormUse use, ParsedForm form, Set<String> offered, List<String> choices) {
         return use.breach(
                 Rule.CHOICES_NOT_OFFERED,
                 offered.isEmpty()
@@ -91,7 +91,7 @@ final class FormSentences {
                 "Give the field with the key 'decision' the same options as the task's property 'choices'.");
     }
 
-    static Breach fieldNotShown(Form form, JsonNode field, Set<String> types) {
+    static Breach fieldNotShown(ParsedForm form, JsonNode field, Set<String> types) {
         String type = field.path("type").asText();
         boolean isFrame = type.equals("iframe");
         return form.breach(

@@ -43,7 +43,7 @@ final class Lengths {
 
     static Stream<Breach> textTooLong(Contents contents) {
         List<Breach> breaches = new ArrayList<>();
-        contents.files().forEach(file -> new Lengths(file, "", breaches).check(Stored.FILE_NAME, file));
+        contents.files().forEach(file -> new Lengths(file, "", breaches).check(StoredTextKind.FILE_NAME, file));
         contents.all().forEach(diagram -> new Lengths(diagram.file(), diagram.id(), breaches)
                 .checkProcess(diagram.process()));
         for (Diagram diagram : contents.diagrams().values()) {
@@ -55,43 +55,43 @@ final class Lengths {
         return breaches.stream().distinct();
     }
 
-    private void check(Stored kind, @Nullable String text) {
+    private void check(StoredTextKind kind, @Nullable String text) {
         // the length of an expression's value is known only at run time
         int length = text == null ? 0 : EXPRESSION.matcher(text).replaceAll("").length();
         if (length > kind.longest()) {
             String problem = "The %s has %d characters, and the database keeps %d."
-                    .formatted(kind.what(), length, kind.longest());
+                    .formatted(kind.label(), length, kind.longest());
             breaches.add(new Breach(file, elementId, Rule.TEXT_TOO_LONG, problem, "Shorten it."));
         }
     }
 
-    private void checkEach(Stored kind, @Nullable String list) {
+    private void checkEach(StoredTextKind kind, @Nullable String list) {
         if (list != null) {
             Stream.of(list.split(",")).forEach(word -> check(kind, word.strip()));
         }
     }
 
-    private void checkForm(Form form) {
-        check(Stored.FORM_ID, form.id());
-        form.keys().forEach(key -> check(Stored.VARIABLE_NAME, key));
+    private void checkForm(ParsedForm form) {
+        check(StoredTextKind.FORM_ID, form.id());
+        form.keys().forEach(key -> check(StoredTextKind.VARIABLE_NAME, key));
     }
 
     private void checkProcess(Process process) {
-        check(Stored.PROCESS_ID, process.getId());
-        check(Stored.PROCESS_NAME, process.getName());
-        check(Stored.VERSION_TAG, process.getCamundaVersionTag());
+        check(StoredTextKind.PROCESS_ID, process.getId());
+        check(StoredTextKind.PROCESS_NAME, process.getName());
+        check(StoredTextKind.VERSION_TAG, process.getCamundaVersionTag());
         if (process.getParentElement() instanceof Definitions definitions) {
             // the engine stores the target namespace as the category of the process
-            check(Stored.NAMESPACE, definitions.getTargetNamespace());
+            check(StoredTextKind.NAMESPACE, definitions.getTargetNamespace());
         }
-        checkEach(Stored.PERSON, process.getCamundaCandidateStarterUsers());
-        checkEach(Stored.GROUP, process.getCamundaCandidateStarterGroups());
+        checkEach(StoredTextKind.PERSON, process.getCamundaCandidateStarterUsers());
+        checkEach(StoredTextKind.GROUP, process.getCamundaCandidateStarterGroups());
     }
 
     private void checkElement(Contents contents, FlowElement element) {
-        check(Stored.ELEMENT_ID, storedId(element));
+        check(StoredTextKind.ELEMENT_ID, storedId(element));
         if (element instanceof FlowNode) {
-            check(Stored.ELEMENT_NAME, element.getName());
+            check(StoredTextKind.ELEMENT_NAME, element.getName());
         }
         if (element instanceof UserTask task) {
             checkTask(task);
@@ -102,28 +102,28 @@ final class Lengths {
     }
 
     private void checkTask(UserTask task) {
-        task.getDocumentations().forEach(text -> check(Stored.DOCUMENTATION, text.getTextContent()));
-        check(Stored.PERSON, task.getCamundaAssignee());
-        checkEach(Stored.PERSON, task.getCamundaCandidateUsers());
-        checkEach(Stored.GROUP, task.getCamundaCandidateGroups());
-        Diagram.property(task, "choices").ifPresent(choices -> checkEach(Stored.CHOICE, choices));
+        task.getDocumentations().forEach(text -> check(StoredTextKind.DOCUMENTATION, text.getTextContent()));
+        check(StoredTextKind.PERSON, task.getCamundaAssignee());
+        checkEach(StoredTextKind.PERSON, task.getCamundaCandidateUsers());
+        checkEach(StoredTextKind.GROUP, task.getCamundaCandidateGroups());
+        Diagram.property(task, "choices").ifPresent(choices -> checkEach(StoredTextKind.CHOICE, choices));
     }
 
     private void checkEvent(CatchEvent event) {
         Diagram.definitions(event, MessageEventDefinition.class).stream()
                 .map(MessageEventDefinition::getMessage)
                 .filter(Objects::nonNull)
-                .forEach(message -> check(Stored.EVENT_NAME, message.getName()));
+                .forEach(message -> check(StoredTextKind.EVENT_NAME, message.getName()));
         Diagram.definitions(event, SignalEventDefinition.class).stream()
                 .map(SignalEventDefinition::getSignal)
                 .filter(Objects::nonNull)
-                .forEach(signal -> check(Stored.EVENT_NAME, signal.getName()));
+                .forEach(signal -> check(StoredTextKind.EVENT_NAME, signal.getName()));
         Diagram.definitions(event, TimerEventDefinition.class).stream()
                 .flatMap(timer -> Stream.of(timer.getTimeDate(), timer.getTimeDuration(), timer.getTimeCycle()))
                 .filter(Objects::nonNull)
                 // the engine stores a timer's expression itself, so its length counts
-                .forEach(time ->
-                        check(Stored.TIMER, time.getTextContent().strip().replaceAll("[{}]", " ")));
+                .forEach(time -> check(
+                        StoredTextKind.TIMER, time.getTextContent().strip().replaceAll("[{}]", " ")));
     }
 
     private void checkVariables(Contents contents, FlowElement element) {
@@ -140,8 +140,8 @@ final class Lengths {
     }
 
     private void checkVariable(@Nullable String name, @Nullable String value) {
-        check(Stored.VARIABLE_NAME, name);
-        check(Stored.VALUE, value);
+        check(StoredTextKind.VARIABLE_NAME, name);
+        check(StoredTextKind.VALUE, value);
     }
 
     private static String storedId(FlowElement element) {

@@ -35,7 +35,7 @@ final class LiveVariables {
 
     private final Map<SequenceFlow, Set<String>> read = new HashMap<>();
     private final Map<FlowNode, Set<String>> set = new HashMap<>();
-    private final Map<String, List<Call>> calls = new HashMap<>();
+    private final Map<String, List<PhaseCall>> calls = new HashMap<>();
     private boolean changed;
 
     LiveVariables(Contents contents) {
@@ -96,7 +96,7 @@ final class LiveVariables {
                             .collect(Collectors.toSet());
         }
         Set<String> live = new HashSet<>();
-        for (Call call : calls.computeIfAbsent(diagram.id(), any -> contents.callsOf(diagram))) {
+        for (PhaseCall call : calls.computeIfAbsent(diagram.id(), any -> contents.callsOf(diagram))) {
             Set<String> later = new HashSet<>(after(call.diagram(), call.activity()));
             call.diagram().boundariesOf(call.activity()).forEach(event -> later.addAll(at(call.diagram(), event)));
             Diagram.extensions(call.activity(), CamundaOut.class)

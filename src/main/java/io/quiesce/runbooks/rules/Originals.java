@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.rules;
 
-import io.quiesce.inventory.NodeSelector;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -13,29 +12,7 @@ import java.util.Set;
 public interface Originals {
 
     /** Returns the start variables of each original, by its id. */
-    Map<String, Start> starts();
-
-    /**
-     * The start variables of a runbook. A start refuses others, unless an editor added them to the start form.
-     *
-     * @param required the variables that must be given
-     * @param optional the variables that have a default
-     */
-    record Start(Set<String> required, Set<String> optional) {
-        public Start {
-            required = Set.copyOf(required);
-            optional = Set.copyOf(optional);
-        }
-
-        /** Whether a run can be about one node, and not only about a whole cluster. */
-        public boolean isForOneNode() {
-            return takes(NodeSelector.NODE);
-        }
-
-        public boolean takes(String variable) {
-            return required.contains(variable) || optional.contains(variable);
-        }
-    }
+    Map<String, RunbookStartVariables> starts();
 
     /** Whether the runbook is the given original, or a copy of it. */
     static boolean isOf(String runbook, String original) {
@@ -52,7 +29,7 @@ public interface Originals {
     }
 
     /** Returns the start variables of a runbook; empty if it has no original. */
-    default Optional<Start> startOf(String runbook) {
+    default Optional<RunbookStartVariables> startOf(String runbook) {
         return of(runbook).map(starts()::get);
     }
 }

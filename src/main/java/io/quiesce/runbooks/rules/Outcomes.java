@@ -52,7 +52,7 @@ final class Outcomes {
     }
 
     /** Returns the caller's expressions that read the outcome of the call. */
-    private static List<String> readers(Call call) {
+    private static List<String> readers(PhaseCall call) {
         List<String> targets = takenBack(call);
         return call.diagram()
                 .all(FlowElement.class)
@@ -62,7 +62,7 @@ final class Outcomes {
     }
 
     /** Returns the caller's variables that receive the outcome through out mappings. */
-    static List<String> takenBack(Call call) {
+    static List<String> takenBack(PhaseCall call) {
         return Diagram.extensions(call.activity(), CamundaOut.class)
                 .filter(out -> OUTCOME.equals(out.getCamundaSource()))
                 .map(CamundaOut::getCamundaTarget)

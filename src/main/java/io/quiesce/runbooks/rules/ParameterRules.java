@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.rules;
 
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Facts;
+import io.quiesce.inventory.FactSyntax;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.work.InputKind;
 import io.quiesce.work.StepDescription;
@@ -58,7 +58,7 @@ final class ParameterRules {
     /** Refuses a reserved name for a step's result. The result would be mistaken for Quiesce's own variable. */
     private static Optional<String> takenName(Contents contents, StepInput input, String name) {
         return input.kind() == InputKind.NAME
-                        && (Facts.TAKEN.contains(name)
+                        && (FactSyntax.TAKEN.contains(name)
                                 || Variables.ALWAYS.contains(name)
                                 || Outcomes.OUTCOME.equals(name)
                                 || contents.isOfSteps(name))

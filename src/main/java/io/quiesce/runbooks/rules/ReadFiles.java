@@ -27,7 +27,7 @@ final class ReadFiles {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<String, Diagram> diagrams = new TreeMap<>();
-    private final Map<String, Form> forms = new TreeMap<>();
+    private final Map<String, ParsedForm> forms = new TreeMap<>();
     private final Map<String, String> notExecutable = new TreeMap<>();
     private final Map<String, String> unread = new TreeMap<>();
     private final List<Breach> breaches = new ArrayList<>();
@@ -47,7 +47,7 @@ final class ReadFiles {
     }
 
     /** The forms, by their own id. */
-    Map<String, Form> forms() {
+    Map<String, ParsedForm> forms() {
         return forms;
     }
 
@@ -78,7 +78,7 @@ final class ReadFiles {
             return;
         }
         if (content.fault().isPresent()) {
-            FileText.Fault fault = content.fault().get();
+            FileText.DecodingFault fault = content.fault().get();
             breaches.add(new Breach(file, Rule.UNREADABLE_FILE, fault.problem(), fault.remedy()));
         } else if (kind == FileKind.DIAGRAM) {
             readDiagram(file, content.text());
@@ -139,7 +139,7 @@ final class ReadFiles {
             if (id.isEmpty()) {
                 breaches.add(FileSentences.formWithoutId(file));
             } else {
-                forms.put(id, new Form(file, id, schema));
+                forms.put(id, new ParsedForm(file, id, schema));
             }
         } catch (JsonProcessingException broken) {
             breaches.add(FileSentences.noForm(file, broken));

@@ -31,7 +31,7 @@ public enum Rule {
     ABANDONMENT_IGNORED(Abandonment::ignored),
     UNCAUGHT_ERROR(ErrorRules::uncaughtError),
     UNKNOWN_ERROR(ErrorRules::unknownError),
-    ENDLESS_WAIT(Waits::endlessWait),
+    ENDLESS_WAIT(WaitRules::endlessWait),
     LEASE_NOT_FIRST(LeaseFirst::leaseNotFirst),
     PLAN_NOT_APPROVED(Rule::byPaths),
     FORCE_NOT_CONFIRMED(Rule::byPaths),
@@ -67,7 +67,7 @@ public enum Rule {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    Stream<Breach> broken(Contents contents) {
+    Stream<Breach> breaches(Contents contents) {
         return check.apply(contents);
     }
 }

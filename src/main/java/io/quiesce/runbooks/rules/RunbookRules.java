@@ -22,10 +22,11 @@ public final class RunbookRules implements DeploymentRules {
     }
 
     @Override
-    public List<Breach> broken(Submission submission) {
+    public List<Breach> breaches(Submission submission) {
         Contents contents = Contents.of(submission, steps, inventory, originals);
-        List<Breach> breaches =
-                Stream.of(Rule.values()).flatMap(rule -> rule.broken(contents)).toList();
+        List<Breach> breaches = Stream.of(Rule.values())
+                .flatMap(rule -> rule.breaches(contents))
+                .toList();
         List<ReviewedException> exceptions = ReviewedException.in(contents.all());
         return Stream.concat(breaches.stream(), Safety.of(contents, breaches).stream())
                 .filter(breach -> exceptions.stream().noneMatch(exception -> exception.allows(breach)))

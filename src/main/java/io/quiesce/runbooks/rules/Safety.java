@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.rules;
 
-import io.quiesce.runbooks.rules.Deeds.Choice;
 import io.quiesce.work.StepDescription;
 import io.quiesce.work.StepOrder;
 import java.util.Collection;
@@ -38,8 +37,8 @@ final class Safety {
             Rule.FOREIGN_CODE);
 
     private final Contents contents;
-    private final Deeds deeds;
-    private final Answers answers;
+    private final PathEffects deeds;
+    private final AnswerDestinations answers;
     private final Walk walk;
     private final Set<Breach> breaches = new LinkedHashSet<>();
     private final Set<OrderedVisit> orderedVisits = new LinkedHashSet<>();
@@ -48,12 +47,12 @@ final class Safety {
     private final Map<UserTask, Diagram> unasked = new LinkedHashMap<>();
 
     /** A visit to a step for one of its ordered choices. The path tells which choices came before. */
-    private record OrderedVisit(Diagram diagram, ServiceTask task, Choice choice, Path path) {}
+    private record OrderedVisit(Diagram diagram, ServiceTask task, OrderedChoice choice, Path path) {}
 
     private Safety(Contents contents, List<Breach> broken) {
         this.contents = contents;
-        this.deeds = new Deeds(contents);
-        this.answers = new Answers(contents);
+        this.deeds = new PathEffects(contents);
+        this.answers = new AnswerDestinations(contents);
         this.walk = new Walk(contents, deeds, this::checkElement, broken);
     }
 
@@ -77,21 +76,22 @@ final class Safety {
         List<StepTask> steps = contents.reachedFrom(runbook).stream()
                 .flatMap(diagram -> contents.stepsOf(diagram).stream())
                 .toList();
-        boolean makesPlan = steps.stream().map(StepTask::step).anyMatch(Deeds::isSurvey);
+        boolean makesPlan = steps.stream().map(StepTask::step).anyMatch(PathEffects::isSurvey);
         List<Path> ends = walk.from(runbook, deeds.start(makesPlan));
         for (StepTask use : steps) {
             Collection<String> owed = use.step().order().owes();
-            if (!owed.isEmpty() && lacks(ends, Deeds.settled(use.step().bean()))) {
+            if (!owed.isEmpty()
+                    && lacks(ends, PathEffects.settledFact(use.step().bean()))) {
                 breaches.add(SafetySentences.followUpMissing(use.diagram(), use.task(), runbook, stepNames(owed)));
             }
         }
-        if (lacks(ends, Deeds.NOTHING_IN_FLIGHT)) {
+        if (lacks(ends, PathEffects.NOTHING_IN_FLIGHT)) {
             breaches.add(SafetySentences.abortWithoutCleanUp(runbook));
         }
     }
 
     private static boolean lacks(List<Path> ends, String fact) {
-        return ends.stream().anyMatch(end -> !Deeds.has(end, fact));
+        return ends.stream().anyMatch(end -> !PathEffects.has(end, fact));
     }
 
     private void checkElement(Diagram diagram, FlowNode node, Path path) {
@@ -115,15 +115,15 @@ final class Safety {
 
     private void checkStep(Diagram diagram, ServiceTask task, StepDescription step, Path path) {
         StepOrder order = step.order();
-        boolean isApproved = isActOfEditor(task) ? mayAct(path) : !order.plan() || Deeds.has(path, Path.APPROVED);
+        boolean isApproved = isActOfEditor(task) ? mayAct(path) : !order.plan() || PathEffects.has(path, Path.APPROVED);
         if (!isApproved) {
             breaches.add(SafetySentences.notApproved(diagram, task));
         }
-        if (!order.force().isEmpty() && !Deeds.has(path, StepOrder.FORCE + order.force())) {
+        if (!order.force().isEmpty() && !PathEffects.has(path, StepOrder.FORCE + order.force())) {
             breaches.add(SafetySentences.notConfirmed(diagram, task, order.force()));
         }
         order.needs().stream()
-                .filter(need -> need.stream().noneMatch(one -> Deeds.has(path, one)))
+                .filter(need -> need.stream().noneMatch(one -> PathEffects.has(path, one)))
                 .forEach(need -> breaches.add(SafetySentences.tooEarly(diagram, task, stepNames(need))));
         deeds.choice(task, path, walk.values())
                 .ifPresent(choice -> orderedVisits.add(new OrderedVisit(diagram, task, choice, path)));
@@ -136,21 +136,23 @@ final class Safety {
     }
 
     private static boolean mayAct(Path path) {
-        return Deeds.has(path, Path.APPROVED) || Deeds.has(path, Deeds.NO_PLAN);
+        return PathEffects.has(path, Path.APPROVED) || PathEffects.has(path, PathEffects.NO_PLAN);
     }
 
     private void checkQuestion(Diagram diagram, UserTask task, Path path) {
-        if (Question.of(task).isConfirmation() && path.asked() == null && !Deeds.isAnything(path)) {
+        if (DrawnQuestion.of(task).isConfirmation() && path.asked() == null && !PathEffects.isAnything(path)) {
             unasked.put(task, diagram);
         }
-        if (Question.of(task).isApproval() && !Deeds.has(path, Deeds.SURVEYED) && !Deeds.has(path, Deeds.NO_PLAN)) {
+        if (DrawnQuestion.of(task).isApproval()
+                && !PathEffects.has(path, PathEffects.SURVEYED)
+                && !PathEffects.has(path, PathEffects.NO_PLAN)) {
             breaches.add(SafetySentences.approvalBeforeSurvey(diagram, task));
         }
     }
 
     /** A phase must not end with the outcome "done" when its own probe last found the work unfinished. */
     private void checkEnd(Diagram diagram, EndEvent end, Path path) {
-        if (Deeds.isAnything(path)
+        if (PathEffects.isAnything(path)
                 || diagram.isStartable()
                 || !Outcomes.value(end).equals(Optional.of("done"))) {
             return;
@@ -186,7 +188,7 @@ final class Safety {
         Set<String> taken =
                 orderedVisits.stream().map(visit -> visit.choice().fact()).collect(Collectors.toSet());
         orderedVisits.forEach(visit -> visit.choice().earlier().stream()
-                .filter(earlier -> taken.contains(earlier.fact()) && !Deeds.has(visit.path(), earlier.fact()))
+                .filter(earlier -> taken.contains(earlier.fact()) && !PathEffects.has(visit.path(), earlier.fact()))
                 .forEach(earlier -> breaches.add(
                         SafetySentences.outOfOrder(visit.diagram(), visit.task(), visit.choice(), earlier))));
     }

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 
-/** Words the breaches of {@link Safety} and {@link Answers}. */
+/** Words the breaches of {@link Safety} and {@link AnswerDestinations}. */
 final class SafetySentences {
 
     private SafetySentences() {}
@@ -120,7 +120,7 @@ final class SafetySentences {
                 "Let the flows meet in an exclusive gateway before it.");
     }
 
-    static Breach outOfOrder(Diagram diagram, FlowNode task, Deeds.Choice choice, Deeds.Choice earlier) {
+    static Breach outOfOrder(Diagram diagram, FlowNode task, OrderedChoice choice, OrderedChoice earlier) {
         return diagram.breach(
                 Rule.STEP_TOO_EARLY,
                 task,

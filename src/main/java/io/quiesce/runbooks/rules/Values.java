@@ -65,7 +65,7 @@ final class Values {
     }
 
     /** Returns the path inside an activity, with its input parameters as local variables. */
-    Path entered(Activity activity, Path path) {
+    Path pathInside(Activity activity, Path path) {
         Map<String, String> inputs = parameters(activity).inputs();
         return inputs.isEmpty() ? path : path.forgetting(inputs.keySet()).knowing(values(inputs, path));
     }
@@ -77,7 +77,7 @@ final class Values {
     }
 
     /** Returns the path after an activity: drops its local variables and applies its output parameters. */
-    Path left(FlowNode activity, Path before, Path within) {
+    Path pathAfter(FlowNode activity, Path before, Path within) {
         Parameters own = parameters(activity);
         if (own.inputs().isEmpty() && own.outputs().isEmpty()) {
             return within;
@@ -91,11 +91,11 @@ final class Values {
     }
 
     /** Returns the path after a sub-process. */
-    Path leftScope(Diagram diagram, SubProcess scope, Path before, Path after) {
+    Path pathAfterScope(Diagram diagram, SubProcess scope, Path before, Path after) {
         Map<String, String> unchanged = new HashMap<>(before.known());
         unchanged.keySet().removeAll(setWithin(diagram, scope));
         unchanged.putAll(after.known());
-        return left(scope, before, after.knowing(unchanged))
+        return pathAfter(scope, before, after.knowing(unchanged))
                 .on(before.branches())
                 .behind(before);
     }
@@ -111,7 +111,7 @@ final class Values {
     }
 
     /** Returns the path at the start of a called process. */
-    Path handedOver(CallActivity call, Path path) {
+    Path pathIntoCall(CallActivity call, Path path) {
         Map<String, String> known = new HashMap<>();
         Diagram.extensions(call, CamundaIn.class).forEach(in -> {
             if (in.getCamundaVariables() != null) {
@@ -132,7 +132,7 @@ final class Values {
     }
 
     /** Returns the path after a call, given the path at the end of the called process. */
-    Path takenBack(CallActivity call, Path before, Path after) {
+    Path pathAfterCall(CallActivity call, Path before, Path after) {
         Map<String, String> known = new HashMap<>(before.known());
         Diagram.extensions(call, CamundaOut.class)
                 .filter(out -> out.getCamundaTarget() != null)
@@ -141,13 +141,13 @@ final class Values {
                     source(out.getCamundaSource(), out.getCamundaSourceExpression(), after)
                             .ifPresent(value -> known.put(out.getCamundaTarget(), value));
                 });
-        return left(call, before, after.keeping(Set.of()).knowing(known))
+        return pathAfter(call, before, after.keeping(Set.of()).knowing(known))
                 .on(before.branches())
                 .behind(before);
     }
 
     /** Returns the path after an end event, with the variable that the event sets. */
-    Path ended(EndEvent end, boolean isOfProcess, Path path) {
+    Path pathAfterEnd(EndEvent end, boolean isOfProcess, Path path) {
         Optional<String> value =
                 isOfProcess ? Outcomes.value(end).or(() -> Outcomes.assignedValue(end)) : Outcomes.assignedValue(end);
         return value.map(text -> path.knowing(Map.of(Outcomes.variable(end), text)))

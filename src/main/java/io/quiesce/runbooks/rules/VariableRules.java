@@ -13,7 +13,7 @@ final class VariableRules {
 
     static Stream<Breach> undefinedVariable(Contents contents) {
         return Stream.concat(
-                broken(contents, Rule.UNDEFINED_VARIABLE),
+                breaches(contents, Rule.UNDEFINED_VARIABLE),
                 contents.calls().flatMap(call -> contents.called(call.activity()).stream()
                         .flatMap(called -> neverSet(contents, call.diagram(), call.activity(), called))));
     }
@@ -30,24 +30,24 @@ final class VariableRules {
     }
 
     static Stream<Breach> missingParameter(Contents contents) {
-        return broken(contents, Rule.MISSING_PARAMETER);
+        return breaches(contents, Rule.MISSING_PARAMETER);
     }
 
     /** Skips phases that no runbook calls, because the variables that they would receive are unknown. */
-    private static Stream<Breach> broken(Contents contents, Rule rule) {
+    private static Stream<Breach> breaches(Contents contents, Rule rule) {
         return contents.all()
                 .filter(diagram -> contents.reached().contains(diagram.id()))
                 .flatMap(diagram -> {
                     Variables variables = new Variables(contents, diagram);
-                    List<Call> calls = contents.callsOf(diagram);
+                    List<PhaseCall> calls = contents.callsOf(diagram);
                     return variables.fromOutside().stream()
                             .filter(use -> use.rule() == rule)
-                            .flatMap(use -> broken(diagram, variables, calls, use));
+                            .flatMap(use -> breaches(diagram, variables, calls, use));
                 });
     }
 
-    private static Stream<Breach> broken(Diagram diagram, Variables variables, List<Call> calls, Use use) {
-        List<Call> without = calls.stream()
+    private static Stream<Breach> breaches(Diagram diagram, Variables variables, List<PhaseCall> calls, Use use) {
+        List<PhaseCall> without = calls.stream()
                 .filter(call -> !Variables.handsOver(call.activity(), use.variable()))
                 .toList();
         boolean isGiven =

@@ -46,7 +46,7 @@ final class Walk {
 
     private final Contents contents;
     private final LiveVariables live;
-    private final Deeds deeds;
+    private final PathEffects deeds;
     private final Values values;
     private final PathWatcher watcher;
     private final List<Breach> broken;
@@ -63,7 +63,7 @@ final class Walk {
     }
 
     /** @param broken the breaches after whose elements the state of a run is unknown */
-    Walk(Contents contents, Deeds deeds, PathWatcher watcher, List<Breach> broken) {
+    Walk(Contents contents, PathEffects deeds, PathWatcher watcher, List<Breach> broken) {
         this.broken = broken;
         this.contents = contents;
         this.deeds = deeds;
@@ -187,10 +187,10 @@ final class Walk {
         private ScopeExits exits() {
             Optional<Path> anytime = waits.isEmpty() ? Optional.empty() : Optional.of(Path.common(waits));
             List<Path> ends = new ArrayList<>(terminated);
-            ends.addAll(Branches.over(ended, forks));
+            ends.addAll(Branches.finishedPaths(ended, forks));
             anytime.ifPresent(path -> handlers.stream()
                     .filter(handler -> mayBeginAnytime(startOf(handler)))
-                    .forEach(handler -> handle(handler, path.without(Set.of(Deeds.NOTHING_IN_FLIGHT)), ends)));
+                    .forEach(handler -> handle(handler, path.without(Set.of(PathEffects.NOTHING_IN_FLIGHT)), ends)));
             return new ScopeExits(
                     ends.stream().map(path -> path.on(Set.of())).distinct().toList(), List.copyOf(thrown), anytime);
         }
@@ -291,8 +291,8 @@ final class Walk {
                 repeat(
                         inner,
                         path,
-                        one -> through(diagram, inner, values.entered(inner, one), around(inner)),
-                        (before, after) -> values.leftScope(diagram, inner, before, after));
+                        one -> through(diagram, inner, values.pathInside(inner, one), around(inner)),
+                        (before, after) -> values.pathAfterScope(diagram, inner, before, after));
             } else if (node instanceof CallActivity call) {
                 call(call, path);
             } else if (node instanceof UserTask task) {
@@ -307,14 +307,14 @@ final class Walk {
         }
 
         private void step(ServiceTask task, Path before) {
-            Path path = deeds.begun(task, before, values);
+            Path path = deeds.afterBeginning(task, before, values);
             if (!ProcessRules.isTakeLease(task)) {
                 waitAt(task, path);
             }
             if (deeds.mayFail(task)) {
-                raise(task, new Thrown(Raised.STEP_FAILED, deeds.failed(task, path)));
+                raise(task, new Thrown(Raised.STEP_FAILED, deeds.afterFailure(task, path)));
             }
-            deeds.done(task, path).forEach(done -> fork(task, done));
+            deeds.afterSuccess(task, path).forEach(done -> fork(task, done));
         }
 
         private void call(CallActivity call, Path path) {
@@ -326,8 +326,8 @@ final class Walk {
             repeat(
                     call,
                     path,
-                    one -> through(called.get(), called.get().process(), values.handedOver(call, one), around(call)),
-                    (before, after) -> values.takenBack(call, before, after));
+                    one -> through(called.get(), called.get().process(), values.pathIntoCall(call, one), around(call)),
+                    (before, after) -> values.pathAfterCall(call, before, after));
         }
 
         /** @param leaving joins the path that led to the activity with a path inside it */
@@ -411,7 +411,7 @@ final class Walk {
             if (isOfProcess) {
                 watcher.at(diagram, end, path.keeping(live.after(diagram, end)));
             }
-            Path after = values.ended(end, isOfProcess, isOfProcess ? path.withoutAnswer() : path)
+            Path after = values.pathAfterEnd(end, isOfProcess, isOfProcess ? path.withoutAnswer() : path)
                     .keeping(live.after(diagram, end));
             Optional<Raised> raised = raisedAt(end);
             if (raised.isPresent()
@@ -440,8 +440,8 @@ final class Walk {
                         ? Optional.of("true")
                         : condition.get().value(remaining.known());
                 if (value.isEmpty()) {
-                    take(flow, remaining.knowing(condition.orElseThrow().learned(true)));
-                    remaining = remaining.knowing(condition.orElseThrow().learned(false));
+                    take(flow, remaining.knowing(condition.orElseThrow().impliedValues(true)));
+                    remaining = remaining.knowing(condition.orElseThrow().impliedValues(false));
                 } else if (value.get().equals("true")) {
                     take(flow, remaining);
                     return;
@@ -467,7 +467,7 @@ final class Walk {
                     && flows.size() > 1
                     && flows.stream().allMatch(flow -> values.condition(flow).isEmpty());
             mayFork |= !isSure && flows.size() > 1;
-            Path forked = isSure ? deeds.forked(diagram, node, path) : path;
+            Path forked = isSure ? deeds.afterFork(diagram, node, path) : path;
             for (SequenceFlow flow : flows) {
                 String branch = node.getId() + ">" + flow.getId();
                 if (isSure) {

@@ -13,7 +13,7 @@
  *       step says in its description what it relies on. Each choice at a user task starts a path of its own.
  *   <li>If a condition is known only at run time, both paths are checked. The consequences of another rule's breach
  *       are not reported again.
- *   <li>The drawing has to show what ends a wait. So {@link Waits} accepts a loop that goes on only while a step
+ *   <li>The drawing has to show what ends a wait. So {@link WaitRules} accepts a loop that goes on only while a step
  *       asks for it. A loop that goes on by default needs a limit beside it.
  *   <li>Camunda Modeler waits five seconds for the answer to a deployment. {@code RunbookRulesBench} holds the
  *       check of one runbook below 300 ms.

@@ -2,7 +2,7 @@ package io.quiesce.vxvm.steps;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.json.Json;
-import io.quiesce.steps.Drains;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.transcript.Sample;
 import io.quiesce.transcript.Transcript;
 import java.util.List;
@@ -26,7 +26,7 @@ final class AgreedUse {
     }
 
     /** Returns the current holders that the consent does not cover; all of them if the leave is not forced. */
-    List<Drains.Row> beyond(String rootId, LeaveRecord record, List<Drains.Row> holders) {
+    List<DrainRow> uncoveredHolders(String rootId, LeaveRecord record, List<DrainRow> holders) {
         List<String> requests = transcript.shownWhen(rootId, "offline-anyway");
         if (!record.isForced() || requests.isEmpty()) {
             return holders;
@@ -38,7 +38,7 @@ final class AgreedUse {
                 .filter(sample -> sample.left() == drain.path("left").asLong())
                 .filter(sample -> Json.readTree(SUBJECT, sample.rest()).equals(drain.path("rows")))
                 .findFirst()
-                .map(sample -> beyond(sample.left(), rows(sample), holders))
+                .map(sample -> uncoveredHolders(sample.left(), rows(sample), holders))
                 .orElse(holders);
     }
 
@@ -48,21 +48,21 @@ final class AgreedUse {
      * @param count the total number of holders in the sample
      * @param agreed the holders that the sample lists
      */
-    static List<Drains.Row> beyond(long count, List<Drains.Row> agreed, List<Drains.Row> holders) {
-        List<Drains.Row> unnamed = beyond(agreed, holders);
+    static List<DrainRow> uncoveredHolders(long count, List<DrainRow> agreed, List<DrainRow> holders) {
+        List<DrainRow> unnamed = uncoveredHolders(agreed, holders);
         return unnamed.size() <= count - agreed.size() ? List.of() : unnamed;
     }
 
-    static List<Drains.Row> beyond(List<Drains.Row> agreed, List<Drains.Row> holders) {
+    static List<DrainRow> uncoveredHolders(List<DrainRow> agreed, List<DrainRow> holders) {
         Set<String> agreedKeys = agreed.stream().map(AgreedUse::key).collect(Collectors.toSet());
         return holders.stream().filter(row -> !agreedKeys.contains(key(row))).toList();
     }
 
-    private static String key(Drains.Row row) {
+    private static String key(DrainRow row) {
         return row.state() + "\n" + row.what();
     }
 
-    private static List<Drains.Row> rows(Sample sample) {
-        return List.of(Json.read(SUBJECT, sample.rest(), Drains.Row[].class));
+    private static List<DrainRow> rows(Sample sample) {
+        return List.of(Json.read(SUBJECT, sample.rest(), DrainRow[].class));
     }
 }

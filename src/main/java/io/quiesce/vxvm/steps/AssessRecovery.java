@@ -50,9 +50,9 @@ final class AssessRecovery implements Step {
     public Outcome run(Assignment assignment) {
         Cluster cluster = inventory.require(leases.ofRun(assignment.rootId()).cluster());
         List<String> nodes = cluster.nodes().stream().map(Node::name).toList();
-        Map<String, Reading<Member>> looks = members.all(cluster.name(), assignment.runner());
+        Map<String, Reading<Member>> looks = members.lookAtAll(cluster.name(), assignment.runner());
         Recovery recovery = Recovery.of(looks);
-        new TreeMap<>(recovery.silent())
+        new TreeMap<>(recovery.silentNodes())
                 .forEach((node, why) -> transcript.note(assignment.rootId(), silenceSentence(node, looks, why)));
         RecoveryRows.of(recovery)
                 .forEach(row -> transcript.note(

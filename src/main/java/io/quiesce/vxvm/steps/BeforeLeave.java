@@ -1,7 +1,7 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
-import io.quiesce.steps.Drains;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.vxvm.Membership;
 import io.quiesce.vxvm.Openness;
 import io.quiesce.vxvm.Vcs;
@@ -25,7 +25,7 @@ record BeforeLeave(
         Optional<Reading<Vcs>> groups,
         Reading<Openness> openness,
         boolean forced,
-        List<Drains.Row> notAgreed) {
+        List<DrainRow> notAgreed) {
 
     BeforeLeave {
         staying = Map.copyOf(staying);

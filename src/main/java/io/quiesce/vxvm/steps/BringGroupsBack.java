@@ -2,13 +2,12 @@ package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
+import io.quiesce.hosts.ActReceipt;
 import io.quiesce.hosts.Applications;
-import io.quiesce.hosts.Asked;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.vxvm.LeavePlan.GroupMove;
-import io.quiesce.vxvm.steps.TakenFromNode.Taken;
+import io.quiesce.vxvm.GroupMove;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -47,7 +46,7 @@ final class BringGroupsBack implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        Taken taken = takenFromNode.of(assignment);
+        NodeToRestore taken = takenFromNode.of(assignment);
         NodeRound round = steps.round(this, assignment, taken.node()).skippedBy(SKIPPING);
         List<GroupMove> running = LeaveRecord.lastFirst(taken.record().groups()).stream()
                 .filter(group -> !group.mounts())
@@ -68,7 +67,7 @@ final class BringGroupsBack implements Step {
                 return round.unanswered(silent);
             }
             if (!runs.asOptional().orElse(false)) {
-                Reading<Asked> answer = applications.start(round.node(), application.get());
+                Reading<ActReceipt> answer = applications.start(round.node(), application.get());
                 return round.afterRequest(answer, name + " could not be started", name + " does not run.");
             }
         }

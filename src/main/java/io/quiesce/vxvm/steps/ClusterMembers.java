@@ -34,15 +34,15 @@ final class ClusterMembers {
     }
 
     /** All nodes of the inventory, by name. */
-    Map<String, Reading<Member>> all(String cluster, CommandRunner runner) {
-        return these(
+    Map<String, Reading<Member>> lookAtAll(String cluster, CommandRunner runner) {
+        return lookAtEach(
                 cluster,
                 inventory.require(cluster).nodes().stream().map(Node::name).toList(),
                 runner);
     }
 
     /** Probes the given nodes and returns the results by name. An empty collection is allowed. */
-    Map<String, Reading<Member>> these(String cluster, Collection<String> nodes, CommandRunner runner) {
+    Map<String, Reading<Member>> lookAtEach(String cluster, Collection<String> nodes, CommandRunner runner) {
         return probeEach(cluster, nodes, new MemberLook(runner)::look);
     }
 
@@ -50,7 +50,7 @@ final class ClusterMembers {
         return probeEach(cluster, nodes, new MemberLook(runner)::membership);
     }
 
-    Reading<Member> one(Target target, CommandRunner runner) {
+    Reading<Member> lookAt(Target target, CommandRunner runner) {
         return Reading.readable(() -> new MemberLook(runner).look(target));
     }
 
@@ -68,7 +68,7 @@ final class ClusterMembers {
     }
 
     /** Returns the number of recovered blocks by node and disk group. Omits nodes that cannot be read. */
-    Map<String, Map<String, Long>> recovered(String cluster, Collection<String> nodes, CommandRunner runner) {
+    Map<String, Map<String, Long>> recoveredBlocks(String cluster, Collection<String> nodes, CommandRunner runner) {
         Map<String, Map<String, Long>> counts = new TreeMap<>();
         probeEach(cluster, nodes, new RecoveredBlocks(runner)::look)
                 .forEach((node, reading) -> reading.asOptional().ifPresent(blocks -> counts.put(node, blocks)));

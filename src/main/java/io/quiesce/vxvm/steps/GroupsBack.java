@@ -1,8 +1,8 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
-import io.quiesce.hosts.Asked;
-import io.quiesce.vxvm.LeavePlan.GroupMove;
+import io.quiesce.hosts.ActReceipt;
+import io.quiesce.vxvm.GroupMove;
 import io.quiesce.vxvm.ServiceGroup;
 import io.quiesce.vxvm.ServiceGroups;
 import io.quiesce.vxvm.Vcs;
@@ -50,7 +50,7 @@ final class GroupsBack {
             return round.againOrFailed(notOnline);
         }
         ServiceGroups groups = new ServiceGroups(round.runner());
-        Reading<Asked> answer = group.isPresent() && runsElsewhere(group.get(), host)
+        Reading<ActReceipt> answer = group.isPresent() && runsElsewhere(group.get(), host)
                 ? groups.switchTo(round.node(), name, host)
                 : groups.online(round.node(), name, host);
         return round.afterRequest(answer, "VCS refused to bring the service group %s back".formatted(name), notOnline);

@@ -1,8 +1,8 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
+import io.quiesce.hosts.ActReceipt;
 import io.quiesce.hosts.Applications;
-import io.quiesce.hosts.Asked;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
@@ -63,7 +63,7 @@ final class HaltOtherApplications implements Step {
     private Outcome halt(NodeRound round, Application application) {
         String name = application.name();
         records.change(round.rootId(), record -> record.withApplication(name));
-        Reading<Asked> answer = new Applications(round.runner()).halt(round.node(), application);
+        Reading<ActReceipt> answer = new Applications(round.runner()).halt(round.node(), application);
         return round.afterRequest(answer, name + " could not be halted", name + " still runs.");
     }
 }

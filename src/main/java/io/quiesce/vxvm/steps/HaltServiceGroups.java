@@ -1,10 +1,10 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
-import io.quiesce.hosts.Asked;
+import io.quiesce.hosts.ActReceipt;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.vxvm.GroupMove;
 import io.quiesce.vxvm.LeavePlan;
-import io.quiesce.vxvm.LeavePlan.GroupMove;
 import io.quiesce.vxvm.ServiceGroups;
 import io.quiesce.vxvm.Vcs;
 import io.quiesce.work.Assignment;
@@ -70,7 +70,7 @@ final class HaltServiceGroups implements Step {
             return round.againOrFailed(notOfflineSentence(group, vcs));
         }
         ServiceGroups groups = new ServiceGroups(round.runner());
-        Reading<Asked> answer = move.to().isEmpty()
+        Reading<ActReceipt> answer = move.to().isEmpty()
                 ? groups.offline(round.node(), group, host)
                 : groups.switchTo(round.node(), group, move.to());
         return round.afterRequest(

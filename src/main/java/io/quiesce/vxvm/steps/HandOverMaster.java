@@ -40,31 +40,34 @@ final class HandOverMaster implements Step {
         SurveyedLeave approved = plans.of(assignment.rootId(), SurveyedLeave.class);
         LeavePlan plan = approved.plan();
         NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(SKIPPING);
-        Reading<Member> own = members.one(round.node(), round.runner());
+        Reading<Member> own = members.lookAt(round.node(), round.runner());
         if (own instanceof Reading.NotRead<Member> silent) {
             return round.unanswered(silent);
         }
         Optional<Member> successor = Optional.empty();
         if (!plan.newMaster().isEmpty()) {
             NodeRound atSuccessor = round.on(plan.newMaster());
-            Reading<Member> other = members.one(atSuccessor.node(), assignment.runner());
+            Reading<Member> other = members.lookAt(atSuccessor.node(), assignment.runner());
             if (other instanceof Reading.NotRead<Member> silent) {
                 return atSuccessor.unanswered(silent);
             }
             successor = other.asOptional();
         }
-        return act(round, plan, Handover.asApproved(approved, own.asOptional().orElseThrow(), successor));
+        return act(
+                round,
+                plan,
+                MasterHandover.asApproved(approved, own.asOptional().orElseThrow(), successor));
     }
 
-    private static Outcome act(NodeRound round, LeavePlan plan, Handover handover) {
-        if (handover instanceof Handover.Wait wait) {
+    private static Outcome act(NodeRound round, LeavePlan plan, MasterHandover handover) {
+        if (handover instanceof MasterHandover.AwaitQuietCluster wait) {
             return round.on(wait.node()).againOrFailed(wait.why());
         }
-        if (handover instanceof Handover.Nobody) {
+        if (handover instanceof MasterHandover.NoSuccessor) {
             return round.failed("The node has become the master since the plan was made, and the plan names nobody to"
                     + " hand the role to.");
         }
-        if (handover instanceof Handover.Ask ask) {
+        if (handover instanceof MasterHandover.HandRoleTo ask) {
             return round.afterRequest(
                     new Clustering(round.runner()).handMasterTo(round.node(), ask.host()),
                     "The master role was not handed to " + plan.newMaster(),

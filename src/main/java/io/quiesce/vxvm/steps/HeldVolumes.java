@@ -1,7 +1,8 @@
 package io.quiesce.vxvm.steps;
 
-import io.quiesce.steps.Drains;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.vxvm.Holder;
+import io.quiesce.vxvm.HolderKind;
 import io.quiesce.vxvm.Openness;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,24 +18,24 @@ final class HeldVolumes {
     private HeldVolumes() {}
 
     /** Returns the holders that prevent unmounting. Omits mounts and checkpoints, which the run unmounts itself. */
-    static List<Drains.Row> users(String node, Openness openness) {
+    static List<DrainRow> users(String node, Openness openness) {
         return rows(node, openness, false);
     }
 
     /** Everything that keeps a volume open, mounts too. */
-    static List<Drains.Row> all(String node, Openness openness) {
+    static List<DrainRow> all(String node, Openness openness) {
         return rows(node, openness, true);
     }
 
-    private static List<Drains.Row> rows(String node, Openness openness, boolean withMounts) {
-        List<Drains.Row> rows = new ArrayList<>();
+    private static List<DrainRow> rows(String node, Openness openness, boolean withMounts) {
+        List<DrainRow> rows = new ArrayList<>();
         for (Map.Entry<String, List<Holder>> held : new TreeMap<>(openness.holders()).entrySet()) {
             for (Holder holder : held.getValue()) {
-                boolean isMount = holder.kind() == Holder.Kind.MOUNT || holder.kind() == Holder.Kind.CHECKPOINT;
+                boolean isMount = holder.kind() == HolderKind.MOUNT || holder.kind() == HolderKind.CHECKPOINT;
                 if (withMounts || !isMount) {
                     String kind = holder.kind().word();
-                    String usedBy = holder.kind() == Holder.Kind.PROCESS ? "program" : kind;
-                    rows.add(Drains.Row.ofUser(holder.name(), node, held.getKey(), kind, usedBy));
+                    String usedBy = holder.kind() == HolderKind.PROCESS ? "program" : kind;
+                    rows.add(DrainRow.ofUser(holder.name(), node, held.getKey(), kind, usedBy));
                 }
             }
         }
@@ -42,7 +43,7 @@ final class HeldVolumes {
     }
 
     /** Lists the first five holders for a message, and counts the rest. */
-    static String summary(List<Drains.Row> rows) {
+    static String summary(List<DrainRow> rows) {
         String first = rows.stream()
                 .limit(NAMED)
                 .map(row -> "%s: %s (%s)".formatted(row.state(), row.what(), row.left()))

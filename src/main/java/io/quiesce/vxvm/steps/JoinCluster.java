@@ -3,17 +3,18 @@ package io.quiesce.vxvm.steps;
 import io.quiesce.basics.Durations;
 import io.quiesce.command.Reading;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.steps.Drains;
 import io.quiesce.transcript.Sample;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.vxvm.Actor;
 import io.quiesce.vxvm.Clustering;
 import io.quiesce.vxvm.JoinProof;
-import io.quiesce.vxvm.JoinProof.Verdict;
+import io.quiesce.vxvm.JoinProof.JoinVerdict;
 import io.quiesce.vxvm.Member;
 import io.quiesce.vxvm.Membership;
+import io.quiesce.vxvm.MembershipState;
 import io.quiesce.vxvm.Recovery;
-import io.quiesce.vxvm.steps.LeaveRecord.Leave;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.InputKind;
@@ -84,10 +85,10 @@ final class JoinCluster implements Step {
     public Outcome run(Assignment assignment) {
         RejoinPlan plan = plans.of(assignment.rootId(), SurveyedRejoin.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target());
-        Reading<Member> own = members.one(round.node(), round.runner());
-        Map<String, Reading<Member>> others = members.these(plan.cluster(), plan.members(), assignment.runner());
-        Verdict verdict = JoinProof.of(plan.host(), own, others, plan.reasonBefore());
-        if (!(verdict instanceof Verdict.NotJoined notJoined)) {
+        Reading<Member> own = members.lookAt(round.node(), round.runner());
+        Map<String, Reading<Member>> others = members.lookAtEach(plan.cluster(), plan.members(), assignment.runner());
+        JoinVerdict verdict = JoinProof.of(plan.host(), own, others, plan.reasonBefore());
+        if (!(verdict instanceof JoinVerdict.NotJoined notJoined)) {
             return finish(assignment, plan.node(), others);
         }
         if (own instanceof Reading.NotRead<Member> silent) {
@@ -98,17 +99,18 @@ final class JoinCluster implements Step {
             new Clustering(round.runner()).forgetJoin(round.node());
             return joinAfterRecovery(round, plan, notJoined, Recovery.of(others));
         }
-        return membership.state() == Membership.State.OUT ? join(round, plan, notJoined) : awaitJoin(round, notJoined);
+        return membership.state() == MembershipState.OUT ? join(round, plan, notJoined) : awaitJoin(round, notJoined);
     }
 
     private Outcome finish(Assignment assignment, String node, Map<String, Reading<Member>> others) {
         drains.keep(assignment, DRAIN, "reasons", List.of());
         transcript.note(assignment.rootId(), node + " is a member: " + LeaveSteps.agreementClause(others));
-        records.change(assignment.rootId(), record -> record.withNode(node).withLeave(Leave.BACK));
+        records.change(assignment.rootId(), record -> record.withNode(node).withLeave(LeaveProgress.BACK));
         return Outcome.done();
     }
 
-    private Outcome joinAfterRecovery(NodeRound round, RejoinPlan plan, Verdict.NotJoined verdict, Recovery recovery) {
+    private Outcome joinAfterRecovery(
+            NodeRound round, RejoinPlan plan, JoinVerdict.NotJoined verdict, Recovery recovery) {
         if (!recovery.volumes().isEmpty()) {
             return waitWithoutLimit(round, verdict.why(), RecoveryRows.of(recovery));
         }
@@ -119,7 +121,7 @@ final class JoinCluster implements Step {
                 : round.failed(REFUSED_FOR_NOTHING.formatted(Durations.text(quiet)));
     }
 
-    private Outcome join(NodeRound round, RejoinPlan plan, Verdict.NotJoined verdict) {
+    private Outcome join(NodeRound round, RejoinPlan plan, JoinVerdict.NotJoined verdict) {
         Optional<String> refusal = LeaveSteps.refusal(
                 new Clustering(round.runner()).join(round.node(), plan.actor(), plan.cvmGroup(), plan.host()));
         if (refusal.isEmpty()) {
@@ -136,25 +138,25 @@ final class JoinCluster implements Step {
         return membership.asOptional().filter(JoinProof::wasTurnedAway).isPresent();
     }
 
-    private Outcome awaitJoin(NodeRound round, Verdict.NotJoined verdict) {
-        if (verdict instanceof Verdict.Refused && round.assignment().round() > 0) {
+    private Outcome awaitJoin(NodeRound round, JoinVerdict.NotJoined verdict) {
+        if (verdict instanceof JoinVerdict.NotAdmitted && round.assignment().round() > 0) {
             return round.refused("The node was not admitted", verdict.why());
         }
-        if (verdict instanceof Verdict.Waiting) {
+        if (verdict instanceof JoinVerdict.JoinPending) {
             return waitWithoutLimit(round, verdict.why(), List.of());
         }
         recordWait(round, verdict.why(), List.of());
         return round.againOrFailed(LeaveSteps.sentence(verdict.why()));
     }
 
-    private Outcome waitWithoutLimit(NodeRound round, String reason, List<Drains.Row> recovering) {
+    private Outcome waitWithoutLimit(NodeRound round, String reason, List<DrainRow> recovering) {
         recordWait(round, reason, recovering);
         return steps.again(round.assignment());
     }
 
     /** Records a sample with one row for the reason and one for each volume in recovery. */
-    private void recordWait(NodeRound round, String reason, List<Drains.Row> recovering) {
-        List<Drains.Row> rows = new ArrayList<>(recovering);
+    private void recordWait(NodeRound round, String reason, List<DrainRow> recovering) {
+        List<DrainRow> rows = new ArrayList<>(recovering);
         rows.add(0, LeaveSteps.reasonRow(reason, round.node().node(), "waits"));
         drains.keep(round.assignment(), DRAIN, "reasons", rows);
     }

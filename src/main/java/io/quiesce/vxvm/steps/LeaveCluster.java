@@ -3,7 +3,7 @@ package io.quiesce.vxvm.steps;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
-import io.quiesce.hosts.Asked;
+import io.quiesce.hosts.ActReceipt;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.vxvm.Actor;
@@ -14,7 +14,6 @@ import io.quiesce.vxvm.LeaveWait;
 import io.quiesce.vxvm.Member;
 import io.quiesce.vxvm.Membership;
 import io.quiesce.vxvm.Openness;
-import io.quiesce.vxvm.steps.LeaveRecord.Leave;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -78,11 +77,11 @@ final class LeaveCluster implements Step {
         LeaveRecord record = records.of(assignment.rootId());
         Reading<Membership> membership = members.membership(round.node(), round.runner());
         if (LeaveProof.isOut(membership).orElse(false)) {
-            records.change(assignment.rootId(), before -> before.withLeave(Leave.OUT));
+            records.change(assignment.rootId(), before -> before.withLeave(LeaveProgress.OUT));
             steps.recordWait(assignment, plan, List.of());
             return Outcome.done(Map.of("leftCleanly", false));
         }
-        if (record.leave() == Leave.OUT && membership.asOptional().isPresent()) {
+        if (record.leave() == LeaveProgress.OUT && membership.asOptional().isPresent()) {
             return round.failed(plan.node() + " was out of the cluster and is a member again."
                     + " It is not asked to leave a second time by this run.");
         }
@@ -95,8 +94,8 @@ final class LeaveCluster implements Step {
             return heldUp(round, plan, obstacles);
         }
         passPointOfNoReturn(round, plan);
-        Reading<Asked> answer = sendRequest(round, plan);
-        if (answer instanceof NotRead<Asked> lost && wasNeverSent(lost)) {
+        Reading<ActReceipt> answer = sendRequest(round, plan);
+        if (answer instanceof NotRead<ActReceipt> lost && wasNeverSent(lost)) {
             takeBack(round, plan);
             return lost.isSilence()
                     ? heldUp(round, plan, List.of("the node could not be asked to leave: " + lost.why()))
@@ -123,7 +122,7 @@ final class LeaveCluster implements Step {
      * is unnecessary, because the first answer is final.
      */
     private static boolean mayAskAgain(LeavePlan plan, LeaveRecord record, Reading<Openness> openness) {
-        if (record.leave() == Leave.ACCEPTED) {
+        if (record.leave() == LeaveProgress.ACCEPTED) {
             return plan.actor() == Actor.NONE;
         }
         return openness instanceof Reading.Read<Openness> read
@@ -139,21 +138,22 @@ final class LeaveCluster implements Step {
     private void passPointOfNoReturn(NodeRound round, LeavePlan plan) {
         // each survivor counts the recovered blocks of the whole cluster; the second is a spare
         List<String> counting = plan.survivors().stream().limit(2).toList();
-        Map<String, Map<String, Long>> recovered = members.recovered(plan.cluster(), counting, round.runner());
-        records.change(round.rootId(), before -> before.withRecovered(recovered).withLeave(Leave.ASKED));
+        Map<String, Map<String, Long>> recovered = members.recoveredBlocks(plan.cluster(), counting, round.runner());
+        records.change(round.rootId(), before -> before.withRecovered(recovered).withLeave(LeaveProgress.ASKED));
         transcript.passesPointOfNoReturn(round.rootId(), plan.node());
         transcript.note(
                 round.rootId(),
                 "%s is asked to leave %s; from here on there is no way back".formatted(plan.node(), plan.cluster()));
     }
 
-    private static Reading<Asked> sendRequest(NodeRound round, LeavePlan plan) {
+    private static Reading<ActReceipt> sendRequest(NodeRound round, LeavePlan plan) {
         return new Clustering(round.runner()).leave(round.node(), plan.actor(), plan.cvmGroup(), plan.host());
     }
 
     /** Returns an outcome only if the node refused. A lost answer leaves the record as it is. */
-    private Optional<Outcome> recordAnswer(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Asked> answer) {
-        if (answer instanceof NotRead<Asked>) {
+    private Optional<Outcome> recordAnswer(
+            NodeRound round, LeavePlan plan, LeaveRecord record, Reading<ActReceipt> answer) {
+        if (answer instanceof NotRead<ActReceipt>) {
             return Optional.empty();
         }
         Optional<String> refusal = LeaveSteps.refusal(answer);
@@ -161,29 +161,29 @@ final class LeaveCluster implements Step {
             takeBack(round, plan);
             return Optional.of(round.refused("The node was asked to leave and refused", refusal.get()));
         }
-        if (record.leave() != Leave.ACCEPTED) {
-            records.change(round.rootId(), before -> before.withLeave(Leave.ACCEPTED));
+        if (record.leave() != LeaveProgress.ACCEPTED) {
+            records.change(round.rootId(), before -> before.withLeave(LeaveProgress.ACCEPTED));
         }
         return Optional.empty();
     }
 
     /** Another engine may have taken over a cancelled step and sent the request. The record must then stay as it is. */
-    private static boolean wasNeverSent(NotRead<Asked> lost) {
+    private static boolean wasNeverSent(NotRead<ActReceipt> lost) {
         return lost.result() instanceof CommandResult.NotStarted notStarted
                 && notStarted.reason() != CommandResult.Reason.CANCELLED;
     }
 
     private void takeBack(NodeRound round, LeavePlan plan) {
-        records.change(round.rootId(), before -> before.withLeave(Leave.NOT_ASKED));
-        transcript.returns(round.rootId());
+        records.change(round.rootId(), before -> before.withLeave(LeaveProgress.NOT_ASKED));
+        transcript.clearPointOfNoReturn(round.rootId());
         transcript.note(round.rootId(), "%s has not taken the request to leave".formatted(plan.node()));
     }
 
     private Outcome awaitLeave(NodeRound round, LeavePlan plan, Reading<Openness> openness) {
-        Reading<Member> member = members.one(round.node(), round.runner());
-        Map<String, Reading<Member>> survivors = members.these(plan.cluster(), plan.survivors(), round.runner());
+        Reading<Member> member = members.lookAt(round.node(), round.runner());
+        Map<String, Reading<Member>> survivors = members.lookAtEach(plan.cluster(), plan.survivors(), round.runner());
         if (LeaveSteps.isOffTheNetwork(member)
-                && LeaveProof.of(plan, member, survivors) instanceof LeaveProof.Verdict.LeftUncleanly) {
+                && LeaveProof.of(plan, member, survivors) instanceof LeaveProof.LeaveVerdict.LeftUncleanly) {
             transcript.note(
                     round.rootId(),
                     "%s cannot be reached, and the members that stay say that it is gone".formatted(plan.node()));

@@ -3,7 +3,7 @@ package io.quiesce.vxvm.steps;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
-import io.quiesce.steps.Drains;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.vxvm.Actor;
 import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.vxvm.Membership;
@@ -37,7 +37,7 @@ final class LeaveLook {
         Target node = plan.target();
         LeaveRecord record = records.of(assignment.rootId());
         Reading<Openness> openness = members.openness(node, assignment.runner());
-        List<Drains.Row> users = openness.asOptional()
+        List<DrainRow> users = openness.asOptional()
                 .map(open -> HeldVolumes.all(plan.node(), open))
                 .orElse(List.of());
         return new BeforeLeave(
@@ -46,6 +46,6 @@ final class LeaveLook {
                 plan.actor() == Actor.VCS ? Optional.of(members.groups(node, assignment.runner())) : Optional.empty(),
                 openness,
                 record.isForced(),
-                agreed.beyond(assignment.rootId(), record, users));
+                agreed.uncoveredHolders(assignment.rootId(), record, users));
     }
 }

@@ -1,7 +1,7 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.vxvm.ClusterMount;
-import io.quiesce.vxvm.LeavePlan.GroupMove;
+import io.quiesce.vxvm.GroupMove;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,25 +26,12 @@ record LeaveRecord(
         List<ClusterMount> mounts,
         List<String> primaries,
         String force,
-        Leave leave,
+        LeaveProgress leave,
         String failed,
         Map<String, Map<String, Long>> recovered) {
 
     static final LeaveRecord EMPTY =
-            new LeaveRecord("", List.of(), List.of(), List.of(), List.of(), "", Leave.NOT_ASKED, "", Map.of());
-
-    /** The progress of the leave. {@link #ASKED} is the point of no return. */
-    enum Leave {
-        NOT_ASKED,
-        /** The request is about to be sent, was sent, or may have been sent. */
-        ASKED,
-        /** The node has accepted the request. */
-        ACCEPTED,
-        /** The node reports that it is out of the cluster. */
-        OUT,
-        /** This run rejoined the node, or restored it after an abandoned leave. Earlier leaves count as undone. */
-        BACK
-    }
+            new LeaveRecord("", List.of(), List.of(), List.of(), List.of(), "", LeaveProgress.NOT_ASKED, "", Map.of());
 
     LeaveRecord {
         groups = List.copyOf(groups);
@@ -88,7 +75,7 @@ record LeaveRecord(
         return withForce(EMPTY.force);
     }
 
-    LeaveRecord withLeave(Leave now) {
+    LeaveRecord withLeave(LeaveProgress now) {
         return new LeaveRecord(node, groups, applications, mounts, primaries, force, now, failed, recovered);
     }
 
@@ -106,7 +93,7 @@ record LeaveRecord(
 
     /** Whether this run may have made the node leave. */
     boolean isPastReturn() {
-        return leave != Leave.NOT_ASKED && leave != Leave.BACK;
+        return leave != LeaveProgress.NOT_ASKED && leave != LeaveProgress.BACK;
     }
 
     private static <T> List<T> added(List<T> list, T one) {

@@ -2,8 +2,8 @@ package io.quiesce.vxvm.steps;
 
 import io.quiesce.lease.Leases;
 import io.quiesce.steps.RecordPerRun;
-import io.quiesce.transcript.RunRecords;
-import io.quiesce.vxvm.steps.LeaveRecord.Leave;
+import io.quiesce.transcript.MemoKind;
+import io.quiesce.transcript.RunMemos;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -21,16 +21,15 @@ final class LeaveRecords {
     /** How many recent records are searched. A cluster has few leaves, and most recorded runs reach the request. */
     private static final int LOOKED_AT = 200;
 
-    private final RunRecords rows;
+    private final RunMemos rows;
     private final RecordPerRun<LeaveRecord> records;
 
     /** A run's record and the time at which it was created. */
-    record Kept(String run, Instant at, LeaveRecord record) {}
+    record DatedLeaveRecord(String run, Instant at, LeaveRecord record) {}
 
-    LeaveRecords(RunRecords rows, Leases leases) {
+    LeaveRecords(RunMemos rows, Leases leases) {
         this.rows = rows;
-        this.records =
-                new RecordPerRun<>(rows, RunRecords.Kind.LEAVE, leases, LeaveRecord.EMPTY, LeaveRecord.class);
+        this.records = new RecordPerRun<>(rows, MemoKind.LEAVE, leases, LeaveRecord.EMPTY, LeaveRecord.class);
     }
 
     LeaveRecord of(String rootId) {
@@ -42,22 +41,22 @@ final class LeaveRecords {
     }
 
     /** The record of the last run by which a node left, or may have left; empty if it has come back since. */
-    Optional<Kept> lastLeave(String cluster, String node) {
+    Optional<DatedLeaveRecord> lastLeave(String cluster, String node) {
         return Optional.ofNullable(lastByNode(latest(cluster)).get(node))
                 .filter(kept -> kept.record().isPastReturn());
     }
 
     /** Returns the ids of the runs, across all clusters, whose records {@link #lastLeave} depends on. */
     Set<String> lastOfEachNode() {
-        return rows.clusters(RunRecords.Kind.LEAVE).stream()
+        return rows.clusters(MemoKind.LEAVE).stream()
                 .flatMap(cluster -> lastByNode(latest(cluster)).values().stream())
-                .map(Kept::run)
+                .map(DatedLeaveRecord::run)
                 .collect(Collectors.toSet());
     }
 
-    private List<Kept> latest(String cluster) {
-        return rows.latest(RunRecords.Kind.LEAVE, cluster, LOOKED_AT).stream()
-                .map(row -> new Kept(row.rootId(), row.madeAt(), records.read(row.body())))
+    private List<DatedLeaveRecord> latest(String cluster) {
+        return rows.latest(MemoKind.LEAVE, cluster, LOOKED_AT).stream()
+                .map(row -> new DatedLeaveRecord(row.rootId(), row.madeAt(), records.read(row.body())))
                 .toList();
     }
 
@@ -66,10 +65,10 @@ final class LeaveRecords {
      *
      * @param all the records, newest first
      */
-    static Map<String, Kept> lastByNode(List<Kept> all) {
-        Map<String, Kept> last = new HashMap<>();
+    static Map<String, DatedLeaveRecord> lastByNode(List<DatedLeaveRecord> all) {
+        Map<String, DatedLeaveRecord> last = new HashMap<>();
         all.stream()
-                .filter(kept -> kept.record().leave() != Leave.NOT_ASKED)
+                .filter(kept -> kept.record().leave() != LeaveProgress.NOT_ASKED)
                 .forEach(kept -> last.putIfAbsent(kept.record().node(), kept));
         return last;
     }

@@ -4,8 +4,9 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
-import io.quiesce.hosts.Asked;
+import io.quiesce.hosts.ActReceipt;
 import io.quiesce.plan.Naming;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.steps.Drains;
 import io.quiesce.steps.Pauses;
 import io.quiesce.transcript.Transcript;
@@ -71,15 +72,15 @@ final class LeaveSteps {
 
     /** Records a sample with the reasons why the leave is waiting. An empty list means that the wait is over. */
     void recordWait(Assignment assignment, LeavePlan plan, List<String> reasons) {
-        List<Drains.Row> rows = reasons.stream()
+        List<DrainRow> rows = reasons.stream()
                 .map(reason -> reasonRow(reason, plan.node(), "waits"))
                 .toList();
         drains.keep(assignment, "leave", "reasons", rows);
     }
 
     /** A reason for waiting has no amount that is left. */
-    static Drains.Row reasonRow(String reason, String node, String state) {
-        return new Drains.Row(reason, node, state);
+    static DrainRow reasonRow(String reason, String node, String state) {
+        return new DrainRow(reason, node, state);
     }
 
     /** Whether the probe could not even be started. A failed or unparseable probe does not mean the host is down. */
@@ -110,8 +111,8 @@ final class LeaveSteps {
      * Returns the reason if the program refused the request, or a permanent error prevented sending it. A lost
      * connection or a timeout is not a refusal: the caller probes for the result.
      */
-    static Optional<String> refusal(Reading<Asked> asked) {
-        if (asked instanceof NotRead<Asked> lost) {
+    static Optional<String> refusal(Reading<ActReceipt> asked) {
+        if (asked instanceof NotRead<ActReceipt> lost) {
             return lost.result() instanceof CommandResult.NotStarted notStarted
                             && !notStarted.reason().mayPass()
                     ? Optional.of(lost.why())
@@ -119,6 +120,7 @@ final class LeaveSteps {
         }
         return asked.asOptional()
                 .filter(answer -> !answer.accepted())
-                .map(answer -> answer.said().isEmpty() ? "the program refused and said nothing" : answer.said());
+                .map(answer ->
+                        answer.lastLine().isEmpty() ? "the program refused and said nothing" : answer.lastLine());
     }
 }

@@ -19,14 +19,14 @@ record LeaveView(
         String startedBy,
         String drainLimit,
         String others,
-        List<PlannedStep> steps,
+        List<LeaveViewStep> steps,
         List<ShownFinding> findings,
         List<HeldVolume> volumes) {
 
     private static final int MOST_ROWS = 200;
 
     /** One step: where, and what happens there. */
-    record PlannedStep(int order, String node, String what) {}
+    record LeaveViewStep(int order, String node, String what) {}
 
     /** One holder of an open volume. */
     record HeldVolume(String volume, String holder, String kind) {}
@@ -58,9 +58,9 @@ record LeaveView(
         return held;
     }
 
-    private static List<PlannedStep> numbered(List<PlannedAct> acts) {
-        List<PlannedStep> steps = new ArrayList<>();
-        acts.forEach(act -> steps.add(new PlannedStep(steps.size() + 1, act.where(), act.what())));
+    private static List<LeaveViewStep> numbered(List<PlannedAct> acts) {
+        List<LeaveViewStep> steps = new ArrayList<>();
+        acts.forEach(act -> steps.add(new LeaveViewStep(steps.size() + 1, act.where(), act.what())));
         return steps;
     }
 

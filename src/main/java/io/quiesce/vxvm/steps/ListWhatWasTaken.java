@@ -30,7 +30,7 @@ final class ListWhatWasTaken implements JavaDelegate {
     }
 
     /** A group, application, primary or mount, and how the run changed it. */
-    record Row(String what, String state) {}
+    record TakenThing(String what, String state) {}
 
     @Override
     public void execute(DelegateExecution execution) {
@@ -48,20 +48,20 @@ final class ListWhatWasTaken implements JavaDelegate {
                 : "%s has not left; taken from it so far: %s".formatted(record.node(), summary(record));
     }
 
-    static List<Row> rows(LeaveRecord record) {
-        List<Row> rows = new ArrayList<>();
+    static List<TakenThing> rows(LeaveRecord record) {
+        List<TakenThing> rows = new ArrayList<>();
         record.groups()
-                .forEach(group -> rows.add(new Row(
+                .forEach(group -> rows.add(new TakenThing(
                         "service group " + group.group(),
                         group.to().isEmpty() ? "taken offline here" : "switched to " + group.to())));
-        record.applications().forEach(name -> rows.add(new Row("application " + name, "halted")));
-        record.primaries().forEach(point -> rows.add(new Row("CFS primary of " + point, "moved away")));
-        record.mounts().forEach(mount -> rows.add(new Row(mount.point(), "unmounted")));
+        record.applications().forEach(name -> rows.add(new TakenThing("application " + name, "halted")));
+        record.primaries().forEach(point -> rows.add(new TakenThing("CFS primary of " + point, "moved away")));
+        record.mounts().forEach(mount -> rows.add(new TakenThing(mount.point(), "unmounted")));
         return rows;
     }
 
     static List<String> names(LeaveRecord record) {
-        return rows(record).stream().map(Row::what).toList();
+        return rows(record).stream().map(TakenThing::what).toList();
     }
 
     static String summary(LeaveRecord record) {

@@ -2,7 +2,7 @@ package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.lease.Machines.Machine;
+import io.quiesce.lease.NodeMachine;
 import io.quiesce.plan.Finding;
 import io.quiesce.steps.HostTools;
 import io.quiesce.steps.SameMachines;
@@ -27,9 +27,9 @@ final class MemberMachineFindings {
 
     List<Finding> addedTo(
             List<Finding> findings, Assignment assignment, String cluster, Collection<Reading<Member>> looks) {
-        List<Machine> answering = looks.stream()
+        List<NodeMachine> answering = looks.stream()
                 .flatMap(look -> look.asOptional().stream())
-                .map(member -> new Machine(member.node(), "", member.host()))
+                .map(member -> new NodeMachine(member.node(), "", member.host()))
                 .toList();
         List<Finding> all = new ArrayList<>(findings);
         all.addAll(machines.look(assignment.rootId(), cluster, answering));

@@ -3,10 +3,9 @@ package io.quiesce.vxvm.steps;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.vxvm.ClusterMount;
-import io.quiesce.vxvm.LeavePlan.GroupMove;
+import io.quiesce.vxvm.GroupMove;
 import io.quiesce.vxvm.Mounts;
 import io.quiesce.vxvm.Openness;
-import io.quiesce.vxvm.steps.TakenFromNode.Taken;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -45,7 +44,7 @@ final class MountFileSystems implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        Taken taken = takenFromNode.of(assignment);
+        NodeToRestore taken = takenFromNode.of(assignment);
         NodeRound round = steps.round(this, assignment, taken.node()).skippedBy(SKIPPING);
         List<GroupMove> mounting = LeaveRecord.lastFirst(taken.record().groups()).stream()
                 .filter(GroupMove::mounts)

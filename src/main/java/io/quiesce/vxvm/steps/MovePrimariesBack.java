@@ -7,7 +7,6 @@ import io.quiesce.vxvm.ClusterMount;
 import io.quiesce.vxvm.Mounts;
 import io.quiesce.vxvm.Openness;
 import io.quiesce.vxvm.ServiceGroup;
-import io.quiesce.vxvm.steps.TakenFromNode.Taken;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -49,7 +48,7 @@ final class MovePrimariesBack implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        Taken taken = takenFromNode.of(assignment);
+        NodeToRestore taken = takenFromNode.of(assignment);
         NodeRound round = steps.round(this, assignment, taken.node()).skippedBy(SKIPPING);
         if (taken.record().primaries().isEmpty()) {
             return closeRecord(round, taken);
@@ -69,8 +68,8 @@ final class MovePrimariesBack implements Step {
         return closeRecord(round, taken);
     }
 
-    private Outcome closeRecord(NodeRound round, Taken taken) {
-        records.change(round.rootId(), record -> record.withLeave(LeaveRecord.Leave.BACK));
+    private Outcome closeRecord(NodeRound round, NodeToRestore taken) {
+        records.change(round.rootId(), record -> record.withLeave(LeaveProgress.BACK));
         String node = taken.node().node();
         List<String> things = ListWhatWasTaken.names(taken.record());
         transcript.note(
@@ -83,7 +82,7 @@ final class MovePrimariesBack implements Step {
     }
 
     /** After a crash, no record lists the node's groups. Names the groups that could run there but are offline. */
-    private String offlineGroupsClause(NodeRound round, Taken taken) {
+    private String offlineGroupsClause(NodeRound round, NodeToRestore taken) {
         List<String> groups = members.groups(round.node(), round.runner())
                 .asOptional()
                 .map(vcs -> vcs.groups().stream()

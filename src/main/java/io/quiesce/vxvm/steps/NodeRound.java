@@ -5,7 +5,7 @@ import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
-import io.quiesce.hosts.Asked;
+import io.quiesce.hosts.ActReceipt;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
 import io.quiesce.work.Outcome;
@@ -36,7 +36,7 @@ record NodeRound(LeaveSteps steps, String step, Assignment assignment, Target no
     }
 
     /** Fails with {@code ifRefused} and the program's answer, or else waits for the request to take effect. */
-    Outcome afterRequest(Reading<Asked> answer, String ifRefused, String ifOverdue) {
+    Outcome afterRequest(Reading<ActReceipt> answer, String ifRefused, String ifOverdue) {
         Optional<String> refusal = LeaveSteps.refusal(answer);
         return refusal.isPresent() ? refused(ifRefused, refusal.get()) : againOrFailed(ifOverdue);
     }

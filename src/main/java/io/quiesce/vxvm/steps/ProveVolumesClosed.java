@@ -3,7 +3,7 @@ package io.quiesce.vxvm.steps;
 import io.quiesce.command.Reading;
 import io.quiesce.plan.Naming;
 import io.quiesce.steps.ApprovedPlan;
-import io.quiesce.steps.Drains;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.vxvm.Openness;
@@ -64,9 +64,9 @@ final class ProveVolumesClosed implements Step {
         return requireConsent(round, plan.node(), HeldVolumes.all(plan.node(), openness));
     }
 
-    private Outcome requireConsent(NodeRound round, String node, List<Drains.Row> open) {
+    private Outcome requireConsent(NodeRound round, String node, List<DrainRow> open) {
         LeaveRecord record = records.of(round.rootId());
-        List<Drains.Row> unagreed = agreed.beyond(round.rootId(), record, open);
+        List<DrainRow> unagreed = agreed.uncoveredHolders(round.rootId(), record, open);
         if (record.isForced() && unagreed.isEmpty()) {
             transcript.note(
                     round.rootId(),

@@ -1,8 +1,8 @@
 package io.quiesce.vxvm.steps;
 
-import io.quiesce.steps.Drains;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.vxvm.Recovery;
-import io.quiesce.vxvm.SharedVolume.Log;
+import io.quiesce.vxvm.VolumeLog;
 import java.util.List;
 import java.util.Locale;
 
@@ -11,9 +11,9 @@ final class RecoveryRows {
 
     private RecoveryRows() {}
 
-    static List<Drains.Row> of(Recovery recovery) {
+    static List<DrainRow> of(Recovery recovery) {
         return recovery.volumes().stream()
-                .map(volume -> new Drains.Row(
+                .map(volume -> new DrainRow(
                         volume.key(),
                         volume.source(),
                         volume.state() + ", " + extent(volume.log()),
@@ -22,7 +22,7 @@ final class RecoveryRows {
                 .toList();
     }
 
-    private static String extent(Log log) {
+    private static String extent(VolumeLog log) {
         return switch (log) {
             case DRL -> "short: dirty region log";
             case FAST_RESYNC -> "short: FastResync";

@@ -67,23 +67,23 @@ final class SampleRecovery implements Step {
 
     private Outcome sample(Assignment assignment, Cluster cluster) {
         List<String> nodes = cluster.nodes().stream().map(Node::name).toList();
-        Map<String, Reading<Member>> looks = members.all(cluster.name(), assignment.runner());
+        Map<String, Reading<Member>> looks = members.lookAtAll(cluster.name(), assignment.runner());
         Recovery recovery = Recovery.of(looks);
         if (recovery.volumes().isEmpty() && !recovery.isWhole(nodes)) {
-            String silent = recovery.silent().isEmpty()
+            String silent = recovery.silentNodes().isEmpty()
                     ? nodes.get(0)
-                    : recovery.silent().keySet().iterator().next();
+                    : recovery.silentNodes().keySet().iterator().next();
             return steps.round(this, assignment, new Target(cluster.name(), silent))
                     .disturbed("No member of %s says what has to be resynchronised: %s."
-                            .formatted(cluster.name(), reasonsByNode(recovery.silent())));
+                            .formatted(cluster.name(), reasonsByNode(recovery.silentNodes())));
         }
         if (recovery.volumes().isEmpty()) {
             transcript.note(
                     assignment.rootId(),
-                    recovery.silent().isEmpty()
+                    recovery.silentNodes().isEmpty()
                             ? "No volume of %s has to be resynchronised any more".formatted(cluster.name())
                             : "No member of %s has anything to resynchronise any more; not asked: %s"
-                                    .formatted(cluster.name(), reasonsByNode(recovery.silent())));
+                                    .formatted(cluster.name(), reasonsByNode(recovery.silentNodes())));
         }
         return drains.sampledWithProgress(assignment, "recovery", "volumes", RecoveryRows.of(recovery));
     }

@@ -6,11 +6,10 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.plan.Finding;
-import io.quiesce.steps.ApprovedPlan;
-import io.quiesce.steps.ApprovedPlan.Shown;
 import io.quiesce.plan.Moments;
-import io.quiesce.steps.Drains;
+import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.PlanSurvey;
+import io.quiesce.steps.ShownPlan;
 import io.quiesce.vxvm.Actor;
 import io.quiesce.vxvm.JoinFindings;
 import io.quiesce.vxvm.Member;
@@ -68,18 +67,21 @@ final class SurveyBeforeRejoin implements PlanSurvey {
         Lease lease = leases.ofRun(assignment.rootId());
         Cluster cluster = inventory.require(lease.cluster());
         String node = lease.setting("node");
-        Map<String, Reading<Member>> looks = members.all(cluster.name(), assignment.runner());
-        Optional<LeaveRecords.Kept> lastLeave = records.lastLeave(cluster.name(), node);
+        Map<String, Reading<Member>> looks = members.lookAtAll(cluster.name(), assignment.runner());
+        Optional<LeaveRecords.DatedLeaveRecord> lastLeave = records.lastLeave(cluster.name(), node);
         RejoinPlan plan = plan(cluster, node, looks, lastLeave);
         List<Finding> findings = JoinFindings.of(cluster, node, looks, lastLeave.isPresent());
         SurveyedRejoin surveyed =
                 new SurveyedRejoin(plan, machines.addedTo(findings, assignment, cluster.name(), looks.values()));
-        Shown shown = plans.keep(assignment.rootId(), surveyed, this, LeaveView.of(lease, surveyed));
+        ShownPlan shown = plans.keep(assignment.rootId(), surveyed, this, LeaveView.of(lease, surveyed));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
     private static RejoinPlan plan(
-            Cluster cluster, String node, Map<String, Reading<Member>> looks, Optional<LeaveRecords.Kept> lastLeave) {
+            Cluster cluster,
+            String node,
+            Map<String, Reading<Member>> looks,
+            Optional<LeaveRecords.DatedLeaveRecord> lastLeave) {
         Optional<Member> own = Optional.ofNullable(looks.get(node)).flatMap(Reading::asOptional);
         List<Member> others = Member.joinedAmong(looks).values().stream()
                 .filter(member -> !member.node().equals(node))
@@ -92,7 +94,7 @@ final class SurveyBeforeRejoin implements PlanSurvey {
                 cvmGroup(own, others),
                 others.stream().map(Member::node).toList(),
                 own.map(member -> member.membership().reason()).orElse(""),
-                lastLeave.map(LeaveRecords.Kept::run).orElse(""),
+                lastLeave.map(LeaveRecords.DatedLeaveRecord::run).orElse(""),
                 lastLeave.map(leave -> Moments.text(leave.at())).orElse(""),
                 lastLeave.map(leave -> VxvmActs.undoing(leave.record())).orElse(List.of()));
     }

@@ -10,8 +10,8 @@ import io.quiesce.inventory.Node;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.steps.ApprovedPlan;
-import io.quiesce.steps.ApprovedPlan.Shown;
 import io.quiesce.steps.PlanSurvey;
+import io.quiesce.steps.ShownPlan;
 import io.quiesce.vxvm.LeaveFindings;
 import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.vxvm.LeaveSurvey;
@@ -78,13 +78,14 @@ final class SurveyMember implements PlanSurvey {
         looks.add(survey.leaving());
         SurveyedLeave surveyed = new SurveyedLeave(
                 plan, machines.addedTo(LeaveFindings.of(cluster, survey, plan), assignment, cluster.name(), looks));
-        Shown shown = plans.keep(assignment.rootId(), surveyed, this, LeaveView.of(lease, surveyed, survey.openness()));
+        ShownPlan shown =
+                plans.keep(assignment.rootId(), surveyed, this, LeaveView.of(lease, surveyed, survey.openness()));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
     private LeaveSurvey survey(Assignment assignment, Cluster cluster, String node) {
         Target target = new Target(cluster.name(), node);
-        Map<String, Reading<Member>> looks = new TreeMap<>(members.all(cluster.name(), assignment.runner()));
+        Map<String, Reading<Member>> looks = new TreeMap<>(members.lookAtAll(cluster.name(), assignment.runner()));
         Reading<Openness> openness = members.openness(target, assignment.runner());
         Set<String> running = new TreeSet<>();
         Map<String, String> unknown = new TreeMap<>();

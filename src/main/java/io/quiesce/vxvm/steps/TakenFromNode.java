@@ -22,24 +22,17 @@ final class TakenFromNode {
         this.plans = plans;
     }
 
-    /**
-     * The node to restore and the record of its leave.
-     *
-     * @param host the node's host name; empty if unknown
-     */
-    record Taken(Target node, String host, LeaveRecord record) {}
-
-    Taken of(Assignment assignment) {
+    NodeToRestore of(Assignment assignment) {
         Lease lease = leases.ofRun(assignment.rootId());
         Target node = new Target(lease.cluster(), lease.setting("node"));
         if (!Originals.isOf(lease.runbook(), VxvmSupport.REJOIN)) {
-            return new Taken(
+            return new NodeToRestore(
                     node,
                     plans.of(assignment.rootId(), SurveyedLeave.class).plan().host(),
                     records.of(assignment.rootId()));
         }
         RejoinPlan plan = plans.of(assignment.rootId(), SurveyedRejoin.class).plan();
-        return new Taken(
+        return new NodeToRestore(
                 node, plan.host(), plan.leaveRun().isEmpty() ? LeaveRecord.EMPTY : records.of(plan.leaveRun()));
     }
 }

@@ -2,15 +2,15 @@ package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
-import io.quiesce.hosts.Asked;
+import io.quiesce.hosts.ActReceipt;
 import io.quiesce.steps.ApprovedPlan;
-import io.quiesce.steps.Drains;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.vxvm.ClusterMount;
+import io.quiesce.vxvm.GroupMove;
 import io.quiesce.vxvm.LeavePlan;
-import io.quiesce.vxvm.LeavePlan.GroupMove;
-import io.quiesce.vxvm.LeavePlan.Primary;
 import io.quiesce.vxvm.Mounts;
 import io.quiesce.vxvm.Openness;
+import io.quiesce.vxvm.PrimaryMove;
 import io.quiesce.vxvm.ServiceGroups;
 import io.quiesce.vxvm.Vcs;
 import io.quiesce.work.Assignment;
@@ -70,7 +70,7 @@ final class UnmountFileSystems implements Step {
             return round.unanswered(silent);
         }
         Openness open = openness.asOptional().orElseThrow();
-        List<Drains.Row> notAgreed = agreed.beyond(
+        List<DrainRow> notAgreed = agreed.uncoveredHolders(
                 assignment.rootId(), records.of(assignment.rootId()), HeldVolumes.users(plan.node(), open));
         Set<String> alone = mountedOnlyHere(assignment, plan, open);
         return act(round, plan, Unmounting.next(plan, alone, open, notAgreed, groups.flatMap(Reading::asOptional)));
@@ -79,7 +79,7 @@ final class UnmountFileSystems implements Step {
     /** Returns the mount points whose primary is the node and that no survivor has mounted. */
     private Set<String> mountedOnlyHere(Assignment assignment, LeavePlan plan, Openness open) {
         return plan.primaries().stream()
-                .map(Primary::point)
+                .map(PrimaryMove::point)
                 .filter(point -> Unmounting.isPrimary(plan, open, point))
                 .filter(point ->
                         Unmounting.isAlone(members.mounted(plan.cluster(), plan.survivors(), point, assignment.runner())
@@ -101,9 +101,9 @@ final class UnmountFileSystems implements Step {
         return next instanceof Unmounting.Unmount unmount ? unmount(round, unmount.mount()) : Outcome.done();
     }
 
-    private Outcome movePrimary(NodeRound round, LeavePlan plan, Primary primary) {
+    private Outcome movePrimary(NodeRound round, LeavePlan plan, PrimaryMove primary) {
         records.change(round.rootId(), record -> record.withPrimary(primary.point()));
-        Reading<Asked> answer = new Mounts(round.runner()).makePrimary(round.node(), primary.point());
+        Reading<ActReceipt> answer = new Mounts(round.runner()).makePrimary(round.node(), primary.point());
         return round.afterRequest(
                 answer,
                 "%s could not become CFS primary of %s".formatted(primary.toNode(), primary.point()),
@@ -117,14 +117,14 @@ final class UnmountFileSystems implements Step {
         if (offline.isMoving()) {
             return round.againOrFailed(notOffline);
         }
-        Reading<Asked> answer = new ServiceGroups(round.runner()).offline(round.node(), move.group(), plan.host());
+        Reading<ActReceipt> answer = new ServiceGroups(round.runner()).offline(round.node(), move.group(), plan.host());
         return round.afterRequest(
                 answer, "VCS refused to take the service group %s offline".formatted(move.group()), notOffline);
     }
 
     private Outcome unmount(NodeRound round, ClusterMount mount) {
         records.change(round.rootId(), record -> record.withMount(mount));
-        Reading<Asked> answer = new Mounts(round.runner()).unmount(round.node(), mount);
+        Reading<ActReceipt> answer = new Mounts(round.runner()).unmount(round.node(), mount);
         return round.afterRequest(
                 answer,
                 "%s could not be unmounted".formatted(mount.point()),

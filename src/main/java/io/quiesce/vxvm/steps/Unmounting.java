@@ -1,12 +1,12 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
-import io.quiesce.steps.Drains;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.vxvm.ClusterMount;
+import io.quiesce.vxvm.GroupMove;
 import io.quiesce.vxvm.LeavePlan;
-import io.quiesce.vxvm.LeavePlan.GroupMove;
-import io.quiesce.vxvm.LeavePlan.Primary;
 import io.quiesce.vxvm.Openness;
+import io.quiesce.vxvm.PrimaryMove;
 import io.quiesce.vxvm.Vcs;
 import java.util.Collection;
 import java.util.List;
@@ -22,10 +22,10 @@ import java.util.Set;
 sealed interface Unmounting {
 
     /** Another member becomes the CFS primary of a file system. */
-    record MovePrimary(Primary primary) implements Unmounting {}
+    record MovePrimary(PrimaryMove primary) implements Unmounting {}
 
     /** Nothing may be unmounted, because there are holders that no consent covers. */
-    record InUse(List<Drains.Row> users) implements Unmounting {}
+    record InUse(List<DrainRow> users) implements Unmounting {}
 
     /**
      * VCS takes a group with mounts offline.
@@ -36,7 +36,7 @@ sealed interface Unmounting {
 
     record Unmount(ClusterMount mount) implements Unmounting {}
 
-    record Done() implements Unmounting {}
+    record AllUnmounted() implements Unmounting {}
 
     /**
      * @param alone the mount points that no other member has mounted; their primary cannot and need not move
@@ -45,8 +45,8 @@ sealed interface Unmounting {
      * @param vcs the service groups; empty if none of the plan's groups mounts anything
      */
     static Unmounting next(
-            LeavePlan plan, Set<String> alone, Openness openness, List<Drains.Row> notAgreed, Optional<Vcs> vcs) {
-        for (Primary primary : plan.primaries()) {
+            LeavePlan plan, Set<String> alone, Openness openness, List<DrainRow> notAgreed, Optional<Vcs> vcs) {
+        for (PrimaryMove primary : plan.primaries()) {
             if (!alone.contains(primary.point()) && isPrimary(plan, openness, primary.point())) {
                 return new MovePrimary(primary);
             }
@@ -67,7 +67,7 @@ sealed interface Unmounting {
                 return new TakeOffline(move, vcs.get().isMoving(move.group(), plan.host()));
             }
         }
-        return mounted.isEmpty() ? new Done() : new Unmount(mounted.get(0));
+        return mounted.isEmpty() ? new AllUnmounted() : new Unmount(mounted.get(0));
     }
 
     static boolean isPrimary(LeavePlan plan, Openness openness, String point) {

@@ -4,6 +4,7 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Reading;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.steps.Drains;
 import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.Sample;
@@ -11,7 +12,7 @@ import io.quiesce.transcript.Transcript;
 import io.quiesce.vxvm.BeforeReboot;
 import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.vxvm.LeaveProof;
-import io.quiesce.vxvm.LeaveProof.Verdict;
+import io.quiesce.vxvm.LeaveProof.LeaveVerdict;
 import io.quiesce.vxvm.Member;
 import io.quiesce.vxvm.RecoveredBlocks;
 import io.quiesce.work.Assignment;
@@ -81,9 +82,10 @@ final class VerifyLeave implements Step {
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(SKIPPING);
-        Reading<Member> member = members.one(round.node(), round.runner());
-        Map<String, Reading<Member>> survivors = members.these(plan.cluster(), plan.survivors(), assignment.runner());
-        Verdict verdict = LeaveProof.of(plan, member, survivors);
+        Reading<Member> member = members.lookAt(round.node(), round.runner());
+        Map<String, Reading<Member>> survivors =
+                members.lookAtEach(plan.cluster(), plan.survivors(), assignment.runner());
+        LeaveVerdict verdict = LeaveProof.of(plan, member, survivors);
         Optional<Instant> cleanSince = cleanSince(recordVerdict(assignment, plan, verdict));
         if (cleanSince.isPresent()) {
             return steps.timeSince(cleanSince.get()).compareTo(settings.settleFor()) < 0
@@ -91,7 +93,7 @@ final class VerifyLeave implements Step {
                     : finishByCounters(round, plan, member, survivors);
         }
         boolean silent = member.asOptional().isEmpty();
-        if (verdict instanceof Verdict.LeftUncleanly unclean && (!silent || LeaveSteps.isOffTheNetwork(member))) {
+        if (verdict instanceof LeaveVerdict.LeftUncleanly unclean && (!silent || LeaveSteps.isOffTheNetwork(member))) {
             // a host that is silent for a moment has not crashed
             Duration patience = settings.settleFor().multipliedBy(SILENCES);
             boolean mayComeBack = silent && steps.timeSince(assignment.since()).compareTo(patience) < 0;
@@ -101,13 +103,13 @@ final class VerifyLeave implements Step {
     }
 
     /** Records the verdict as a sample, which is empty for a clean leave. Returns the samples so far. */
-    private List<Sample> recordVerdict(Assignment assignment, LeavePlan plan, Verdict verdict) {
-        Optional<Drains.Row> row = doubt(verdict).map(why -> LeaveSteps.reasonRow(why, plan.node(), "in doubt"));
+    private List<Sample> recordVerdict(Assignment assignment, LeavePlan plan, LeaveVerdict verdict) {
+        Optional<DrainRow> row = doubt(verdict).map(why -> LeaveSteps.reasonRow(why, plan.node(), "in doubt"));
         return drains.keep(assignment, "proof", "doubts", row.stream().toList());
     }
 
-    private static Optional<String> doubt(Verdict verdict) {
-        return verdict instanceof Verdict.LeaveDoubt doubt ? Optional.of(doubt.why()) : Optional.empty();
+    private static Optional<String> doubt(LeaveVerdict verdict) {
+        return verdict instanceof LeaveVerdict.LeaveDoubt doubt ? Optional.of(doubt.why()) : Optional.empty();
     }
 
     /** Returns when the latest series of clean samples began; empty if the last sample is not clean. */
@@ -124,9 +126,9 @@ final class VerifyLeave implements Step {
             NodeRound round, LeavePlan plan, Reading<Member> member, Map<String, Reading<Member>> survivors) {
         Map<String, Map<String, Long>> before = records.of(round.rootId()).recovered();
         Set<String> grown = new TreeSet<>();
-        members.recovered(plan.cluster(), before.keySet(), round.runner())
+        members.recoveredBlocks(plan.cluster(), before.keySet(), round.runner())
                 .forEach((name, blocks) -> grown.addAll(
-                        RecoveredBlocks.grown(before.getOrDefault(name, Map.of()), blocks, plan.recovering())));
+                        RecoveredBlocks.grownGroups(before.getOrDefault(name, Map.of()), blocks, plan.recovering())));
         String evidence = grown.isEmpty()
                 ? LeaveSteps.agreementClause(survivors)
                 : "a resynchronisation was over before it was seen, in " + String.join(", ", grown);
@@ -150,7 +152,7 @@ final class VerifyLeave implements Step {
             transcript.note(
                     round.rootId(),
                     "%s: the directory of what asked it to leave may be left there, below ~/.quiesce: %s"
-                            .formatted(round.node().node(), Reading.why(ended)));
+                            .formatted(round.node().node(), Reading.endingText(ended)));
         }
     }
 }

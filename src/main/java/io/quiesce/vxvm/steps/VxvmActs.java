@@ -3,8 +3,9 @@ package io.quiesce.vxvm.steps;
 import io.quiesce.plan.PlannedAct;
 import io.quiesce.vxvm.Actor;
 import io.quiesce.vxvm.ClusterMount;
+import io.quiesce.vxvm.GroupMove;
 import io.quiesce.vxvm.LeavePlan;
-import io.quiesce.vxvm.LeavePlan.GroupMove;
+import io.quiesce.vxvm.PrimaryMove;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ final class VxvmActs {
         List<PlannedAct> acts = new ArrayList<>();
         halting(plan).forEach(text -> acts.add(new PlannedAct(node, text)));
         acts.add(new PlannedAct(node, "wait until nobody uses a shared volume"));
-        for (LeavePlan.Primary primary : plan.primaries()) {
+        for (PrimaryMove primary : plan.primaries()) {
             acts.add(new PlannedAct(primary.toNode(), "become CFS primary of " + primary.point()));
         }
         unmounting(plan).forEach(text -> acts.add(new PlannedAct(node, text)));

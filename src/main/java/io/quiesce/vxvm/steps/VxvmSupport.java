@@ -4,6 +4,7 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
 import io.quiesce.plan.Debt;
+import io.quiesce.plan.DebtKind;
 import io.quiesce.steps.Failures;
 import io.quiesce.steps.StackSupport;
 import io.quiesce.steps.StartSetting;
@@ -66,8 +67,8 @@ public final class VxvmSupport implements StackSupport {
         LeaveRecord record = records.getObject().of(assignment.rootId());
         Map<Target, String> members = new TreeMap<>();
         going.stream()
-                .filter(target -> record.leave() != LeaveRecord.Leave.OUT
-                        || !record.node().equals(target.node()))
+                .filter(target ->
+                        record.leave() != LeaveProgress.OUT || !record.node().equals(target.node()))
                 .forEach(target -> members.put(
                         target, "this run has not taken it out of its cluster, so it may hold shared volumes open"));
         return members.isEmpty()
@@ -95,9 +96,9 @@ public final class VxvmSupport implements StackSupport {
     @Override
     public List<Debt> owed(String rootId) {
         LeaveRecord record = records.getObject().of(rootId);
-        return record.leave() != LeaveRecord.Leave.NOT_ASKED
+        return record.leave() != LeaveProgress.NOT_ASKED
                 ? List.of()
-                : Debt.of(Debt.Kind.TAKEN, ListWhatWasTaken.names(record)).stream()
+                : Debt.of(DebtKind.TAKEN, ListWhatWasTaken.names(record)).stream()
                         .toList();
     }
 

@@ -2,6 +2,7 @@ package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.steps.Drains;
 import io.quiesce.vxvm.Member;
 import io.quiesce.vxvm.Recovery;
@@ -46,13 +47,13 @@ final class WaitForRecovery implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         RejoinPlan plan = plans.of(assignment.rootId(), SurveyedRejoin.class).plan();
-        Map<String, Reading<Member>> looks = members.these(plan.cluster(), plan.members(), assignment.runner());
+        Map<String, Reading<Member>> looks = members.lookAtEach(plan.cluster(), plan.members(), assignment.runner());
         NodeRound round = steps.round(this, assignment, plan.target());
         if (looks.values().stream().noneMatch(reading -> reading.asOptional().isPresent())) {
             Reading<Member> first = looks.values().iterator().next();
             return round.on(plan.members().get(0)).unanswered((Reading.NotRead<Member>) first);
         }
-        List<Drains.Row> rows = reasonsToWait(looks);
+        List<DrainRow> rows = reasonsToWait(looks);
         drains.keep(assignment, "join", "reasons", rows);
         if (rows.isEmpty()) {
             return Outcome.done();
@@ -61,8 +62,8 @@ final class WaitForRecovery implements Step {
                 .againWithin(LeaveSteps.drainLimit(assignment), notAdmittedSentence(rows));
     }
 
-    private static List<Drains.Row> reasonsToWait(Map<String, Reading<Member>> looks) {
-        List<Drains.Row> rows = new ArrayList<>(RecoveryRows.of(Recovery.of(looks)));
+    private static List<DrainRow> reasonsToWait(Map<String, Reading<Member>> looks) {
+        List<DrainRow> rows = new ArrayList<>(RecoveryRows.of(Recovery.of(looks)));
         looks.forEach((name, reading) -> reading.asOptional().ifPresent(member -> {
             if (!member.membership().isQuiet()) {
                 rows.add(LeaveSteps.reasonRow("a reconfiguration", name, "is running"));
@@ -74,7 +75,7 @@ final class WaitForRecovery implements Step {
         return rows;
     }
 
-    private static String notAdmittedSentence(List<Drains.Row> rows) {
+    private static String notAdmittedSentence(List<DrainRow> rows) {
         return "No node is admitted while something is recovered or reconfigured: %s."
                 .formatted(
                         rows.stream().map(row -> row.what() + " " + row.state()).collect(Collectors.joining("; ")));

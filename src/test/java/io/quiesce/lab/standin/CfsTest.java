@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.Target;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
+import io.quiesce.vxvm.CfsNode;
 import io.quiesce.vxvm.CfsStatus;
 import io.quiesce.vxvm.MemberLook;
 import java.nio.file.Path;
@@ -47,10 +48,10 @@ class CfsTest {
 
             assertThat(status.entries())
                     .containsExactly(
-                            new CfsStatus.Entry("vx-1", true, true),
-                            new CfsStatus.Entry("vx-2", true, true),
-                            new CfsStatus.Entry("vx-3", true, true),
-                            new CfsStatus.Entry("vx-4", true, false));
+                            new CfsNode("vx-1", true, true),
+                            new CfsNode("vx-2", true, true),
+                            new CfsNode("vx-3", true, true),
+                            new CfsNode("vx-4", true, false));
         }
     }
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
-import io.quiesce.openvstorage.steps.CutOff.ByHand;
-import io.quiesce.openvstorage.steps.CutOff.May;
+import io.quiesce.openvstorage.steps.CutOff.AlreadyPowerless;
+import io.quiesce.openvstorage.steps.CutOff.MayBeCut;
 import io.quiesce.openvstorage.steps.CutOff.NotNow;
-import io.quiesce.openvstorage.steps.CutOff.Over;
+import io.quiesce.openvstorage.steps.CutOff.OnlyByHand;
 import io.quiesce.power.PowerState;
 import io.quiesce.steps.Sighting;
 import java.util.Optional;
@@ -23,14 +23,14 @@ class CutOffTest {
 
     @Test
     void aSilentNodeWhosePowerIsOnMayBeCutOff() {
-        assertThat(CutOff.of(SILENT, Optional.of(new PowerState.On()))).isEqualTo(new May());
+        assertThat(CutOff.of(SILENT, Optional.of(new PowerState.On()))).isEqualTo(new MayBeCut());
         assertThat(CutOff.of(SILENT, Optional.of(new PowerState.Changing(PowerState.Towards.ON))))
-                .isEqualTo(new May());
+                .isEqualTo(new MayBeCut());
     }
 
     @Test
     void nothingIsCutWherePowerIsOff() {
-        assertThat(CutOff.of(SILENT, Optional.of(new PowerState.Off()))).isEqualTo(new Over());
+        assertThat(CutOff.of(SILENT, Optional.of(new PowerState.Off()))).isEqualTo(new AlreadyPowerless());
     }
 
     @Test
@@ -41,12 +41,12 @@ class CutOffTest {
 
     @Test
     void aPowerControlThatSaysNothingIsAskedAgain() {
-        assertThat(CutOff.of(SILENT, Optional.of(new PowerState.Unknown("it timed out"))))
+        assertThat(CutOff.of(SILENT, Optional.of(new PowerState.PowerUnknown("it timed out"))))
                 .isEqualTo(new NotNow("its power control could not be asked: it timed out"));
     }
 
     @Test
     void withoutAPowerControlAPersonHasToDoIt() {
-        assertThat(CutOff.of(SILENT, Optional.empty())).isInstanceOf(ByHand.class);
+        assertThat(CutOff.of(SILENT, Optional.empty())).isInstanceOf(OnlyByHand.class);
     }
 }

@@ -51,8 +51,8 @@ class DifferencesViewTest {
     void showsWhereWhatBeforeAndNow() {
         assertThat(DifferencesView.of(List.of(OTHER, ONE), AT).rows())
                 .containsExactly(
-                        new DifferencesView.Row("e1", "node", "up", "not answering: no route"),
-                        new DifferencesView.Row("m1", "ovs-workers", "running", "stop/waiting"));
+                        new DifferencesView.DifferenceRow("e1", "node", "up", "not answering: no route"),
+                        new DifferencesView.DifferenceRow("m1", "ovs-workers", "running", "stop/waiting"));
     }
 
     @Test

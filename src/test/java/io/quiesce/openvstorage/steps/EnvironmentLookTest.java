@@ -52,7 +52,7 @@ class EnvironmentLookTest {
         Survey survey =
                 new EnvironmentLook(new FanOut(Runnable::run, 1), null, Clock.systemUTC()).survey(cluster(), host);
 
-        assertThat(survey.fact(M1)).isPresent();
+        assertThat(survey.factsOf(M1)).isPresent();
         assertThat(survey.rabbit()).hasSize(asked);
     }
 

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.command.Target;
 import io.quiesce.json.Json;
 import io.quiesce.openvstorage.Problem;
-import io.quiesce.openvstorage.Queues;
+import io.quiesce.openvstorage.ProblemSeverity;
+import io.quiesce.openvstorage.QueueSample;
 import io.quiesce.openvstorage.Repair;
 import io.quiesce.openvstorage.Repair.Verb;
 import io.quiesce.openvstorage.Subject;
@@ -77,8 +78,8 @@ class HealthRecordTest {
         });
     }
 
-    private static Optional<Queues.Sample> messages(long count) {
-        return Optional.of(new Queues.Sample(Map.of("ovs_generic", count), Set.of()));
+    private static Optional<QueueSample> messages(long count) {
+        return Optional.of(new QueueSample(Map.of("ovs_generic", count), Set.of()));
     }
 
     @Test
@@ -97,9 +98,9 @@ class HealthRecordTest {
     void survivesJson() {
         HealthRecord record = HealthRecord.EMPTY
                 .begunAt(EARLY)
-                .withQueues(Optional.of(new Queues.Sample(Map.of("ovs_generic", 3L), Set.of("odd"))), EARLY)
+                .withQueues(Optional.of(new QueueSample(Map.of("ovs_generic", 3L), Set.of("odd"))), EARLY)
                 .withProblems(List.of(new Problem(
-                        Problem.Severity.FAULT, "m1", Subject.of("nginx"), "stopped", "running", true, List.of(NGINX))))
+                        ProblemSeverity.FAULT, "m1", Subject.of("nginx"), "stopped", "running", true, List.of(NGINX))))
                 .withTried(List.of(NGINX))
                 .withProbed(List.of("m1/vp1"));
 

@@ -3,13 +3,14 @@ package io.quiesce.openvstorage.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.json.Json;
-import io.quiesce.openvstorage.Flush;
+import io.quiesce.openvstorage.MachineToStop;
+import io.quiesce.openvstorage.NodeToPowerOff;
+import io.quiesce.openvstorage.PoolToFlush;
 import io.quiesce.openvstorage.ShutdownPlan;
-import io.quiesce.openvstorage.ShutdownPlan.Machine;
-import io.quiesce.openvstorage.ShutdownPlan.NodeEntry;
-import io.quiesce.openvstorage.ShutdownPlan.Pool;
 import io.quiesce.openvstorage.ShutdownPlan.Unflushed;
+import io.quiesce.openvstorage.VolumeSample;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.steps.LeaveOut;
 import java.time.Instant;
 import java.util.List;
@@ -23,13 +24,13 @@ class LeftOutOfPlanTest {
     private static final ShutdownPlan WHOLE = new ShutdownPlan(
             "ovs",
             "",
-            List.of(new Machine("e1", "web", "running", true)),
+            List.of(new MachineToStop("e1", "web", "running", true)),
             List.of(
-                    new Pool("e1", "vp1", "/c", "vp1e1", List.of("a", "b")),
-                    new Pool("m1", "vp2", "/c", "vp2m1", List.of("c"))),
+                    new PoolToFlush("e1", "vp1", "/c", "vp1e1", List.of("a", "b")),
+                    new PoolToFlush("m1", "vp2", "/c", "vp2m1", List.of("c"))),
             List.of(new Unflushed("vp2/halted", "halted")),
-            List.of(new NodeEntry("e1", "1")),
-            List.of(new NodeEntry("m1", "2")),
+            List.of(new NodeToPowerOff("e1", "1")),
+            List.of(new NodeToPowerOff("m1", "2")),
             List.of(),
             List.of("e2"),
             Map.of("vp2/c", "disk of web"));
@@ -42,13 +43,13 @@ class LeftOutOfPlanTest {
     void aVPoolIsNotFlushedAndTheNodesGoOffAllTheSame() {
         ShutdownPlan plan = WHOLE.without(Set.of("vp2"));
 
-        assertThat(plan.pools()).extracting(Pool::vpool).containsExactly("vp1");
+        assertThat(plan.pools()).extracting(PoolToFlush::vpool).containsExactly("vp1");
         assertThat(plan.notFlushed()).isEmpty();
         assertThat(plan.masters()).hasSize(1);
         assertThat(plan.hash()).isNotEqualTo(WHOLE.hash());
         assertThat(Json.read("the plan", Json.write(plan), ShutdownPlan.class)).isEqualTo(plan);
         assertThat(findings("vp2")).singleElement().satisfies(finding -> {
-            assertThat(finding.severity()).isEqualTo(Finding.Severity.NEEDS_CONSENT);
+            assertThat(finding.severity()).isEqualTo(FindingSeverity.NEEDS_CONSENT);
             assertThat(finding.kind()).isEqualTo(LeaveOut.NOT_FLUSHED);
             assertThat(finding.text()).contains("1 volume is not flushed", "lost");
         });
@@ -60,7 +61,7 @@ class LeftOutOfPlanTest {
 
         assertThat(plan.machines()).isEmpty();
         assertThat(plan.extras()).isEmpty();
-        assertThat(plan.pools()).extracting(Pool::node).containsExactly("m1");
+        assertThat(plan.pools()).extracting(PoolToFlush::node).containsExactly("m1");
         assertThat(plan.leftOut()).containsExactly("e1", "vp1/a", "vp1/b");
         assertThat(findings("e1")).singleElement().satisfies(finding -> {
             assertThat(finding.text())
@@ -97,7 +98,7 @@ class LeftOutOfPlanTest {
         assertThat(off.isWhole()).isTrue();
         assertThat(new OwedAtEnd(plan, off, Set.of(), Set.of()).all(true, Optional.empty(), List.of()))
                 .isEmpty();
-        Flush.Sample nobody = new Flush.Sample(List.of(), Map.of(), Map.of(), Set.of(), Map.of());
-        assertThat(FlushOf.leftOut(plan, nobody, List.of())).contains("vp1/a", "vp2");
+        VolumeSample nobody = new VolumeSample(List.of(), Map.of(), Map.of(), Set.of(), Map.of());
+        assertThat(PlannedFlush.leftOut(plan, nobody, List.of())).contains("vp1/a", "vp2");
     }
 }

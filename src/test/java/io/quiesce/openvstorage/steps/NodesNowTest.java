@@ -7,8 +7,8 @@ import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
+import io.quiesce.openvstorage.MachineListing;
 import io.quiesce.openvstorage.NodeFacts;
-import io.quiesce.openvstorage.VirtualMachines.Listed;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -73,7 +73,7 @@ class NodesNowTest {
         assertThat(now.facts().values()).hasSize(2).allSatisfy(reading -> assertThat(reading)
                 .isInstanceOf(Reading.Read.class));
         assertThat(now.machines()).containsOnlyKeys(E1);
-        assertThat(now.machines().get(E1)).isEqualTo(new Reading.Read<>(new Listed(true, List.of())));
+        assertThat(now.machines().get(E1)).isEqualTo(new Reading.Read<>(new MachineListing(true, List.of())));
     }
 
     @Test

@@ -2,12 +2,12 @@ package io.quiesce.openvstorage.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.openvstorage.NodeToPowerOff;
+import io.quiesce.openvstorage.PoolToFlush;
 import io.quiesce.openvstorage.ShutdownPlan;
-import io.quiesce.openvstorage.ShutdownPlan.NodeEntry;
-import io.quiesce.openvstorage.ShutdownPlan.Pool;
 import io.quiesce.openvstorage.ShutdownPlan.Unflushed;
 import io.quiesce.plan.Debt;
-import io.quiesce.steps.Drains;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.transcript.Sample;
 import java.time.Instant;
 import java.util.List;
@@ -23,11 +23,11 @@ class OwedAtEndTest {
             "",
             List.of(),
             List.of(
-                    new Pool("e1", "vp1", "/c", "vp1e1", List.of("a", "b")),
-                    new Pool("m1", "vp2", "/c", "vp2m1", List.of("c"))),
+                    new PoolToFlush("e1", "vp1", "/c", "vp1e1", List.of("a", "b")),
+                    new PoolToFlush("m1", "vp2", "/c", "vp2m1", List.of("c"))),
             List.of(new Unflushed("vp2/halted", "halted")),
-            List.of(new NodeEntry("e1", "1")),
-            List.of(new NodeEntry("m1", "2")),
+            List.of(new NodeToPowerOff("e1", "1")),
+            List.of(new NodeToPowerOff("m1", "2")),
             List.of(),
             List.of(),
             Map.of("vp2/c", "c.raw of web01"));
@@ -36,7 +36,7 @@ class OwedAtEndTest {
             ShutdownRecord.EMPTY.withStopped("e1", Instant.EPOCH).withStopped("m1", Instant.EPOCH);
 
     private static List<String> words(List<Debt> debts) {
-        return debts.stream().map(Debt::words).toList();
+        return debts.stream().map(Debt::phrase).toList();
     }
 
     private static OwedAtEnd after(ShutdownRecord record, String... notFlushed) {
@@ -47,8 +47,8 @@ class OwedAtEndTest {
         return Optional.of(new Sample(Instant.EPOCH, volumes, 200, "volumes", "[]"));
     }
 
-    private static Drains.Row row(String volume, String left) {
-        return new Drains.Row(volume, "m1", "on its way to the backend", left);
+    private static DrainRow row(String volume, String left) {
+        return new DrainRow(volume, "m1", "on its way to the backend", left);
     }
 
     @Test

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.Output;
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.Flush;
+import io.quiesce.openvstorage.DomainState;
+import io.quiesce.openvstorage.NodeToPowerOff;
+import io.quiesce.openvstorage.PoolToFlush;
 import io.quiesce.openvstorage.ShutdownPlan;
-import io.quiesce.openvstorage.ShutdownPlan.NodeEntry;
-import io.quiesce.openvstorage.ShutdownPlan.Pool;
 import io.quiesce.openvstorage.VirtualMachine;
-import io.quiesce.openvstorage.VirtualMachine.State;
 import io.quiesce.openvstorage.Volume;
+import io.quiesce.openvstorage.VolumeSample;
 import io.quiesce.openvstorage.VolumeState;
 import io.quiesce.steps.Sighting;
 import io.quiesce.transcript.Sample;
@@ -33,8 +33,8 @@ class PowerOffDebtsTest {
             "",
             List.of(),
             List.of(
-                    new Pool("e1", "vp1", "/c", "vp1e1", List.of("a", "b")),
-                    new Pool("m1", "vp2", "/c", "vp2m1", List.of("c"))),
+                    new PoolToFlush("e1", "vp1", "/c", "vp1e1", List.of("a", "b")),
+                    new PoolToFlush("m1", "vp2", "/c", "vp2m1", List.of("c"))),
             List.of(),
             entries("e1", "e2"),
             entries("m1", "m2", "m3"),
@@ -42,14 +42,16 @@ class PowerOffDebtsTest {
             List.of(),
             Map.of());
 
-    private static List<NodeEntry> entries(String... nodes) {
-        return Stream.of(nodes).map(node -> new NodeEntry(node, "id-" + node)).toList();
+    private static List<NodeToPowerOff> entries(String... nodes) {
+        return Stream.of(nodes)
+                .map(node -> new NodeToPowerOff(node, "id-" + node))
+                .toList();
     }
 
     private static final Target E1 = new Target("ovs", "e1");
     private static final Target M1 = new Target("ovs", "m1");
-    private static final Flush.Sample NO_SNAPSHOTS =
-            new Flush.Sample(List.of(), Map.of(), Map.of(), Set.of(), Map.of());
+    private static final VolumeSample NO_SNAPSHOTS =
+            new VolumeSample(List.of(), Map.of(), Map.of(), Set.of(), Map.of());
 
     private static PowerOffDebts debts(String... leftOut) {
         return new PowerOffDebts(PLAN, ShutdownRecord.EMPTY, Set.of(leftOut));
@@ -111,7 +113,7 @@ class PowerOffDebtsTest {
                 OptionalLong.empty(),
                 List.of(snapshots),
                 Optional.empty());
-        Flush.Sample left = new Flush.Sample(List.of(volume), Map.of(), Map.of(), Set.of(), Map.of());
+        VolumeSample left = new VolumeSample(List.of(volume), Map.of(), Map.of(), Set.of(), Map.of());
         return new BeforePowerOff(
                 samples(0), forced, true, Optional.of(left), Map.of(), Map.of(), Map.of(), Optional.empty());
     }
@@ -128,7 +130,7 @@ class PowerOffDebtsTest {
 
     @Test
     void whoSkipsASilentNodeLeavesTheNodesOnAndGivesUpNoFlush() {
-        Flush.Sample silent = new Flush.Sample(
+        VolumeSample silent = new VolumeSample(
                 List.of(), Map.of(), Map.of(), Set.of(), Map.of(new Target("ovs", "e1"), "no answer within 120 s"));
 
         assertThat(debts().first(new BeforePowerOff(
@@ -146,7 +148,7 @@ class PowerOffDebtsTest {
                 .isFalse();
     }
 
-    private static BeforePowerOff later(Flush.Sample volumes) {
+    private static BeforePowerOff later(VolumeSample volumes) {
         return new BeforePowerOff(
                 samples(3), false, false, Optional.of(volumes), Map.of(), Map.of(), Map.of(), Optional.empty());
     }
@@ -154,7 +156,7 @@ class PowerOffDebtsTest {
     /** The framework goes on making snapshots until its masters are off. */
     @Test
     void beforeEachLaterNodeASnapshotThatIsOnItsWayIsWaitedForToo() {
-        Flush.Sample busy = withVolume(VolumeState.PENDING, false).volumes().orElseThrow();
+        VolumeSample busy = withVolume(VolumeState.PENDING, false).volumes().orElseThrow();
 
         assertThat(owed(debts(), later(busy)))
                 .hasValueSatisfying(text -> assertThat(text).contains("A new snapshot is on its way", "vp1/a"));
@@ -171,7 +173,7 @@ class PowerOffDebtsTest {
 
     @Test
     void aSilentVPoolStopsANodeOnlyWhileAllMastersAreOn() {
-        Flush.Sample silent = new Flush.Sample(List.of(), Map.of(), Map.of(), Set.of("vp2"), Map.of());
+        VolumeSample silent = new VolumeSample(List.of(), Map.of(), Map.of(), Set.of("vp2"), Map.of());
 
         assertThat(owed(withoutMasters(), later(silent))).contains("No node could list the volumes of vp2.");
         assertThat(owed(withoutMasters("m1"), later(silent))).isEmpty();
@@ -193,7 +195,7 @@ class PowerOffDebtsTest {
 
     @Test
     void aMachineThatRunsIsOwedUnlessItsNodeWasLeftOut() {
-        VirtualMachine web = new VirtualMachine("web", "1-2-3", State.RUNNING, false, false);
+        VirtualMachine web = new VirtualMachine("web", "1-2-3", DomainState.RUNNING, false, false);
         BeforePowerOff seen = withMachines(Map.of(E1, List.of(web)), Map.of());
 
         assertThat(debts().first(seen))
@@ -231,7 +233,7 @@ class PowerOffDebtsTest {
     // Order
 
     private static List<String> before(PowerOffDebts debts, String... going) {
-        return debts.before(Set.of(going)).stream().map(Target::node).toList();
+        return debts.nodesBefore(Set.of(going)).stream().map(Target::node).toList();
     }
 
     @Test

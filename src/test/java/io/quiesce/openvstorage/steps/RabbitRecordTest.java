@@ -25,14 +25,14 @@ class RabbitRecordTest {
     @Test
     void itIsQuietSinceTheLastStart() {
         RabbitRecord record = RabbitRecord.EMPTY.begunAt(EARLY);
-        assertThat(record.quiet(LATE)).isEqualTo(Duration.ofHours(1));
+        assertThat(record.quietTime(LATE)).isEqualTo(Duration.ofHours(1));
 
-        assertThat(record.withTried(List.of(START), LATE).quiet(LATE)).isZero();
+        assertThat(record.withTried(List.of(START), LATE).quietTime(LATE)).isZero();
     }
 
     @Test
     void whatWasDoneIsDueNoMore() {
-        RabbitRecord record = RabbitRecord.EMPTY.looked(List.of(START), "m3").withTried(List.of(START), EARLY);
+        RabbitRecord record = RabbitRecord.EMPTY.afterLook(List.of(START), "m3").withTried(List.of(START), EARLY);
 
         assertThat(record.due()).isEmpty();
         assertThat(record.tried()).containsExactly(START);
@@ -47,14 +47,14 @@ class RabbitRecordTest {
                 .afresh(LATE);
 
         assertThat(record.tried()).isEmpty();
-        assertThat(record.quiet(LATE)).isZero();
+        assertThat(record.quietTime(LATE)).isZero();
     }
 
     @Test
     void survivesJson() {
 
         RabbitRecord record =
-                RabbitRecord.EMPTY.withTried(List.of(START), EARLY).looked(List.of(START), "m3");
+                RabbitRecord.EMPTY.withTried(List.of(START), EARLY).afterLook(List.of(START), "m3");
 
         assertThat(Json.read("the record", Json.write(record), RabbitRecord.class))
                 .isEqualTo(record);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.Broker;
-import io.quiesce.openvstorage.BrokerStart.Next;
+import io.quiesce.openvstorage.BrokerStart.BrokerAction;
 import io.quiesce.openvstorage.RabbitState;
 import io.quiesce.openvstorage.RabbitState.Answering;
 import io.quiesce.openvstorage.RabbitState.Down;
@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 class RabbitViewTest {
 
     private static final Instant AT = Instant.parse("2026-03-14T03:20:00Z");
-    private static final Next ASK = new Next.Ask("The broker of m3 was started 2 times and does not run.");
+    private static final BrokerAction ASK =
+            new BrokerAction.AskAboutBrokers("The broker of m3 was started 2 times and does not run.");
 
     private static RestartPlan plan(String shutdown) {
         return new RestartPlan(
@@ -57,20 +58,20 @@ class RabbitViewTest {
         assertThat(view.why()).isEqualTo("The broker of m3 was started 2 times and does not run.");
         assertThat(view.rows())
                 .containsExactly(
-                        new RabbitView.Row("1", "m3", "down: nodedown", "twice"),
-                        new RabbitView.Row("2", "m1", "runs, and sees 1 of 2 members running", "no"));
+                        new RabbitView.BrokerRow("1", "m3", "down: nodedown", "twice"),
+                        new RabbitView.BrokerRow("2", "m1", "runs, and sees 1 of 2 members running", "no"));
     }
 
     @Test
     void saysWhoWentDownLastByTheRecord() {
-        assertThat(RabbitView.of(plan("run-1"), List.of(runs("m1")), List.of(), new Next.AllRun(), AT)
+        assertThat(RabbitView.of(plan("run-1"), List.of(runs("m1")), List.of(), new BrokerAction.AllRun(), AT)
                         .order())
                 .isEqualTo("By the record of the shutdown m3 went down last: its broker needs no other to boot.");
     }
 
     @Test
     void claimsNothingAboutTheLastOneWithoutARecord() {
-        assertThat(RabbitView.of(plan(""), List.of(runs("m1")), List.of(), new Next.AllRun(), AT)
+        assertThat(RabbitView.of(plan(""), List.of(runs("m1")), List.of(), new BrokerAction.AllRun(), AT)
                         .order())
                 .isEqualTo("There is no record of who went down last; the order is that of the inventory.");
     }
@@ -86,7 +87,7 @@ class RabbitViewTest {
 
         assertThat(view.force()).isEqualTo("It would go to m3, the first in the order whose broker does not run.");
         assertThat(view.what())
-                .containsExactly(new RabbitView.Forced("RabbitMQ boots without waiting for the others", "m3"));
+                .containsExactly(new RabbitView.ForcedBootRow("RabbitMQ boots without waiting for the others", "m3"));
     }
 
     @Test

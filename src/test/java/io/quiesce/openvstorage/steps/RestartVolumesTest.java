@@ -2,10 +2,10 @@ package io.quiesce.openvstorage.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.openvstorage.VPoolAccess;
 import io.quiesce.openvstorage.Volume;
+import io.quiesce.openvstorage.VolumeReport;
 import io.quiesce.openvstorage.VolumeState;
-import io.quiesce.openvstorage.Volumes.Access;
-import io.quiesce.openvstorage.Volumes.Seen;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -31,13 +31,13 @@ class RestartVolumesTest {
     void leavesStoppedWhatWasStoppedBefore() {
         Set<String> known = Set.of("vp1/a", "vp11/b", "m1/nginx");
 
-        assertThat(RestartVolumes.ids(known, List.of(new Access("vp1", "/conf", "vp1M1"))))
+        assertThat(RestartVolumes.idsStoppedBefore(known, List.of(new VPoolAccess("vp1", "/conf", "vp1M1"))))
                 .containsExactly("a");
     }
 
     @Test
     void tellsOfEachVPoolWhatCameOfItsVolumes() {
-        Seen seen = new Seen(
+        VolumeReport seen = new VolumeReport(
                 Set.of("vp1", "vp2"),
                 List.of(
                         volume("a", VolumeState.PRESENT, ""),
@@ -45,7 +45,7 @@ class RestartVolumesTest {
                         volume("c", VolumeState.ERROR, "RuntimeError: got fault response restartVolume")),
                 List.of());
 
-        assertThat(RestartVolumes.told(seen))
+        assertThat(RestartVolumes.resultNotes(seen))
                 .containsExactly(
                         "vp1: volumes not restarted (RuntimeError: got fault response restartVolume): c",
                         "vp1: volumes restarted: a, b",

@@ -3,7 +3,7 @@ package io.quiesce.openvstorage.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.openvstorage.Problem;
-import io.quiesce.openvstorage.Problem.Severity;
+import io.quiesce.openvstorage.ProblemSeverity;
 import io.quiesce.openvstorage.Subject;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,29 +14,31 @@ class ServicesViewTest {
 
     private static final Instant AT = Instant.parse("2026-03-14T03:20:00Z");
 
-    private static Problem problem(Severity severity, String subject, String state) {
+    private static Problem problem(ProblemSeverity severity, String subject, String state) {
         return new Problem(severity, "m1", Subject.of(subject), state, "running", false, List.of());
     }
 
     @Test
     void saysHowManyServicesAreDownAndWhatElseIsWrong() {
         List<Problem> problems = List.of(
-                problem(Severity.FAULT, "nginx", "stopped"),
-                problem(Severity.UNKNOWN, "queues", "not listed"),
-                problem(Severity.NOTICE, "clock", "1 s off"));
+                problem(ProblemSeverity.FAULT, "nginx", "stopped"),
+                problem(ProblemSeverity.UNKNOWN, "queues", "not listed"),
+                problem(ProblemSeverity.NOTICE, "clock", "1 s off"));
 
         ServicesView view = ServicesView.of(problems, AT, "");
 
         assertThat(view.headline()).isEqualTo("1 service is down, 1 thing could not be checked");
         assertThat(view.at()).isEqualTo("2026-03-14 03:20:00 UTC");
-        assertThat(view.rows()).extracting(ServicesView.Row::subject).containsExactly("nginx", "queues", "clock");
+        assertThat(view.rows())
+                .extracting(ServicesView.ProblemRow::subject)
+                .containsExactly("nginx", "queues", "clock");
     }
 
     @Test
     void countsWhatIsNoServiceByItself() {
-        Problem service = problem(Severity.FAULT, "nginx", "stopped");
-        Problem disk = problem(Severity.FAULT, "disk x1", "not mounted");
-        Problem clock = problem(Severity.FAULT, "clock", "off");
+        Problem service = problem(ProblemSeverity.FAULT, "nginx", "stopped");
+        Problem disk = problem(ProblemSeverity.FAULT, "disk x1", "not mounted");
+        Problem clock = problem(ProblemSeverity.FAULT, "clock", "off");
 
         assertThat(ServicesView.headline(List.of(service))).isEqualTo("1 service is down");
         assertThat(ServicesView.headline(List.of(disk))).isEqualTo("1 problem");
@@ -46,7 +48,7 @@ class ServicesViewTest {
 
     @Test
     void callsAnEnvironmentWithNoticesAloneHealthy() {
-        assertThat(ServicesView.of(List.of(problem(Severity.NOTICE, "clock", "1 s off")), AT, "")
+        assertThat(ServicesView.of(List.of(problem(ProblemSeverity.NOTICE, "clock", "1 s off")), AT, "")
                         .headline())
                 .isEqualTo("services and vPools are healthy");
     }
@@ -55,7 +57,7 @@ class ServicesViewTest {
     void keepsWhatAFormShowsWithinBounds() {
         List<Problem> many = new ArrayList<>();
         for (int i = 0; i < 500; i++) {
-            many.add(problem(Severity.FAULT, "s" + i, "x".repeat(5000)));
+            many.add(problem(ProblemSeverity.FAULT, "s" + i, "x".repeat(5000)));
         }
 
         ServicesView view = ServicesView.of(many, AT, "y".repeat(50_000));

@@ -2,7 +2,7 @@ package io.quiesce.openvstorage.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.openvstorage.ShutdownPlan.Machine;
+import io.quiesce.openvstorage.MachineToStop;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,18 +15,21 @@ class ShutdownRecordTest {
     @Test
     void keepsAMachineAsItWasFirstSeen() {
         ShutdownRecord record = ShutdownRecord.EMPTY
-                .withMachines(List.of(new Machine("n1", "db", "running", true)))
+                .withMachines(List.of(new MachineToStop("n1", "db", "running", true)))
                 .withMachines(List.of(
-                        new Machine("n1", "db", "in shutdown", true), new Machine("n2", "web", "running", false)));
+                        new MachineToStop("n1", "db", "in shutdown", true),
+                        new MachineToStop("n2", "web", "running", false)));
 
         assertThat(record.machines())
-                .containsExactly(new Machine("n1", "db", "running", true), new Machine("n2", "web", "running", false));
+                .containsExactly(
+                        new MachineToStop("n1", "db", "running", true),
+                        new MachineToStop("n2", "web", "running", false));
     }
 
     @Test
     void forgetsNoMachineWhenTheStepIsRepeatedAfterAllAreOff() {
         ShutdownRecord record = ShutdownRecord.EMPTY
-                .withMachines(List.of(new Machine("n1", "db", "running", true)))
+                .withMachines(List.of(new MachineToStop("n1", "db", "running", true)))
                 .withMachines(List.of());
 
         assertThat(record.machines()).hasSize(1);

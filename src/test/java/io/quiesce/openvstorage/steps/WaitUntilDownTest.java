@@ -7,7 +7,7 @@ import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Target;
 import io.quiesce.power.PowerState;
 import io.quiesce.power.PowerState.On;
-import io.quiesce.power.PowerState.Unknown;
+import io.quiesce.power.PowerState.PowerUnknown;
 import io.quiesce.steps.Sighting;
 import java.time.Duration;
 import java.util.Map;
@@ -21,11 +21,11 @@ class WaitUntilDownTest {
 
     @Test
     void findsOutWhichNodesNoWaitingTellsMoreAbout() {
-        Sighting lockedOut = seen(new Unknown("the controller refused the login (401)", true));
+        Sighting lockedOut = seen(new PowerUnknown("the controller refused the login (401)", true));
 
         assertThat(WaitUntilDown.lockedOut(Map.of(N1, lockedOut, N2, seen(new On()))))
                 .containsExactly("n1");
-        assertThat(WaitUntilDown.lockedOut(Map.of(N1, seen(new Unknown("it did not answer within 10 s")))))
+        assertThat(WaitUntilDown.lockedOut(Map.of(N1, seen(new PowerUnknown("it did not answer within 10 s")))))
                 .isEmpty();
     }
 

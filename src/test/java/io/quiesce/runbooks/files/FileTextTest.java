@@ -2,7 +2,7 @@ package io.quiesce.runbooks.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.runbooks.files.FileText.Fault;
+import io.quiesce.runbooks.files.FileText.DecodingFault;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -48,7 +48,7 @@ class FileTextTest {
         String diagram = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<a name=\"Prüfung\"/>";
 
         assertThat(fault(diagram.getBytes(StandardCharsets.ISO_8859_1)))
-                .contains(new Fault(
+                .contains(new DecodingFault(
                         "It should be written in UTF-8, and line 2 is not: the byte FC there is no character."
                                 + " In Windows-1252 it is 'ü'.",
                         "Save it as UTF-8."));
@@ -59,11 +59,11 @@ class FileTextTest {
         byte[] diagram = "<?xml version=\"1.0\" encoding=\"latin\"?><a/>".getBytes(StandardCharsets.UTF_8);
 
         assertThat(fault(diagram))
-                .contains(new Fault(
+                .contains(new DecodingFault(
                         "Its first line names the encoding 'latin', which does not exist.", "Save it as UTF-8."));
     }
 
-    private static Optional<Fault> fault(byte[] bytes) {
+    private static Optional<DecodingFault> fault(byte[] bytes) {
         return FileText.of(bytes).fault();
     }
 }

@@ -4,11 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.runbooks.forms.AskedForm.Choice;
-import io.quiesce.runbooks.forms.AskedForm.Field;
-import io.quiesce.runbooks.forms.AskedForm.Kind;
-import io.quiesce.runbooks.forms.AskedForm.Option;
-import io.quiesce.runbooks.forms.AskedForm.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +37,7 @@ class FormReaderTest {
 
         assertThat(form.title()).startsWith("ovs-lab: ");
         assertThat(form.parts())
-                .filteredOn(part -> part.kind() == Kind.table)
+                .filteredOn(part -> part.kind() == FormPartKind.table)
                 .singleElement()
                 .satisfies(table -> {
                     assertThat(table.columns()).hasSize(5);
@@ -56,7 +51,7 @@ class FormReaderTest {
                                     "vpool1/5e1c3f0a-0d7b-4c51-9f2e-0b6a2f4d7c11"));
                 });
         assertThat(form.parts())
-                .flatExtracting(Part::lines)
+                .flatExtracting(FormPart::lines)
                 .noneMatch(line -> line.contains("{{") || line.contains("**"));
     }
 
@@ -70,18 +65,18 @@ class FormReaderTest {
     @Test
     void whereThereIsNoForecastNoLineSpeaksOfOne() throws IOException {
         assertThat(shipped("decide-long-drain").parts())
-                .flatExtracting(Part::lines)
+                .flatExtracting(FormPart::lines)
                 .noneMatch(line -> line.startsWith("Forecast"))
                 .anyMatch(line -> line.startsWith("Since"));
         assertThat(shipped("decide-long-vm-drain").parts())
-                .flatExtracting(Part::lines)
+                .flatExtracting(FormPart::lines)
                 .contains("Forecast: about 10 min more, if it goes on like this");
     }
 
     @Test
     void readsWhatEachChoiceCosts() throws IOException {
         assertThat(shipped("decide-long-flush").choices())
-                .extracting(Choice::value)
+                .extracting(FormChoice::value)
                 .containsExactly("wait", "proceed", "abandon");
         assertThat(shipped("decide-long-flush").choices().get(1).cost()).contains("confirmed by another person");
     }
@@ -124,8 +119,8 @@ class FormReaderTest {
 
         assertThat(form.choices())
                 .containsExactly(
-                        new Choice("wait", "Wait", "Give it the full time again. Asks again. Nothing is lost."),
-                        new Choice("stop", "Stop", "Ends the run of ovs-lab."));
+                        new FormChoice("wait", "Wait", "Give it the full time again. Asks again. Nothing is lost."),
+                        new FormChoice("stop", "Stop", "Ends the run of ovs-lab."));
         assertThat(form.parts()).isEmpty();
     }
 
@@ -136,7 +131,7 @@ class FormReaderTest {
 
         assertThat(form(hidden, Map.of("rows", List.of())).parts()).isEmpty();
         assertThat(form(hidden, Map.of("rows", List.of("a", "b"))).parts())
-                .flatExtracting(Part::lines)
+                .flatExtracting(FormPart::lines)
                 .containsExactly("There are 2.");
     }
 
@@ -154,14 +149,14 @@ class FormReaderTest {
         assertThat(form.comment()).isEqualTo("Comment");
         assertThat(form.fields())
                 .containsExactly(
-                        new Field("hours", "number", "Hours more", "", true, List.of(), 2),
-                        new Field(
+                        new FormField("hours", "number", "Hours more", "", true, List.of(), 2),
+                        new FormField(
                                 "node",
                                 "select",
                                 "Node",
                                 "",
                                 false,
-                                List.of(new Option("n1", "The first"), new Option("n2", "n2")),
+                                List.of(new FormOption("n1", "The first"), new FormOption("n2", "n2")),
                                 null));
     }
 }

@@ -28,8 +28,8 @@ class ConditionTest {
 
     @Test
     void teachesWhatItAskedFor() {
-        assertThat(Condition.of("${a == 'x' && !b}").learned(true)).isEqualTo(Map.of("a", "x", "b", "false"));
-        assertThat(Condition.of("${a == 'x'}").learned(false)).isEmpty();
-        assertThat(Condition.of("${b}").learned(false)).isEqualTo(Map.of("b", "false"));
+        assertThat(Condition.of("${a == 'x' && !b}").impliedValues(true)).isEqualTo(Map.of("a", "x", "b", "false"));
+        assertThat(Condition.of("${a == 'x'}").impliedValues(false)).isEmpty();
+        assertThat(Condition.of("${b}").impliedValues(false)).isEqualTo(Map.of("b", "false"));
     }
 }

@@ -2,9 +2,9 @@ package io.quiesce.vxvm.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.steps.Drains.Row;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.vxvm.Holder;
-import io.quiesce.vxvm.Holder.Kind;
+import io.quiesce.vxvm.HolderKind;
 import io.quiesce.vxvm.Openness;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 class HeldVolumesTest {
 
-    private static final Holder MOUNT = new Holder(Kind.MOUNT, "/oradata");
-    private static final Holder ORACLE = new Holder(Kind.PROCESS, "pid 4242 (oracle, user oracle)");
+    private static final Holder MOUNT = new Holder(HolderKind.MOUNT, "/oradata");
+    private static final Holder ORACLE = new Holder(HolderKind.PROCESS, "pid 4242 (oracle, user oracle)");
 
     private static Openness held(Map<String, List<Holder>> holders) {
         return new Openness(1, List.of(), List.of(), holders);
@@ -26,25 +26,25 @@ class HeldVolumesTest {
     @Test
     void aRowSaysWhoHoldsWhichVolumeOnWhichNodeAndWhatItIs() {
         assertThat(HeldVolumes.users("vx-3", held(Map.of("oradg/oravol", List.of(ORACLE)))))
-                .containsExactly(
-                        Row.ofUser("pid 4242 (oracle, user oracle)", "vx-3", "oradg/oravol", "process", "program"));
+                .containsExactly(DrainRow.ofUser(
+                        "pid 4242 (oracle, user oracle)", "vx-3", "oradg/oravol", "process", "program"));
     }
 
     @ParameterizedTest
     @EnumSource(
-            value = Kind.class,
+            value = HolderKind.class,
             mode = Mode.EXCLUDE,
             names = {"MOUNT", "CHECKPOINT"})
-    void whatNoRunTakesAwayItselfHasToLetGo(Kind kind) {
+    void whatNoRunTakesAwayItselfHasToLetGo(HolderKind kind) {
         assertThat(HeldVolumes.users("vx-3", held(Map.of("oradg/oravol", List.of(new Holder(kind, "x"))))))
                 .hasSize(1);
     }
 
     @ParameterizedTest
     @EnumSource(
-            value = Kind.class,
+            value = HolderKind.class,
             names = {"MOUNT", "CHECKPOINT"})
-    void whatTheRunUnmountsIsNotWaitedForButKeepsAVolumeOpen(Kind kind) {
+    void whatTheRunUnmountsIsNotWaitedForButKeepsAVolumeOpen(HolderKind kind) {
         Openness openness = held(Map.of("oradg/oravol", List.of(new Holder(kind, "/oradata"))));
 
         assertThat(HeldVolumes.users("vx-3", openness)).isEmpty();
@@ -56,10 +56,10 @@ class HeldVolumesTest {
         Openness openness = held(Map.of("webdg/logvol", List.of(ORACLE), "oradg/archvol", List.of(MOUNT, ORACLE)));
 
         assertThat(HeldVolumes.users("vx-3", openness))
-                .extracting(Row::state)
+                .extracting(DrainRow::state)
                 .containsExactly("oradg/archvol", "webdg/logvol");
         assertThat(HeldVolumes.all("vx-3", openness))
-                .extracting(Row::what)
+                .extracting(DrainRow::what)
                 .containsExactly(MOUNT.name(), ORACLE.name(), ORACLE.name());
     }
 
@@ -70,9 +70,9 @@ class HeldVolumesTest {
         assertThat(HeldVolumes.summary(rows(7))).endsWith("dg/vol4: pid 4 (process); and 2 more");
     }
 
-    private static List<Row> rows(int count) {
+    private static List<DrainRow> rows(int count) {
         return IntStream.range(0, count)
-                .mapToObj(no -> new Row("pid " + no, "vx-3", "dg/vol" + no, "process"))
+                .mapToObj(no -> new DrainRow("pid " + no, "vx-3", "dg/vol" + no, "process"))
                 .toList();
     }
 }

@@ -6,9 +6,9 @@ import static io.quiesce.vxvm.steps.Leaving.silent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.Reading;
-import io.quiesce.steps.Drains.Row;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.vxvm.Membership;
-import io.quiesce.vxvm.Membership.State;
+import io.quiesce.vxvm.MembershipState;
 import io.quiesce.vxvm.Openness;
 import io.quiesce.vxvm.Vcs;
 import java.util.List;
@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 class LeaveObstaclesTest {
 
-    private static final Reading<Membership> QUIET = read(membership(State.MEMBER));
-    private static final Row ORACLE = new Row("pid 4242 (oracle)", "vx3", "oradg/oravol", "process");
+    private static final Reading<Membership> QUIET = read(membership(MembershipState.MEMBER));
+    private static final DrainRow ORACLE = new DrainRow("pid 4242 (oracle)", "vx3", "oradg/oravol", "process");
 
     private static List<String> obstacles(Reading<Membership> own, Reading<Membership> other) {
         return LeaveObstacles.of(
@@ -33,7 +33,7 @@ class LeaveObstaclesTest {
                         List.of()));
     }
 
-    private static List<String> open(Reading<Openness> openness, boolean forced, Row... notAgreed) {
+    private static List<String> open(Reading<Openness> openness, boolean forced, DrainRow... notAgreed) {
         return LeaveObstacles.of(
                 Leaving.plan(),
                 new BeforeLeave(QUIET, Map.of(), Optional.empty(), openness, forced, List.of(notAgreed)));
@@ -62,13 +62,13 @@ class LeaveObstaclesTest {
 
     @Test
     void whoWasToStayAndIsOutStandsInTheWay() {
-        assertThat(obstacles(QUIET, read(membership(State.OUT))))
+        assertThat(obstacles(QUIET, read(membership(MembershipState.OUT))))
                 .containsExactly("vx2, which was to stay, is out of the cluster");
     }
 
     @Test
     void anotherReconfigurationIsNamedWithThoseWhoSeeIt() {
-        Reading<Membership> unquiet = read(membership(State.MEMBER, 1));
+        Reading<Membership> unquiet = read(membership(MembershipState.MEMBER, 1));
 
         assertThat(obstacles(unquiet, unquiet))
                 .containsExactly("another reconfiguration is running, as seen from vx3 and vx2");

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.vxvm.ClusterMount;
-import io.quiesce.vxvm.LeavePlan.GroupMove;
-import io.quiesce.vxvm.steps.LeaveRecord.Leave;
+import io.quiesce.vxvm.GroupMove;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -62,25 +61,28 @@ class LeaveRecordTest {
 
     @ParameterizedTest
     @EnumSource(
-            value = Leave.class,
+            value = LeaveProgress.class,
             mode = Mode.EXCLUDE,
             names = {"NOT_ASKED", "BACK"})
-    void isPastReturnFromTheMomentBeforeTheLeaveIsSent(Leave leave) {
+    void isPastReturnFromTheMomentBeforeTheLeaveIsSent(LeaveProgress leave) {
         assertThat(LeaveRecord.EMPTY.withLeave(leave).isPastReturn()).isTrue();
     }
 
     @Test
     void isBeforeTheReturnAgainWhenTheNodeHasNotTakenTheRequest() {
         assertThat(LeaveRecord.EMPTY
-                        .withLeave(Leave.ASKED)
-                        .withLeave(Leave.NOT_ASKED)
+                        .withLeave(LeaveProgress.ASKED)
+                        .withLeave(LeaveProgress.NOT_ASKED)
                         .isPastReturn())
                 .isFalse();
     }
 
     @Test
     void ofARejoinHasAskedNobodyToLeave() {
-        assertThat(LeaveRecord.EMPTY.withNode("vx-3").withLeave(Leave.BACK).isPastReturn())
+        assertThat(LeaveRecord.EMPTY
+                        .withNode("vx-3")
+                        .withLeave(LeaveProgress.BACK)
+                        .isPastReturn())
                 .isFalse();
     }
 
@@ -94,7 +96,7 @@ class LeaveRecordTest {
     void losesNothingWhenOneThingChanges() {
         LeaveRecord whole = whole();
 
-        LeaveRecord changed = whole.withLeave(Leave.OUT).withFailed("Verify leave");
+        LeaveRecord changed = whole.withLeave(LeaveProgress.OUT).withFailed("Verify leave");
 
         assertThat(changed.withLeave(whole.leave()).withFailed(whole.failed())).isEqualTo(whole);
     }
@@ -115,7 +117,7 @@ class LeaveRecordTest {
                 .withMount(new ClusterMount("datadg/datavol", "/data", "nightly", true, "backup", "vx-3", ""))
                 .withPrimary("/oradata")
                 .withForce("approver")
-                .withLeave(Leave.ACCEPTED)
+                .withLeave(LeaveProgress.ACCEPTED)
                 .withFailed("Leave cluster");
     }
 
@@ -123,9 +125,11 @@ class LeaveRecordTest {
     @Test
     void theLastWordOnANodeIsThatOfTheRunThatMovedItLast() {
         LeaveRecord ofNode = LeaveRecord.EMPTY.withNode("vx-1");
-        LeaveRecords.Kept rejected = new LeaveRecords.Kept("rejected", Instant.EPOCH, ofNode);
-        LeaveRecords.Kept back = new LeaveRecords.Kept("back", Instant.EPOCH, ofNode.withLeave(Leave.BACK));
-        LeaveRecords.Kept out = new LeaveRecords.Kept("out", Instant.EPOCH, ofNode.withLeave(Leave.OUT));
+        LeaveRecords.DatedLeaveRecord rejected = new LeaveRecords.DatedLeaveRecord("rejected", Instant.EPOCH, ofNode);
+        LeaveRecords.DatedLeaveRecord back =
+                new LeaveRecords.DatedLeaveRecord("back", Instant.EPOCH, ofNode.withLeave(LeaveProgress.BACK));
+        LeaveRecords.DatedLeaveRecord out =
+                new LeaveRecords.DatedLeaveRecord("out", Instant.EPOCH, ofNode.withLeave(LeaveProgress.OUT));
 
         assertThat(LeaveRecords.lastByNode(List.of(rejected, back, out))).containsOnly(Map.entry("vx-1", back));
     }

@@ -9,7 +9,7 @@ import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.CommandResult.TimedOut;
 import io.quiesce.command.Output;
 import io.quiesce.command.Reading;
-import io.quiesce.hosts.Asked;
+import io.quiesce.hosts.ActReceipt;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,12 +20,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class LeaveStepsTest {
 
-    private static Reading<Asked> answered(boolean accepted, String said) {
-        return new Reading.Read<>(new Asked(accepted, said));
+    private static Reading<ActReceipt> answered(boolean accepted, String said) {
+        return new Reading.Read<>(new ActReceipt(accepted, said));
     }
 
-    private static Reading<Asked> unanswered(CommandResult result) {
-        return new Reading.NotRead<>(Reading.why(result), result);
+    private static Reading<ActReceipt> unanswered(CommandResult result) {
+        return new Reading.NotRead<>(Reading.endingText(result), result);
     }
 
     @Test

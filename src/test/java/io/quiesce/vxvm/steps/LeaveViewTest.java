@@ -10,14 +10,14 @@ import io.quiesce.plan.Finding;
 import io.quiesce.steps.ShownFinding;
 import io.quiesce.vxvm.Actor;
 import io.quiesce.vxvm.ClusterMount;
+import io.quiesce.vxvm.GroupMove;
 import io.quiesce.vxvm.Holder;
-import io.quiesce.vxvm.Holder.Kind;
+import io.quiesce.vxvm.HolderKind;
 import io.quiesce.vxvm.LeavePlan;
-import io.quiesce.vxvm.LeavePlan.GroupMove;
-import io.quiesce.vxvm.LeavePlan.Primary;
 import io.quiesce.vxvm.Openness;
+import io.quiesce.vxvm.PrimaryMove;
 import io.quiesce.vxvm.steps.LeaveView.HeldVolume;
-import io.quiesce.vxvm.steps.LeaveView.PlannedStep;
+import io.quiesce.vxvm.steps.LeaveView.LeaveViewStep;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ class LeaveViewTest {
                     new GroupMove("ora_mnt", "", true)),
             List.of("collector"),
             List.of(new ClusterMount("rawdg/rawvol", "/raw", "", false, "", "", "")),
-            List.of(new Primary("/oradata", "vx-2")),
+            List.of(new PrimaryMove("/oradata", "vx-2")),
             "vx-2",
             List.of("vx-2", "vx-3"),
             "",
@@ -99,27 +99,27 @@ class LeaveViewTest {
     void ofAMasterUnderVcsSaysWhatHappensWhereInItsOrder() {
         assertThat(leave(MASTER, NOTHING_OPEN).steps())
                 .containsExactly(
-                        new PlannedStep(1, "vx-1", "switch the service group oradb to vx-2.lab"),
-                        new PlannedStep(2, "vx-1", "take the service group web offline"),
-                        new PlannedStep(3, "vx-1", "halt collector"),
-                        new PlannedStep(4, "vx-1", "wait until nobody uses a shared volume"),
-                        new PlannedStep(5, "vx-2", "become CFS primary of /oradata"),
-                        new PlannedStep(
+                        new LeaveViewStep(1, "vx-1", "switch the service group oradb to vx-2.lab"),
+                        new LeaveViewStep(2, "vx-1", "take the service group web offline"),
+                        new LeaveViewStep(3, "vx-1", "halt collector"),
+                        new LeaveViewStep(4, "vx-1", "wait until nobody uses a shared volume"),
+                        new LeaveViewStep(5, "vx-2", "become CFS primary of /oradata"),
+                        new LeaveViewStep(
                                 6, "vx-1", "take the service group ora_mnt offline, which unmounts its file systems"),
-                        new PlannedStep(7, "vx-1", "unmount /raw"),
-                        new PlannedStep(8, "vx-1", "prove every volume of every shared disk group closed"),
-                        new PlannedStep(9, "vx-2", "take over the master role"),
-                        new PlannedStep(
+                        new LeaveViewStep(7, "vx-1", "unmount /raw"),
+                        new LeaveViewStep(8, "vx-1", "prove every volume of every shared disk group closed"),
+                        new LeaveViewStep(9, "vx-2", "take over the master role"),
+                        new LeaveViewStep(
                                 10,
                                 "vx-1",
                                 "leave the cluster: VCS takes the group cvm offline; from here on there is no way back"),
-                        new PlannedStep(11, "vx-2, vx-3", "prove from here, and from the node, that it has left"));
+                        new LeaveViewStep(11, "vx-2, vx-3", "prove from here, and from the node, that it has left"));
     }
 
     @Test
     void ofANodeWithNothingToTakeIsTheDrainTheProofAndTheLeave() {
         assertThat(leave(BARE, NOTHING_OPEN).steps())
-                .extracting(PlannedStep::what)
+                .extracting(LeaveViewStep::what)
                 .containsExactly(
                         "wait until nobody uses a shared volume",
                         "prove every volume of every shared disk group closed",
@@ -149,11 +149,11 @@ class LeaveViewTest {
                 List.of(),
                 Map.of(
                         "webdg/logvol",
-                        List.of(new Holder(Kind.NFS_EXPORT, "/weblogs")),
+                        List.of(new Holder(HolderKind.NFS_EXPORT, "/weblogs")),
                         "oradg/oravol",
                         List.of(
-                                new Holder(Kind.MOUNT, "/oradata"),
-                                new Holder(Kind.PROCESS, "pid 7 (vi, user root)"))));
+                                new Holder(HolderKind.MOUNT, "/oradata"),
+                                new Holder(HolderKind.PROCESS, "pid 7 (vi, user root)"))));
 
         assertThat(leave(MASTER, new Reading.Read<>(openness)).volumes())
                 .containsExactly(
@@ -173,7 +173,7 @@ class LeaveViewTest {
     @Test
     void showsTwoHundredRowsOfAKindAtMost() {
         List<Holder> many = IntStream.range(0, 300)
-                .mapToObj(pid -> new Holder(Kind.PROCESS, "pid " + pid))
+                .mapToObj(pid -> new Holder(HolderKind.PROCESS, "pid " + pid))
                 .toList();
         Openness openness = new Openness(1, List.of(), List.of(), Map.of("oradg/oravol", many));
 
@@ -187,7 +187,7 @@ class LeaveViewTest {
         assertThat(view.title()).isEqualTo("bring vx-1 back into vx-lab");
         assertThat(view.others()).isEqualTo("What the run of 2026-03-14 03:20:00 UTC took from the node is put back.");
         assertThat(view.steps())
-                .extracting(PlannedStep::what)
+                .extracting(LeaveViewStep::what)
                 .containsExactly(
                         "wait until no recovery is in progress",
                         "join the cluster: VCS brings the group cvm online",
@@ -200,7 +200,7 @@ class LeaveViewTest {
 
         assertThat(view.others()).isEqualTo("No leave of this node is open: nothing is put back.");
         assertThat(view.steps())
-                .extracting(PlannedStep::what)
+                .extracting(LeaveViewStep::what)
                 .containsExactly("wait until no recovery is in progress", "join the cluster");
     }
 }

@@ -5,16 +5,17 @@ import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Reading;
 import io.quiesce.vxvm.Actor;
 import io.quiesce.vxvm.ClusterMount;
+import io.quiesce.vxvm.CvmRole;
 import io.quiesce.vxvm.GabPorts;
+import io.quiesce.vxvm.GroupMove;
 import io.quiesce.vxvm.LeavePlan;
-import io.quiesce.vxvm.LeavePlan.GroupMove;
-import io.quiesce.vxvm.LeavePlan.Primary;
 import io.quiesce.vxvm.Member;
 import io.quiesce.vxvm.Membership;
-import io.quiesce.vxvm.Membership.State;
+import io.quiesce.vxvm.MembershipState;
 import io.quiesce.vxvm.Mode;
 import io.quiesce.vxvm.NodeIds;
 import io.quiesce.vxvm.Openness;
+import io.quiesce.vxvm.PrimaryMove;
 import io.quiesce.vxvm.ServiceGroup;
 import io.quiesce.vxvm.Vcs;
 import java.util.List;
@@ -32,7 +33,7 @@ final class Leaving {
 
     private Leaving() {}
 
-    static LeavePlan plan(List<GroupMove> moves, List<Primary> primaries, String newMaster) {
+    static LeavePlan plan(List<GroupMove> moves, List<PrimaryMove> primaries, String newMaster) {
         return new LeavePlan(
                 "vx",
                 "vx3",
@@ -57,7 +58,7 @@ final class Leaving {
         return new Openness(1, List.of(), List.of(mounts), Map.of());
     }
 
-    static Membership membership(State state, Integer... leavers) {
+    static Membership membership(MembershipState state, Integer... leavers) {
         return new Membership(
                 state,
                 "",
@@ -70,11 +71,11 @@ final class Leaving {
                 false);
     }
 
-    static Member member(String node, Mode.Role role, String master, Integer... leavers) {
+    static Member member(String node, CvmRole role, String master, Integer... leavers) {
         return new Member(
                 node,
                 node + ".lab",
-                membership(State.MEMBER, leavers),
+                membership(MembershipState.MEMBER, leavers),
                 new NodeIds(List.of()),
                 new Mode(true, role, Optional.of(master), Optional.empty()),
                 false,

@@ -3,8 +3,8 @@ package io.quiesce.vxvm.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.vxvm.ClusterMount;
-import io.quiesce.vxvm.LeavePlan.GroupMove;
-import io.quiesce.vxvm.steps.ListWhatWasTaken.Row;
+import io.quiesce.vxvm.GroupMove;
+import io.quiesce.vxvm.steps.ListWhatWasTaken.TakenThing;
 import org.junit.jupiter.api.Test;
 
 class ListWhatWasTakenTest {
@@ -21,11 +21,11 @@ class ListWhatWasTakenTest {
 
         assertThat(ListWhatWasTaken.rows(record))
                 .containsExactly(
-                        new Row("service group oradb", "switched to vx-1"),
-                        new Row("service group ora_mnt", "taken offline here"),
-                        new Row("application collector", "halted"),
-                        new Row("CFS primary of /weblogs", "moved away"),
-                        new Row("/data", "unmounted"));
+                        new TakenThing("service group oradb", "switched to vx-1"),
+                        new TakenThing("service group ora_mnt", "taken offline here"),
+                        new TakenThing("application collector", "halted"),
+                        new TakenThing("CFS primary of /weblogs", "moved away"),
+                        new TakenThing("/data", "unmounted"));
     }
 
     @Test

@@ -8,13 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.Output;
 import io.quiesce.command.Reading;
-import io.quiesce.steps.Drains.Row;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.vxvm.ClusterMount;
+import io.quiesce.vxvm.GroupMove;
 import io.quiesce.vxvm.LeavePlan;
-import io.quiesce.vxvm.LeavePlan.GroupMove;
-import io.quiesce.vxvm.LeavePlan.Primary;
+import io.quiesce.vxvm.PrimaryMove;
 import io.quiesce.vxvm.Vcs;
-import io.quiesce.vxvm.steps.Unmounting.Done;
+import io.quiesce.vxvm.steps.Unmounting.AllUnmounted;
 import io.quiesce.vxvm.steps.Unmounting.InUse;
 import io.quiesce.vxvm.steps.Unmounting.MovePrimary;
 import io.quiesce.vxvm.steps.Unmounting.TakeOffline;
@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 
 class UnmountingTest {
 
-    private static final Row ORACLE = new Row("pid 4242 (oracle)", "vx3", "oradg/oravol", "process");
-    private static final Primary PRIMARY = new Primary("/data", "vx1");
+    private static final DrainRow ORACLE = new DrainRow("pid 4242 (oracle)", "vx3", "oradg/oravol", "process");
+    private static final PrimaryMove PRIMARY = new PrimaryMove("/data", "vx1");
     private static final GroupMove MOUNTS = new GroupMove("ora_mnt", "", true);
     private static final LeavePlan PLAN = Leaving.plan(List.of(MOUNTS), List.of(PRIMARY), "");
 
@@ -92,8 +92,8 @@ class UnmountingTest {
     @Test
     void nothingIsLeftOnceAllIsUnmounted() {
         assertThat(Unmounting.next(PLAN, Set.of(), Leaving.CLOSED, List.of(), group("OFFLINE")))
-                .isEqualTo(new Done());
+                .isEqualTo(new AllUnmounted());
         assertThat(Unmounting.next(Leaving.plan(), Set.of(), Leaving.CLOSED, List.of(ORACLE), Optional.empty()))
-                .isEqualTo(new Done());
+                .isEqualTo(new AllUnmounted());
     }
 }

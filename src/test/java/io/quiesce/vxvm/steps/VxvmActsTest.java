@@ -3,7 +3,7 @@ package io.quiesce.vxvm.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.vxvm.ClusterMount;
-import io.quiesce.vxvm.LeavePlan.GroupMove;
+import io.quiesce.vxvm.GroupMove;
 import org.junit.jupiter.api.Test;
 
 class VxvmActsTest {

@@ -1,0 +1,8 @@
+package io.quiesce.lab;
+
+/** How the port responds to a connection attempt. */
+enum PortMode {
+    OPEN,
+    SILENT,
+    CLOSED
+}

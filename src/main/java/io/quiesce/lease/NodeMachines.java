@@ -1,0 +1,95 @@
+package io.quiesce.lease;
+
+import io.quiesce.transcript.Transcript;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+import org.springframework.jdbc.core.RowMapper;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * Stores which machine answers as each node. A run records the machines it saw, and a person approves them with the
+ * plan. Thread-safe; works in the caller's transaction.
+ */
+@Component
+public final class NodeMachines {
+
+    private static final RowMapper<NodeMachine> MACHINE = (row, index) ->
+            new NodeMachine(row.getString("node"), row.getString("machine_id"), row.getString("own_name"));
+
+    private final JdbcClient jdbc;
+    private final Clock clock;
+    private final Transcript transcript;
+
+    NodeMachines(JdbcClient jdbc, Clock clock, Transcript transcript) {
+        this.jdbc = jdbc;
+        this.clock = clock;
+        this.transcript = transcript;
+    }
+
+    /** Replaces the machines that a run saw. The approved machines stay in force until the next approval. */
+    public void keep(String rootId, String cluster, Collection<NodeMachine> seen) {
+        transcript.write(() -> replace(rootId, cluster, seen));
+    }
+
+    private void replace(String rootId, String cluster, Collection<NodeMachine> seen) {
+        jdbc.sql("update machine set seen_id = null, seen_name = null where root_id = ?")
+                .param(rootId)
+                .update();
+        jdbc.sql("delete from machine where root_id = ? and approved_at is null")
+                .param(rootId)
+                .update();
+        for (NodeMachine machine : seen) {
+            int updated = jdbc.sql("update machine set seen_id = ?, seen_name = ? where root_id = ? and node = ?")
+                    .params(machine.id(), machine.name(), rootId, machine.node())
+                    .update();
+            if (updated == 0) {
+                jdbc.sql("insert into machine (root_id, cluster, node, machine_id, own_name) values (?, ?, ?, ?, ?)")
+                        .params(rootId, cluster, machine.node(), machine.id(), machine.name())
+                        .update();
+            }
+        }
+    }
+
+    /** Marks the machines that the run saw last as approved. */
+    public void approve(String rootId) {
+        transcript.write(() -> jdbc.sql(
+                        """
+                        update machine set
+                            machine_id = coalesce(seen_id, machine_id), own_name = coalesce(seen_name, own_name),
+                            approved_at = ?
+                        where root_id = ?""")
+                .params(Instant.now(clock).atOffset(ZoneOffset.UTC), rootId)
+                .update());
+    }
+
+    /** Returns the machines approved in this run, by node. */
+    public Map<String, NodeMachine> of(String rootId) {
+        return byNode(jdbc.sql("select * from machine where root_id = ? and approved_at is not null")
+                .param(rootId)
+                .query(MACHINE)
+                .list());
+    }
+
+    /** Returns the most recently approved machine of each node, across all runs. */
+    public Map<String, NodeMachine> lastApproved(String cluster) {
+        return byNode(jdbc.sql(
+                        """
+                        select * from machine m
+                        where cluster = ? and approved_at =
+                            (select max(approved_at) from machine where cluster = m.cluster and node = m.node)""")
+                .param(cluster)
+                .query(MACHINE)
+                .list());
+    }
+
+    private static Map<String, NodeMachine> byNode(Collection<NodeMachine> machines) {
+        Map<String, NodeMachine> byNode = new TreeMap<>();
+        machines.forEach(machine -> byNode.put(machine.node(), machine));
+        return byNode;
+    }
+}

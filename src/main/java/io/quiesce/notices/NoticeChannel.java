@@ -1,0 +1,6 @@
+package io.quiesce.notices;
+
+enum NoticeChannel {
+    MAIL,
+    WEBHOOK
+}

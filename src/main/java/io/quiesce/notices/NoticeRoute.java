@@ -1,0 +1,26 @@
+package io.quiesce.notices;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+
+/** One mail or one webhook call, and the names of the groups that it reaches. */
+record NoticeRoute(NoticeChannel means, List<String> groups) {
+
+    static NoticeRoute of(NoticeChannel means, Collection<String> groups) {
+        return new NoticeRoute(means, List.copyOf(new TreeSet<>(groups)));
+    }
+
+    NoticeRoute {
+        groups = List.copyOf(groups);
+    }
+
+    String word() {
+        return means == NoticeChannel.MAIL ? "mail" : "webhook";
+    }
+
+    @Override
+    public String toString() {
+        return String.join(", ", groups) + " by " + word();
+    }
+}

@@ -1,0 +1,20 @@
+package io.quiesce.notices;
+
+import java.util.Optional;
+
+/** Describes runs in the same words as the run pages. The package {@code runs} implements this interface. */
+public interface RunWordings {
+
+    /** Returns empty if the run is no longer stored. */
+    Optional<RunWording> of(String run);
+
+    /**
+     * Returns the wording of a question. Falls back to the task's name if the form cannot be read.
+     *
+     * @param name the name of the task
+     */
+    NoticeQuestion question(String task, String name, String cluster);
+
+    /** Returns the name of a step in the diagram of this process definition. */
+    String step(String definition, String activity);
+}

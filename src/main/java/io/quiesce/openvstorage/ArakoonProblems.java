@@ -1,0 +1,49 @@
+package io.quiesce.openvstorage;
+
+import static io.quiesce.openvstorage.Problem.fault;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Judges the Arakoon clusters: each has a master, and every member sees it. */
+final class ArakoonProblems {
+
+    private ArakoonProblems() {}
+
+    static List<Problem> of(ClusterAnswers checkup) {
+        List<Problem> problems = new ArrayList<>();
+        for (ArakoonCluster arakoon :
+                ArakoonCensus.count(checkup.cluster(), checkup.readings(), checkup.byNode(NodeAnswers::arakoon))) {
+            Subject subject = new Subject(SubjectKind.ARAKOON, arakoon.name());
+            if (arakoon.master().isEmpty()) {
+                problems.add(leaderless(checkup.cluster().name(), subject, arakoon));
+            } else {
+                String master = arakoon.master().get();
+                arakoon.unhealthyMembers()
+                        .filter(member -> unitRuns(checkup, arakoon, member))
+                        .forEach(member -> problems.add(outOfStep(member, subject, master)));
+            }
+        }
+        return problems;
+    }
+
+    /** {@link ServiceProblems} reports stopped units. */
+    private static boolean unitRuns(ClusterAnswers checkup, ArakoonCluster arakoon, ArakoonMember member) {
+        return checkup.nodesWhere(facts -> facts.runs("ovs-arakoon-" + arakoon.name())).stream()
+                .anyMatch(target -> target.node().equals(member.node()));
+    }
+
+    private static Problem leaderless(String cluster, Subject subject, ArakoonCluster arakoon) {
+        String troubles =
+                arakoon.unhealthyMembers().map(ArakoonMember::troubleSentence).collect(Collectors.joining("; "));
+        return fault(cluster, subject, "without a master: " + troubles, "led by a master")
+                .withMayPass(true);
+    }
+
+    private static Problem outOfStep(ArakoonMember member, Subject subject, String master) {
+        String state = "out of step: the member " + member.trouble().orElseThrow();
+        return fault(member.node(), subject, state, "led by " + master)
+                .withMayPass(member.state().filter(MemberState::mayPass).isPresent());
+    }
+}

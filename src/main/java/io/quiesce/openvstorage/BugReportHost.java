@@ -1,0 +1,13 @@
+package io.quiesce.openvstorage;
+
+/**
+ * One node of the environment.
+ *
+ * @param installed the node's system, kernel and packages; each is empty if it is not known
+ */
+public record BugReportHost(String name, String role, String release, String init, InstalledSoftware installed) {
+
+    BugReportHost masked(Mask mask) {
+        return new BugReportHost(mask.apply(name), role, release, init, installed.masked(mask));
+    }
+}

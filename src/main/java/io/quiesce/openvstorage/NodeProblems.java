@@ -1,0 +1,92 @@
+package io.quiesce.openvstorage;
+
+import static io.quiesce.openvstorage.Problem.fault;
+import static io.quiesce.openvstorage.Problem.notice;
+import static io.quiesce.openvstorage.Problem.unknown;
+
+import io.quiesce.command.Reading.NotRead;
+import io.quiesce.command.Target;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/** Judges each node on its own: whether it answers, its role and release, clock, root disk and ALBA disks. */
+final class NodeProblems {
+
+    /**
+     * Below this much free space services stop: their logs and the ALBA proxy need some. Source:
+     * outputstreamexception.md of openvstorage/ovs-documentation.
+     */
+    static final int ROOT_FULL_PERCENT = 3;
+
+    private final String node;
+    private final List<Problem> problems = new ArrayList<>();
+
+    private NodeProblems(String node) {
+        this.node = node;
+    }
+
+    static List<Problem> of(ClusterAnswers checkup) {
+        List<Problem> problems = new ArrayList<>();
+        for (Target target : checkup.targets()) {
+            NodeAnswers check = checkup.nodes().get(target);
+            if (check == null) {
+                problems.add(unknown(target.node(), Subject.NODE, "not looked at", "an answer"));
+            } else if (check.basics() instanceof NotRead<NodeBasics> failed) {
+                problems.add(unknown(target.node(), Subject.NODE, "silent: " + failed.why(), "an answer"));
+            } else {
+                NodeBasics quick = check.basics().asOptional().orElseThrow();
+                problems.addAll(new NodeProblems(target.node()).judge(quick));
+            }
+        }
+        return problems;
+    }
+
+    private List<Problem> judge(NodeBasics quick) {
+        checkRole(quick.facts());
+        checkRelease(quick.facts());
+        checkClock(quick.facts().skew());
+        checkRootDisk(quick.facts().rootFreePercent());
+        new TreeMap<>(quick.disks()).forEach(this::checkAlbaDisk);
+        return problems;
+    }
+
+    private void checkRole(NodeFacts facts) {
+        if (facts.role().isEmpty()) {
+            problems.add(unknown(node, Subject.NODE, "of unknown role: " + facts.roleSource(), "a role"));
+        }
+    }
+
+    private void checkRelease(NodeFacts facts) {
+        if (facts.era() == ReleaseEra.UNKNOWN) {
+            String state = facts.hasEtcd()
+                    ? "of a release that keeps its configuration in etcd"
+                    : "of unknown release: neither ovs.json nor arakoon_cacc.ini nor a unit of ALBA is there";
+            problems.add(unknown(node, Subject.NODE, state, "a known release of Open vStorage"));
+        }
+    }
+
+    private void checkClock(Duration skew) {
+        if (skew.compareTo(SurveyFindings.CLOCK_LIMIT) > 0) {
+            String expected = "off by " + SurveyFindings.CLOCK_LIMIT.toSeconds() + " s at most";
+            problems.add(fault(node, Subject.CLOCK, "off by at least " + skew.toSeconds() + " s", expected));
+        }
+    }
+
+    private void checkRootDisk(int freePercent) {
+        String state = freePercent + "% free";
+        if (freePercent < ROOT_FULL_PERCENT) {
+            problems.add(fault(node, Subject.ROOT_DISK, state, ROOT_FULL_PERCENT + "% free at least"));
+        } else if (freePercent < SurveyFindings.ROOT_FREE_PERCENT) {
+            problems.add(notice(node, Subject.ROOT_DISK, state, SurveyFindings.ROOT_FREE_PERCENT + "% free at least"));
+        }
+    }
+
+    private void checkAlbaDisk(String disk, MountStatus mount) {
+        if (mount != MountStatus.MOUNTED) {
+            String state = mount == MountStatus.STALE ? "not answering" : "not mounted";
+            problems.add(fault(node, new Subject(SubjectKind.DISK, disk), state, "mounted at /mnt/alba-asd/" + disk));
+        }
+    }
+}

@@ -1,0 +1,229 @@
+package io.quiesce.openvstorage;
+
+import static io.quiesce.openvstorage.Problem.fault;
+import static io.quiesce.openvstorage.Problem.unknown;
+
+import io.quiesce.command.Reading;
+import io.quiesce.command.Reading.NotRead;
+import io.quiesce.command.Target;
+import io.quiesce.openvstorage.RabbitState.Answering;
+import io.quiesce.openvstorage.RabbitState.BrokerStopped;
+import io.quiesce.openvstorage.RabbitState.Down;
+import io.quiesce.openvstorage.RabbitState.NotAllowed;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Judges RabbitMQ from every master's view of the cluster. One master may see a partition that another does not (pull
+ * request 1 of rabbitmq/rabbitmq-server-release). A broker on an extra node is ignored.
+ *
+ * <p>If no side of a partition has a majority, a person must choose, because the choice decides which messages are
+ * lost. A person also decides if the members see each other but still report a partition.
+ */
+final class RabbitProblems {
+
+    /** For this long after a boot, a broker may still be waiting for the broker that stopped last. */
+    static final Duration BROKER_BOOT = Duration.ofMinutes(2);
+
+    static final String SERVICE = "rabbitmq-server";
+
+    private static final Subject DAEMON = Subject.service(SERVICE);
+
+    private final ClusterAnswers checkup;
+    private final Map<Target, Answering> views = new LinkedHashMap<>();
+    private final List<Problem> problems = new ArrayList<>();
+
+    private RabbitProblems(ClusterAnswers checkup) {
+        this.checkup = checkup;
+    }
+
+    static List<Problem> of(ClusterAnswers checkup) {
+        if (Framework.merge(checkup.facts().values()).outside().contains(SERVICE)) {
+            return List.of();
+        }
+        RabbitProblems rules = new RabbitProblems(checkup);
+        List<Target> masters = checkup.nodesWhere(NodeFacts::isMaster);
+        masters.forEach(rules::checkMaster);
+        rules.checkClusterSize(masters.size());
+        rules.checkMissedMembers();
+        rules.checkSilentMembers();
+        rules.checkPartitions();
+        return rules.problems;
+    }
+
+    private void checkMaster(Target target) {
+        Reading<RabbitState> reading = checkup.byNode(NodeAnswers::rabbit).get(target);
+        if (reading == null) {
+            problems.add(unknown(target.node(), Subject.RABBITMQ, "not looked at", "an answer"));
+        } else if (reading instanceof NotRead<RabbitState> failed) {
+            problems.add(unknown(target.node(), Subject.RABBITMQ, "silent: " + failed.why(), "an answer"));
+        } else {
+            checkState(target, reading.asOptional().orElseThrow());
+        }
+    }
+
+    private void checkState(Target target, RabbitState state) {
+        String node = target.node();
+        if (state instanceof Answering answering) {
+            views.put(target, answering);
+            answering
+                    .alarms()
+                    .forEach(alarm -> problems.add(fault(node, Subject.RABBITMQ, "alarmed: " + alarm, "no alarm")));
+        } else if (state instanceof Down down) {
+            problems.add(fault(node, DAEMON, "down: " + down.why(), "running", Repair.start(target, SERVICE))
+                    .withMayPass(checkup.isYoung(target, ServiceProblems.BOOT)));
+        } else if (state instanceof BrokerStopped stopped) {
+            problems.add(fault(node, DAEMON, "up without its broker: " + stopped.why(), "running", restart(target))
+                    .withMayPass(checkup.isYoung(target, BROKER_BOOT)));
+        } else if (state instanceof NotAllowed notAllowed) {
+            problems.add(unknown(node, Subject.RABBITMQ, "not known: " + notAllowed.why(), "an answer"));
+        }
+    }
+
+    private static Repair restart(Target target) {
+        return Repair.restart(target, SERVICE);
+    }
+
+    /** Reports masters outside the common cluster. */
+    private void checkClusterSize(int masters) {
+        views.forEach((target, view) -> {
+            Set<String> members = new TreeSet<>(view.nodes());
+            if (members.size() < masters) {
+                String state = "in a cluster of %d: %s".formatted(members.size(), String.join(", ", members));
+                String expected = "in one cluster with all " + masters + " masters";
+                problems.add(fault(target.node(), Subject.RABBITMQ, state, expected));
+            }
+        });
+    }
+
+    /** A node's report of its own state overrides the others' view. */
+    private void checkMissedMembers() {
+        witnessesByMember(Answering::missed).forEach((member, witnesses) -> {
+            if (target(member).flatMap(checkup::rabbitState).isEmpty()) {
+                problems.add(fault(nodeName(member), DAEMON, "missed by " + String.join(", ", witnesses), "running"));
+            }
+        });
+    }
+
+    private void checkSilentMembers() {
+        witnessesByMember(Answering::silent).forEach((member, witnesses) -> {
+            String state = "without a listener, though " + String.join(", ", witnesses) + " still list it as running";
+            problems.add(fault(nodeName(member), DAEMON, state, "running").withMayPass(true));
+        });
+    }
+
+    /** Returns for each member the nodes that have it in this part of their view. */
+    private Map<String, Set<String>> witnessesByMember(Function<Answering, Set<String>> part) {
+        Map<String, Set<String>> witnesses = new TreeMap<>();
+        views.forEach((target, view) -> {
+            for (String member : part.apply(view)) {
+                witnesses.computeIfAbsent(member, any -> new TreeSet<>()).add(target.node());
+            }
+        });
+        return witnesses;
+    }
+
+    private Optional<Target> target(String member) {
+        String host = member.substring(member.indexOf('@') + 1);
+        return checkup.targets().stream()
+                .filter(target -> checkup.isCalled(target, host))
+                .findFirst();
+    }
+
+    private String nodeName(String member) {
+        return target(member).map(Target::node).orElse(member);
+    }
+
+    /**
+     * Reports partitions. The remedy is to restart the brokers outside the trusted side. It runs automatically only if
+     * one side has more than half of all members; that side is then trusted.
+     */
+    private void checkPartitions() {
+        Map<String, Target> answering = new TreeMap<>();
+        views.forEach((target, view) -> view.nodes().stream()
+                .filter(member -> target(member).equals(Optional.of(target)))
+                .forEach(member -> answering.put(member, target)));
+        List<Set<String>> sides = sides(answering);
+        if (views.values().stream().noneMatch(Answering::partitioned)) {
+            checkViewsAgree(answering);
+        } else if (sides.size() > 1) {
+            String listing = sides.stream().map(side -> String.join(", ", side)).collect(Collectors.joining(" | "));
+            problems.add(splitCluster("partitioned: " + listing).withRepairs(remedy(sides, answering)));
+        } else {
+            Map<String, Set<String>> partitions = new TreeMap<>();
+            views.values().forEach(view -> partitions.putAll(view.partitions()));
+            problems.add(splitCluster("partitioned by its own account: " + partitions));
+        }
+    }
+
+    private Problem splitCluster(String state) {
+        return fault(checkup.cluster().name(), Subject.RABBITMQ, state, "one cluster in which all see all");
+    }
+
+    private List<Repair> remedy(List<Set<String>> sides, Map<String, Target> answering) {
+        Set<String> members = new TreeSet<>();
+        views.values().forEach(view -> members.addAll(view.nodes()));
+        Optional<Set<String>> trusted = sides.stream()
+                .filter(side -> new Quorum(members.size(), side.size()).holds())
+                .findFirst();
+        return trusted.isEmpty()
+                ? List.of()
+                : answering.entrySet().stream()
+                        .filter(member -> !trusted.get().contains(member.getKey()))
+                        .map(member -> restart(member.getValue()))
+                        .toList();
+    }
+
+    /** Reports differing views as temporary. Without a partition, they differ because they were read moments apart. */
+    private void checkViewsAgree(Map<String, Target> answering) {
+        List<String> doubts = new ArrayList<>();
+        for (String member : answering.keySet()) {
+            for (String other : answering.keySet()) {
+                if (!seesRunning(answering, member, other)) {
+                    doubts.add(member + " misses " + other);
+                }
+            }
+        }
+        if (!doubts.isEmpty()) {
+            problems.add(
+                    splitCluster("of two minds: " + String.join(", ", doubts)).withMayPass(true));
+        }
+    }
+
+    /** Groups the members that answered. Two members are on the same side if each lists the other as running. */
+    private List<Set<String>> sides(Map<String, Target> answering) {
+        List<Set<String>> sides = new ArrayList<>();
+        Set<String> unplaced = new LinkedHashSet<>(answering.keySet());
+        while (!unplaced.isEmpty()) {
+            Set<String> side = new TreeSet<>();
+            List<String> next = new ArrayList<>(List.of(unplaced.iterator().next()));
+            while (!next.isEmpty()) {
+                String member = next.remove(0);
+                if (unplaced.remove(member)) {
+                    side.add(member);
+                    unplaced.stream()
+                            .filter(other ->
+                                    seesRunning(answering, member, other) && seesRunning(answering, other, member))
+                            .forEach(next::add);
+                }
+            }
+            sides.add(side);
+        }
+        return sides;
+    }
+
+    private boolean seesRunning(Map<String, Target> answering, String member, String other) {
+        Answering view = views.get(answering.get(member));
+        return view != null && view.running().contains(other);
+    }
+}

@@ -1,0 +1,128 @@
+package io.quiesce.openvstorage;
+
+import static io.quiesce.openvstorage.Problem.fault;
+import static io.quiesce.openvstorage.Problem.notice;
+import static io.quiesce.openvstorage.Problem.unknown;
+
+import io.quiesce.command.Reading;
+import io.quiesce.command.Reading.NotRead;
+import io.quiesce.command.Reading.Read;
+import io.quiesce.command.Target;
+import io.quiesce.openvstorage.ServiceStatus.ServiceState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Judges the services that are expected on each node. {@link RabbitProblems} judges RabbitMQ; its service status is used
+ * here only if its cluster status could not be read.
+ */
+final class ServiceProblems {
+
+    /** "It might take a couple of minutes before the Volume Driver is up after a reboot." */
+    static final Duration VPOOL_BOOT = Duration.ofMinutes(3);
+
+    static final Duration BOOT = Duration.ofMinutes(1);
+
+    private final ClusterAnswers checkup;
+    private final Target target;
+    private final NodeBasics quick;
+
+    private ServiceProblems(ClusterAnswers checkup, Target target, NodeBasics quick) {
+        this.checkup = checkup;
+        this.target = target;
+        this.quick = quick;
+    }
+
+    static List<Problem> of(ClusterAnswers checkup) {
+        Set<String> backends = ExpectedServices.backends(checkup.facts().values());
+        Framework framework = Framework.merge(checkup.facts().values());
+        List<Problem> problems = new ArrayList<>();
+        for (Target target : checkup.targets()) {
+            NodeAnswers check = checkup.nodes().get(target);
+            if (check != null && check.basics() instanceof Read<NodeBasics> quick) {
+                problems.addAll(new ServiceProblems(checkup, target, quick.value()).problems(backends, framework));
+            }
+        }
+        return problems;
+    }
+
+    private List<Problem> problems(Set<String> backends, Framework framework) {
+        List<String> expected = ExpectedServices.of(quick.facts(), checkup.vpools(), backends, framework);
+        List<Problem> problems = new ArrayList<>();
+        for (String name : expected) {
+            (Daemons.NAMES.contains(name) ? problemOfDaemon(name) : problemOfUnit(name)).ifPresent(problems::add);
+        }
+        for (ServiceUnit service : quick.facts().services()) {
+            if (!service.running() && !expected.contains(service.name())) {
+                problems.add(notice(
+                        target.node(), Subject.service(service.name()), service.state(), "running if it is needed"));
+            }
+        }
+        return problems;
+    }
+
+    /**
+     * A service behind a watcher also gets a repair, which runs once the watcher is up. A restarted watcher leaves the
+     * service down and never starts it again (issue 1709 of openvstorage/framework).
+     */
+    private Optional<Problem> problemOfUnit(String name) {
+        Subject subject = Subject.service(name);
+        Optional<ServiceUnit> installed = quick.facts().service(name);
+        if (installed.isEmpty()) {
+            return Optional.of(fault(target.node(), subject, "not installed", "running"));
+        }
+        ServiceUnit service = installed.get();
+        if (service.running()) {
+            return Optional.empty();
+        }
+        Problem problem = fault(target.node(), subject, service.state(), "running");
+        if (service.waiting()) {
+            return Optional.of(problem.withMayPass(true));
+        }
+        boolean gateWaits = Layer.gateOf(name)
+                .flatMap(quick.facts()::service)
+                .filter(ServiceUnit::waiting)
+                .isPresent();
+        boolean boots = !service.state().equals("failed")
+                && checkup.isYoung(target, Layer.of(name) == Layer.VPOOL ? VPOOL_BOOT : BOOT);
+        return Optional.of(
+                problem.withRepairs(List.of(Repair.start(target, name))).withMayPass(gateWaits || boots));
+    }
+
+    private Optional<Problem> problemOfDaemon(String name) {
+        if (name.equals(RabbitProblems.SERVICE) && checkup.rabbitState(target).isPresent()) {
+            return Optional.empty();
+        }
+        Subject subject = Subject.service(name);
+        Reading<ServiceStatus> reading = quick.daemons().get(name);
+        if (reading == null) {
+            return Optional.of(unknown(target.node(), subject, "not looked at", "running"));
+        }
+        if (reading instanceof NotRead<ServiceStatus> failed) {
+            return Optional.of(unknown(target.node(), subject, "not known: " + failed.why(), "running"));
+        }
+        return reading.asOptional().filter(status -> !status.running()).map(status -> stoppedDaemon(name, status));
+    }
+
+    private Problem stoppedDaemon(String name, ServiceStatus status) {
+        Subject subject = Subject.service(name);
+        if (status.state() == ServiceState.NOT_INSTALLED) {
+            return fault(target.node(), subject, "not installed: " + status.statusLine(), "running");
+        }
+        return fault(target.node(), subject, description(status), "running", Repair.start(target, name))
+                .withMayPass(status.state() == ServiceState.STARTING || status.state() == ServiceState.RESTARTS_LATER);
+    }
+
+    private static String description(ServiceStatus status) {
+        String word =
+                switch (status.state()) {
+                    case STARTING -> "starting";
+                    case FAILED, RESTARTS_LATER -> "dead";
+                    default -> "stopped";
+                };
+        return word + ": " + status.statusLine();
+    }
+}

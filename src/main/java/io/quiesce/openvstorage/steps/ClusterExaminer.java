@@ -1,0 +1,137 @@
+package io.quiesce.openvstorage.steps;
+
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.VPool;
+import io.quiesce.lease.Lease;
+import io.quiesce.openvstorage.ClusterAnswers;
+import io.quiesce.openvstorage.Diagnosis;
+import io.quiesce.openvstorage.MountStatus;
+import io.quiesce.openvstorage.NodeAnswers;
+import io.quiesce.openvstorage.NodeExaminer;
+import io.quiesce.openvstorage.QueueSample;
+import io.quiesce.openvstorage.VPoolProbe;
+import io.quiesce.openvstorage.VPoolProbeOutcome;
+import io.quiesce.steps.OwnControllers;
+import io.quiesce.steps.RecordPerRun;
+import io.quiesce.work.Assignment;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/** Examines the services and vPools of all nodes in parallel, and keeps the run's {@link HealthRecord}. */
+@Component
+final class ClusterExaminer {
+
+    private final RecordPerRun<HealthRecord> healthRecords;
+    private final PriorProblems priorProblems;
+    private final OwnControllers controllers;
+    private final FanOut fanOut;
+    private final Clock clock;
+
+    ClusterExaminer(
+            RecordPerRun<HealthRecord> healthRecords,
+            PriorProblems priorProblems,
+            OwnControllers controllers,
+            FanOut fanOut,
+            Clock clock) {
+        this.healthRecords = healthRecords;
+        this.priorProblems = priorProblems;
+        this.controllers = controllers;
+        this.fanOut = fanOut;
+        this.clock = clock;
+    }
+
+    /** Returns empty after the first sample of the queues: only a second sample shows whether they grow. */
+    Optional<ClusterAnswers> lookAtNodes(Cluster cluster, Assignment assignment) {
+        String rootId = assignment.rootId();
+        if (healthRecords.of(rootId).since().isEmpty()) {
+            controllers.remember(cluster.name(), assignment.runner());
+        }
+        healthRecords.change(rootId, record -> record.begunAt(Instant.now(clock)));
+        NodeExaminer look = new NodeExaminer(assignment.runner(), clock);
+        ClusterAnswers current = new ClusterAnswers(
+                cluster, fanOut.over(NodeTargets.all(cluster), target -> look.look(target, cluster.vpools())));
+        HealthRecord earlier = healthRecords.of(rootId);
+        Instant now = Instant.now(clock);
+        healthRecords.change(rootId, record -> record.withQueues(current.queues(), Instant.now(clock)));
+        if (earlier.queues().isEmpty()) {
+            return current.queues().isPresent() ? Optional.empty() : Optional.of(current);
+        }
+        Duration apart = Duration.between(earlier.queuesAt().orElse(now), now);
+        return Optional.of(withFirstSample(current, earlier.queues().get(), apart));
+    }
+
+    /** The current sample of the queues becomes the second one. */
+    private static ClusterAnswers withFirstSample(ClusterAnswers current, QueueSample first, Duration apart) {
+        Map<Target, NodeAnswers> nodes = new TreeMap<>();
+        current.nodes().forEach((target, node) -> {
+            Optional<Reading<QueueSample>> queues = node.queues().map(reading -> reading.map(second -> first));
+            nodes.put(target, new NodeAnswers(node.basics(), queues, node.rabbit(), node.arakoon(), node.volumes()));
+        });
+        return new ClusterAnswers(current.cluster(), nodes, current.queues(), apart, Map.of());
+    }
+
+    /** Probes the vPools only when everything else is healthy, because the probe volume needs all services. */
+    Diagnosis diagnose(ClusterAnswers checkup, Lease lease, Assignment assignment) {
+        Set<String> oldProblems = priorProblems.of(lease);
+        Diagnosis services = Diagnosis.of(checkup, oldProblems);
+        Diagnosis health = services.healthy() ? Diagnosis.of(probeVPools(checkup, assignment), oldProblems) : services;
+        healthRecords.change(assignment.rootId(), record -> record.withProblems(health.problems()));
+        return health;
+    }
+
+    private ClusterAnswers probeVPools(ClusterAnswers checkup, Assignment assignment) {
+        Map<Target, List<VPool>> mounted = mountedVPools(checkup);
+        if (mounted.isEmpty()) {
+            return checkup;
+        }
+        List<String> places = new ArrayList<>();
+        mounted.forEach((target, vpools) -> vpools.forEach(vpool -> places.add(target.node() + "/" + vpool.name())));
+        healthRecords.change(assignment.rootId(), record -> record.withMoreProbed(places));
+        VPoolProbe probe = new VPoolProbe(assignment.runner());
+        String mark = LeftoverNames.runMark(assignment.rootId());
+        Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes = fanOut.over(mounted.keySet(), target -> {
+            Map<String, Reading<VPoolProbeOutcome>> byVPool = new TreeMap<>();
+            for (VPool vpool : mounted.getOrDefault(target, List.of())) {
+                byVPool.put(vpool.name(), Reading.readable(() -> probe.probe(target, vpool, mark)));
+            }
+            return byVPool;
+        });
+        healthRecords.change(assignment.rootId(), record -> record.afterProbes(places, placesWithFiles(probes)));
+        return new ClusterAnswers(checkup.cluster(), checkup.nodes(), checkup.later(), checkup.apart(), probes);
+    }
+
+    private static Map<Target, List<VPool>> mountedVPools(ClusterAnswers checkup) {
+        Map<Target, List<VPool>> mounted = new TreeMap<>();
+        checkup.nodes().forEach((target, node) -> node.facts().ifPresent(facts -> {
+            for (VPool vpool : checkup.cluster().vpools()) {
+                if (facts.serves(vpool.name()) && facts.vpools().get(vpool.name()) == MountStatus.MOUNTED) {
+                    mounted.computeIfAbsent(target, any -> new ArrayList<>()).add(vpool);
+                }
+            }
+        }));
+        return mounted;
+    }
+
+    /** Returns each {@code node/vpool} where files may remain. A probe that did not answer may have left some. */
+    private static List<String> placesWithFiles(Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes) {
+        List<String> places = new ArrayList<>();
+        probes.forEach((target, vpools) -> vpools.forEach((vpool, reading) -> {
+            Optional<VPoolProbeOutcome> outcome = reading.asOptional();
+            if (outcome.isEmpty() || !outcome.get().remainingFiles().isEmpty()) {
+                places.add(target.node() + "/" + vpool);
+            }
+        }));
+        return places;
+    }
+}

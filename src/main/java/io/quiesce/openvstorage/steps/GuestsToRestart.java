@@ -1,0 +1,143 @@
+package io.quiesce.openvstorage.steps;
+
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.openvstorage.MachineListing;
+import io.quiesce.openvstorage.MachineStart;
+import io.quiesce.openvstorage.RestartPlan;
+import io.quiesce.openvstorage.VirtualMachine;
+import io.quiesce.openvstorage.VirtualMachines;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Starts and checks the virtual machines that ran before the shutdown, and no others. Nodes are handled in parallel,
+ * the machines of one node in sequence. A machine that has moved and is active on another node is left alone. That
+ * machine is still defined on its old node, and must never run twice.
+ *
+ * @param byNode the names of the machines, by the node that they ran on
+ * @param nodes all nodes of the plan, since a machine may have moved to any of them
+ */
+record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
+
+    /** The consequence of skipping the machines that do not run. */
+    static final String SKIPPING = "These virtual machines stay as they are; the run goes on without them.";
+
+    static GuestsToRestart of(RestartPlan plan) {
+        Map<Target, List<String>> byNode = new TreeMap<>();
+        plan.machines().forEach(machine -> byNode.computeIfAbsent(
+                        new Target(plan.cluster(), machine.node()), target -> new ArrayList<>())
+                .add(machine.name()));
+        Set<Target> nodes = new TreeSet<>(byNode.keySet());
+        List.of(plan.backends(), plan.masters(), plan.extras(), plan.leftAlone())
+                .forEach(group -> nodes.addAll(NodeTargets.of(plan.cluster(), group)));
+        return new GuestsToRestart(byNode, nodes);
+    }
+
+    boolean isEmpty() {
+        return byNode.isEmpty();
+    }
+
+    /** Starts each machine that does not run. Returns the problems by node. */
+    Map<Target, String> start(VirtualMachines machines, FanOut fanOut) {
+        return onEachNode(machines, fanOut, expected -> start(machines, expected));
+    }
+
+    /** Checks that each machine runs. Returns the problems by node. */
+    Map<Target, String> notRunning(VirtualMachines machines, FanOut fanOut) {
+        return onEachNode(machines, fanOut, GuestsToRestart::notRunning);
+    }
+
+    /**
+     * The machines that should run on one node.
+     *
+     * @param names their names, without the machines that have moved
+     * @param now all machines of the node by name
+     */
+    private record ExpectedMachines(Target node, List<String> names, Map<String, VirtualMachine> now) {}
+
+    private Map<Target, String> onEachNode(
+            VirtualMachines machines, FanOut fanOut, Function<ExpectedMachines, List<String>> work) {
+        Map<Target, Reading<MachineListing>> listings =
+                fanOut.over(nodes, target -> Reading.readable(() -> machines.list(target)));
+        Set<String> activeUuids = new HashSet<>();
+        for (Reading<MachineListing> listing : listings.values()) {
+            if (listing instanceof Reading.Read<MachineListing> read) {
+                VirtualMachines.notStopped(read.value().machines()).forEach(machine -> activeUuids.add(machine.uuid()));
+            }
+        }
+        activeUuids.remove(""); // machines whose UUID is unknown are not one machine
+        Map<Target, String> problemsByNode = new TreeMap<>();
+        fanOut.over(
+                        byNode.keySet(),
+                        target -> onNode(target, Objects.requireNonNull(listings.get(target)), activeUuids, work))
+                .forEach((target, problems) -> {
+                    if (!problems.isEmpty()) {
+                        problemsByNode.put(target, String.join("; ", problems));
+                    }
+                });
+        return problemsByNode;
+    }
+
+    private List<String> onNode(
+            Target target,
+            Reading<MachineListing> reading,
+            Set<String> activeUuids,
+            Function<ExpectedMachines, List<String>> work) {
+        if (reading instanceof Reading.NotRead<MachineListing> failed) {
+            return List.of(failed.why());
+        }
+        MachineListing listed = reading.asOptional().orElseThrow();
+        if (!listed.libvirt()) {
+            return List.of("there is no virsh on the node");
+        }
+        Map<String, VirtualMachine> now = new TreeMap<>();
+        listed.machines().forEach(machine -> now.put(machine.name(), machine));
+        List<String> names = new ArrayList<>(byNode.getOrDefault(target, List.of()));
+        for (VirtualMachine machine : now.values()) {
+            if (machine.stopped() && activeUuids.contains(machine.uuid())) {
+                names.removeIf(machine.name()::equals);
+            }
+        }
+        return work.apply(new ExpectedMachines(target, names, now));
+    }
+
+    /** Gives up on the node after a start that gets no answer. The next start would hang as well. */
+    private static List<String> start(VirtualMachines machines, ExpectedMachines expected) {
+        List<String> problems = new ArrayList<>();
+        for (String name : expected.names()) {
+            VirtualMachine machine = expected.now().get(name);
+            if (machine != null && machine.state().runs()) {
+                continue;
+            }
+            Reading<MachineStart> start = Reading.readable(() -> machines.start(expected.node(), name));
+            if (start instanceof Reading.NotRead<MachineStart> failed) {
+                problems.add(name + ": " + failed.why() + "; no other was tried after it");
+                return problems;
+            }
+            start.asOptional().orElseThrow().obstacle().ifPresent(why -> problems.add(name + " " + why));
+        }
+        return problems;
+    }
+
+    private static List<String> notRunning(ExpectedMachines expected) {
+        List<String> problems = new ArrayList<>();
+        for (String name : expected.names()) {
+            VirtualMachine machine = expected.now().get(name);
+            if (machine == null) {
+                problems.add(name + " is not there any more");
+            } else if (!machine.state().runs()) {
+                problems.add(name + " is " + machine.state().word());
+            }
+        }
+        return problems;
+    }
+}

@@ -1,0 +1,107 @@
+package io.quiesce.openvstorage.steps;
+
+import io.quiesce.basics.Durations;
+import io.quiesce.lease.Lease;
+import io.quiesce.openvstorage.MachineToStop;
+import io.quiesce.openvstorage.NodeToPowerOff;
+import io.quiesce.openvstorage.PoolToFlush;
+import io.quiesce.openvstorage.ShutdownPlan;
+import io.quiesce.openvstorage.steps.PlanTable.PlanTableRow;
+import io.quiesce.plan.Naming;
+import io.quiesce.steps.ShownFinding;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The shutdown plan, worded and shortened for the form. */
+record ShutdownView(
+        String title,
+        String reason,
+        String startedBy,
+        String drainLimit,
+        String others,
+        List<PlanTableRow> steps,
+        List<ShownFinding> findings,
+        List<ShownMachine> vms) {
+
+    record ShownMachine(String node, String name, String state, String autostart) {}
+
+    static ShutdownView of(Lease lease, SurveyedShutdown surveyed) {
+        ShutdownPlan plan = surveyed.plan();
+        return new ShutdownView(
+                plan.ofOneServer()
+                        ? "stop %s of %s".formatted(plan.server(), plan.cluster())
+                        : "shut down " + plan.cluster(),
+                lease.reason(),
+                lease.person(),
+                Durations.text(Duration.parse(lease.setting("drainLimit"))),
+                fateOfOtherNodes(lease, plan),
+                steps(plan),
+                PlanTable.shortened(surveyed.findings()).stream()
+                        .map(ShownFinding::of)
+                        .toList(),
+                PlanTable.shortened(plan.machines()).stream()
+                        .map(ShutdownView::machineRow)
+                        .toList());
+    }
+
+    /** Says what happens to the backend nodes or, in a single-server plan, to all other nodes. */
+    private static String fateOfOtherNodes(Lease lease, ShutdownPlan plan) {
+        if (plan.ofOneServer()) {
+            return "All other nodes stay on";
+        }
+        return lease.setting("powerOffBackend").equals("true")
+                ? "The backend nodes are powered off too, last"
+                : "The backend nodes stay on";
+    }
+
+    private static List<PlanTableRow> steps(ShutdownPlan plan) {
+        Map<String, String> roles = roles(plan);
+        PlanTable table = new PlanTable();
+        Map<String, Integer> machines = new TreeMap<>();
+        plan.machines().forEach(machine -> machines.merge(machine.node(), 1, Integer::sum));
+        machines.forEach(
+                (node, count) -> table.add(node, roles.get(node), "stop " + Naming.counted(count, "virtual machine")));
+        table.nextNumber();
+        plan.pools().stream()
+                .filter(pool -> !pool.volumes().isEmpty())
+                .collect(Collectors.groupingBy(PoolToFlush::node, TreeMap::new, Collectors.toList()))
+                .forEach((node, pools) -> table.add(node, roles.get(node), flushText(pools)));
+        addPowerOff(table, plan.extras(), roles);
+        for (NodeToPowerOff master : plan.masters()) {
+            table.nextNumber();
+            table.add(master.node(), roles.get(master.node()), "power off after the nodes above are off");
+        }
+        addPowerOff(table, plan.backends(), roles);
+        return table.rows();
+    }
+
+    private static void addPowerOff(PlanTable table, List<NodeToPowerOff> nodes, Map<String, String> roles) {
+        String what = nodes.size() == 1 ? "power off" : "power off, together with the others of this number";
+        table.nextNumber();
+        nodes.forEach(node -> table.add(node.node(), roles.get(node.node()), what));
+    }
+
+    private static Map<String, String> roles(ShutdownPlan plan) {
+        Map<String, String> roles = new HashMap<>();
+        plan.extras().forEach(node -> roles.put(node.node(), "extra"));
+        plan.masters().forEach(node -> roles.put(node.node(), "master"));
+        plan.backends().forEach(node -> roles.put(node.node(), "backend"));
+        return roles;
+    }
+
+    private static String flushText(List<PoolToFlush> pools) {
+        int all = pools.stream().mapToInt(pool -> pool.volumes().size()).sum();
+        String each = pools.stream()
+                .map(pool -> pool.vpool() + ": " + pool.volumes().size())
+                .collect(Collectors.joining(", "));
+        return "flush " + Naming.counted(all, "volume") + " (" + each + ")";
+    }
+
+    private static ShownMachine machineRow(MachineToStop machine) {
+        return new ShownMachine(machine.node(), machine.name(), machine.state(), machine.autostart() ? "yes" : "no");
+    }
+}

@@ -1,0 +1,65 @@
+package io.quiesce.openvstorage.steps;
+
+import io.quiesce.openvstorage.ServiceUnit;
+import io.quiesce.openvstorage.ShutdownPlan;
+import io.quiesce.openvstorage.Survey;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.PlannedAct;
+import io.quiesce.steps.Surveyed;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The result of the survey before a shutdown, stored as the plan of the run.
+ *
+ * @param findings the findings that a person should read before approving
+ * @param services the units that ran on each node, for the restart
+ * @param roles the role of each node that was up
+ * @param known the problems that existed before the shutdown, see {@link Survey#problemKeys}
+ */
+record SurveyedShutdown(
+        ShutdownPlan plan,
+        List<Finding> findings,
+        Map<String, List<String>> services,
+        Map<String, String> roles,
+        List<String> known)
+        implements Surveyed {
+
+    SurveyedShutdown {
+        findings = List.copyOf(findings);
+        services = Map.copyOf(services);
+        roles = Map.copyOf(roles);
+        known = List.copyOf(known);
+    }
+
+    @Override
+    public String cluster() {
+        return plan.cluster();
+    }
+
+    @Override
+    public String hash() {
+        return plan.hash();
+    }
+
+    @Override
+    public List<PlannedAct> acts() {
+        return plan.acts();
+    }
+
+    static SurveyedShutdown of(ShutdownPlan plan, List<Finding> findings, Survey survey) {
+        Map<String, List<String>> services = new TreeMap<>();
+        Map<String, String> roles = new TreeMap<>();
+        survey.facts().forEach((target, facts) -> {
+            List<String> running = facts.services().stream()
+                    .filter(ServiceUnit::running)
+                    .map(ServiceUnit::name)
+                    .sorted()
+                    .toList();
+            services.put(target.node(), running);
+            facts.role().ifPresent(role -> roles.put(target.node(), role.word()));
+        });
+        return new SurveyedShutdown(plan, findings, services, roles, List.copyOf(survey.problemKeys()));
+    }
+}

@@ -1,0 +1,29 @@
+package io.quiesce.plan;
+
+/** The type of the affected objects, and their problem. */
+public enum DebtKind {
+    UNFLUSHED("volume", "was not flushed", "were not flushed"),
+    SNAPSHOTS("volume", "may hold a snapshot of this run", "may hold snapshots of this run"),
+    PROBE_FILES("vPool", "may hold files of a probe", "may hold files of a probe"),
+    TAKEN("thing", "was not put back", "were not put back"),
+    DIFFERENT("thing", "is not as before", "are not as before"),
+    MACHINES_OFF("virtual machine", "is off", "are off"),
+    NODES_ON("node", "stays on", "stay on"),
+    NODES_OFF("node", "is off", "are off"),
+    NODES_SILENT("node", "does not say how it is", "do not say how they are"),
+    STEPS("step", "was left out", "were left out");
+
+    private final String thing;
+    private final String ofOne;
+    private final String ofMany;
+
+    DebtKind(String thing, String ofOne, String ofMany) {
+        this.thing = thing;
+        this.ofOne = ofOne;
+        this.ofMany = ofMany;
+    }
+
+    String phrase(int number) {
+        return Naming.counted(number, thing) + " " + Naming.verb(number, ofOne, ofMany);
+    }
+}

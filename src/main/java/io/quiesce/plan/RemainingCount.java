@@ -1,0 +1,6 @@
+package io.quiesce.plan;
+
+import java.time.Instant;
+
+/** How many were left at one moment. */
+public record RemainingCount(Instant at, long left) {}

@@ -1,0 +1,11 @@
+package io.quiesce.runbooks;
+
+sealed interface FolderFileContent {
+
+    String digest();
+
+    record DecodedText(String text, String digest) implements FolderFileContent {}
+
+    /** @param why one sentence with the reason, and one with the remedy */
+    record Unusable(String why, String digest) implements FolderFileContent {}
+}

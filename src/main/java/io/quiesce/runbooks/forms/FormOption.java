@@ -1,0 +1,3 @@
+package io.quiesce.runbooks.forms;
+
+public record FormOption(String value, String label) {}

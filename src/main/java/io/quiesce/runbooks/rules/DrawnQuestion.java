@@ -1,0 +1,35 @@
+package io.quiesce.runbooks.rules;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+
+/** The choices of a user task, and which of them are forceful. */
+record DrawnQuestion(List<String> choices, Set<String> forceful) {
+
+    static final String APPROVE = "approve";
+    static final String CONFIRM = "confirm";
+
+    static DrawnQuestion of(UserTask task) {
+        return new DrawnQuestion(listProperty(task, "choices"), Set.copyOf(listProperty(task, "forceful")));
+    }
+
+    /** Returns the distinct words of a property, which commas separate. */
+    static List<String> listProperty(FlowNode task, String property) {
+        return Stream.of(Diagram.property(task, property).orElse("").split(","))
+                .map(String::strip)
+                .filter(word -> !word.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    boolean isApproval() {
+        return choices.contains(APPROVE);
+    }
+
+    boolean isConfirmation() {
+        return choices.contains(CONFIRM);
+    }
+}

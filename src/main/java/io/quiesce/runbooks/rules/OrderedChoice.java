@@ -1,0 +1,22 @@
+package io.quiesce.runbooks.rules;
+
+import java.util.List;
+
+/**
+ * One value of a step input whose values must be used in a fixed order.
+ *
+ * @param all all values, in that order
+ */
+record OrderedChoice(List<String> all, String one) {
+
+    String fact() {
+        return one + " of " + all;
+    }
+
+    /** Returns the choices that must begin before this one, if the run uses them at all. */
+    List<OrderedChoice> earlier() {
+        return all.subList(0, all.indexOf(one)).stream()
+                .map(choice -> new OrderedChoice(all, choice))
+                .toList();
+    }
+}

@@ -1,0 +1,255 @@
+package io.quiesce.runbooks.rules;
+
+import io.quiesce.work.StepDescription;
+import io.quiesce.work.StepInput;
+import io.quiesce.work.StepOrder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.Gateway;
+import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+
+/** Models how steps and people's answers change the facts of a {@link Path}. */
+final class PathEffects {
+
+    /** Holds after an unknown or broken element. That element may do anything, so every fact counts as true. */
+    private static final String ANYTHING = "anything";
+
+    /** Holds unless a step was interrupted on its hosts and has not been cleaned up. */
+    static final String NOTHING_IN_FLIGHT = "nothing in flight";
+
+    /** Holds in a run that makes no plan, and therefore has none to approve. */
+    static final String NO_PLAN = "no plan";
+
+    /** Holds once there is a plan to approve. */
+    static final String SURVEYED = "surveyed";
+
+    static final String CLEAN_UP = "cleanUpRun";
+    private static final String PLAN_HASH = "planHash";
+
+    /** The answers that do not skip the failed work. */
+    private static final Set<String> SKIPS_NOTHING = Set.of("retry", "wait", "abandon", "reject", "refuse");
+
+    private final Contents contents;
+
+    /** The steps that some other step needs before it. The order rules ask only about these. */
+    private final Set<String> needed = new HashSet<>();
+
+    /** The {@link #settledFact} facts that each follow-up step establishes, by its bean name. */
+    private final Map<String, Set<String>> settledBy = new HashMap<>();
+
+    private final Map<UserTask, DrawnQuestion> questions = new HashMap<>();
+
+    private final Map<FlowNode, Set<String>> within = new HashMap<>();
+
+    PathEffects(Contents contents) {
+        this.contents = contents;
+        Set<String> all = new HashSet<>(Set.of(NOTHING_IN_FLIGHT));
+        for (StepDescription step : contents.steps().all()) {
+            step.order().needs().forEach(needed::addAll);
+            for (String follower : step.order().owes()) {
+                all.add(settledFact(step.bean()));
+                settledBy.computeIfAbsent(follower, any -> new HashSet<>()).add(settledFact(step.bean()));
+            }
+        }
+        settledBy.put(CLEAN_UP, all);
+    }
+
+    /** At the start of a run nothing is done, and nothing is owed. */
+    Path start(boolean makesPlan) {
+        Set<String> facts = new HashSet<>(settledBy(CLEAN_UP));
+        if (!makesPlan) {
+            facts.add(NO_PLAN);
+        }
+        return Path.START.with(facts);
+    }
+
+    private Set<String> settledBy(String bean) {
+        return settledBy.getOrDefault(bean, Set.of());
+    }
+
+    /** Returns the fact that holds while this step owes no follow-up step. */
+    static String settledFact(String bean) {
+        return "settled " + bean;
+    }
+
+    static boolean has(Path path, String fact) {
+        return path.has(fact) || path.has(ANYTHING);
+    }
+
+    static boolean isAnything(Path path) {
+        return path.has(ANYTHING);
+    }
+
+    static boolean isSurvey(StepDescription step) {
+        return step.sets().containsKey(PLAN_HASH);
+    }
+
+    Path anything(Path path) {
+        return path.with(Set.of(ANYTHING));
+    }
+
+    /** Marks the step's {@link OrderedChoice} as begun, even if the step fails. Marks all choices if it is unknown. */
+    Path afterBeginning(ServiceTask task, Path path, Values values) {
+        List<String> choices = orderedInput(task).map(StepInput::choices).orElse(List.of());
+        if (choices.isEmpty()) {
+            return path;
+        }
+        List<String> begun =
+                choice(task, path, values).map(choice -> List.of(choice.one())).orElse(choices);
+        return path.with(begun.stream()
+                .map(one -> new OrderedChoice(choices, one).fact())
+                .toList());
+    }
+
+    /** Returns the choice that a task runs for; empty if it has none, or if it is known only at run time. */
+    Optional<OrderedChoice> choice(ServiceTask task, Path path, Values values) {
+        Optional<StepInput> input = orderedInput(task);
+        if (input.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> choices = input.get().choices();
+        String value = values.pathInside(task, path).known().get(input.get().name());
+        return value != null && choices.contains(value)
+                ? Optional.of(new OrderedChoice(choices, value))
+                : Optional.empty();
+    }
+
+    private Optional<StepInput> orderedInput(ServiceTask task) {
+        return contents.step(task).flatMap(step -> step.input(step.order().inOrder()));
+    }
+
+    boolean mayFail(ServiceTask task) {
+        return contents.step(task)
+                .map(step -> step.raisesStepFailed() && !step.refusesOnly())
+                .orElse(false);
+    }
+
+    /** A failed follow-up step still counts as settling, because a person learns of the failure. */
+    Path afterFailure(ServiceTask task, Path path) {
+        return Diagram.bean(task).map(bean -> path.with(settledBy(bean))).orElse(path);
+    }
+
+    List<Path> afterSuccess(ServiceTask task, Path path) {
+        Optional<StepDescription> known = contents.step(task);
+        if (known.isEmpty()) {
+            return List.of(anything(path));
+        }
+        StepDescription step = known.get();
+        Path after = path.forgetting(contents.setBy(task)).with(settledBy(step.bean()));
+        Set<String> revoked = new HashSet<>(step.order().undoes());
+        revoked.retainAll(needed);
+        if (isSurvey(step)) {
+            revoked.add(Path.APPROVED);
+        }
+        after = revoked.isEmpty() ? after : after.without(revoked);
+        after = isSurvey(step) ? after.with(Set.of(SURVEYED)) : after;
+        Path owing = step.order().owes().isEmpty() ? after : after.without(Set.of(settledFact(step.bean())));
+        String flag = step.order().doneWhen();
+        if (flag.isEmpty()) {
+            return List.of(needed.contains(step.bean()) ? owing.with(Set.of(step.bean())) : owing);
+        }
+        // a probe that reports its work as done owes no follow-up step
+        return List.of(
+                after.with(factsOfFinishedProbe(step)).knowing(step.order().done(true)),
+                owing.without(Set.of(step.bean(), Path.NOT_SEEN + step.bean()))
+                        .knowing(step.order().done(false)));
+    }
+
+    private static Set<String> factsOfFinishedProbe(StepDescription step) {
+        Set<String> facts = new HashSet<>(Set.of(step.bean(), Path.NOT_SEEN + step.bean()));
+        if (!step.order().owes().isEmpty()) {
+            facts.add(settledFact(step.bean()));
+        }
+        return facts;
+    }
+
+    /** A fork starts the first step of every branch, so no other branch still owes those steps. */
+    Path afterFork(Diagram diagram, FlowNode fork, Path path) {
+        Set<String> begun = new HashSet<>();
+        for (FlowNode first : diagram.after(fork)) {
+            FlowNode node = first;
+            Set<FlowNode> passed = new HashSet<>();
+            while (node instanceof Gateway && diagram.after(node).size() == 1 && passed.add(node)) {
+                node = diagram.after(node).get(0);
+            }
+            if (node instanceof ServiceTask task) {
+                Diagram.bean(task).ifPresent(bean -> begun.addAll(settledBy(bean)));
+            }
+        }
+        return begun.isEmpty() ? path : path.with(begun);
+    }
+
+    /** Returns the path after a user task, one for each choice. */
+    List<Path> answers(Diagram diagram, UserTask task, Path path, Values values) {
+        DrawnQuestion question = questions.computeIfAbsent(task, DrawnQuestion::of);
+        Path submitted = values.pathInside(task, path).forgetting(contents.submittedBy(task.getCamundaFormRef()));
+        if (question.choices().isEmpty()) {
+            return List.of(values.pathAfter(task, path, submitted));
+        }
+        List<Path> answers = new ArrayList<>();
+        for (String choice : question.choices()) {
+            Path answered = values.pathAfter(task, path, submitted.knowing(Map.of("decision", choice)))
+                    .failing(Set.of())
+                    .answered(diagram.id() + "/" + task.getId() + "/" + choice);
+            answers.add(afterDecision(question, choice, path, answered));
+        }
+        return answers;
+    }
+
+    private Path afterDecision(DrawnQuestion question, String choice, Path before, Path after) {
+        if (question.isApproval()) {
+            // a rejection does not undo an earlier approval, or the work done under it
+            return choice.equals(DrawnQuestion.APPROVE) && has(before, SURVEYED)
+                    ? after.with(Set.of(Path.APPROVED))
+                    : after;
+        }
+        if (question.isConfirmation()) {
+            Path over = after.asking(null);
+            return choice.equals(DrawnQuestion.CONFIRM) && before.asked() != null
+                    ? over.agreed().with(Set.of(StepOrder.FORCE + before.asked()))
+                    : over;
+        }
+        if (question.forceful().contains(choice)) {
+            return after.without(Set.of(StepOrder.FORCE + choice)).asking(choice);
+        }
+        if (SKIPS_NOTHING.contains(choice)) {
+            return after;
+        }
+        Set<String> leftOut = new HashSet<>(before.failed());
+        before.undone().stream()
+                .filter(fact -> fact.startsWith(Path.NOT_SEEN))
+                .map(fact -> fact.substring(Path.NOT_SEEN.length()))
+                .forEach(leftOut::add);
+        leftOut.retainAll(needed);
+        before.failed().forEach(bean -> leftOut.addAll(settledBy(bean)));
+        return after.with(leftOut);
+    }
+
+    /** Returns the steps in an activity and its called phases that other steps need or owe. */
+    Set<String> within(Diagram diagram, FlowNode activity) {
+        return within.computeIfAbsent(activity, any -> stepsOf(diagram, activity));
+    }
+
+    private Set<String> stepsOf(Diagram diagram, FlowNode activity) {
+        return contents.tasksWithin(diagram, activity)
+                .flatMap(task -> Diagram.bean(task).stream())
+                .filter(bean -> needed.contains(bean) || settledBy.containsKey(bean))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Whether an activity contains a step that must handle groups of nodes one after the other. */
+    boolean isInOrder(Diagram diagram, FlowNode activity) {
+        return contents.tasksWithin(diagram, activity)
+                .flatMap(task -> contents.step(task).stream())
+                .anyMatch(step -> !step.order().inOrder().isEmpty());
+    }
+}

@@ -1,0 +1,11 @@
+package io.quiesce.runs;
+
+/**
+ * Counts the commands that one step sent to one node, by outcome.
+ *
+ * @param fine commands that exited with code 0
+ * @param answered commands that exited with another code or could not be sent
+ * @param unknown commands that were sent and got no answer; they may or may not have taken effect
+ * @param underway commands that have not ended
+ */
+record CommandTally(String node, String step, String stepName, long fine, long answered, long unknown, long underway) {}

@@ -1,0 +1,3 @@
+package io.quiesce.runs;
+
+record FlowCount(String id, long times) {}

@@ -1,0 +1,23 @@
+package io.quiesce.runs;
+
+import io.quiesce.command.NodePresence;
+import java.time.Instant;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** @param at when the node was last probed; null if never */
+record NodeSeen(String name, NodePresence presence, @Nullable Instant at) {
+
+    /** Returns the name of the node's status icon. */
+    public String sign() {
+        return at == null ? "unseen" : presence.name().toLowerCase(Locale.ROOT);
+    }
+
+    public String word() {
+        return switch (presence) {
+            case UP -> "on";
+            case DOWN -> "off";
+            case UNKNOWN -> at == null ? "not seen yet" : "unknown";
+        };
+    }
+}

@@ -1,0 +1,59 @@
+package io.quiesce.runs;
+
+import io.quiesce.work.Work;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Makes the summary at the top of a run's page, and chooses the runbook to offer next. Thread-safe. */
+@Component
+final class RunSummaries {
+
+    private final RunList runs;
+    private final LastRuns lastRuns;
+    private final SameAgain again;
+    private final StartableRunbooks startable;
+    private final Work work;
+    private final Clock clock;
+
+    RunSummaries(
+            RunList runs, LastRuns lastRuns, SameAgain again, StartableRunbooks startable, Work work, Clock clock) {
+        this.runs = runs;
+        this.lastRuns = lastRuns;
+        this.again = again;
+        this.startable = startable;
+        this.work = work;
+        this.clock = clock;
+    }
+
+    RunSummary of(RunProgress progress) {
+        RunFacts run = progress.run();
+        RunSummary answer = RunSummary.of(
+                run,
+                progress.tasks(),
+                progress.hasIncident(),
+                progress.latestDrain(),
+                progress.spans(),
+                startable.ends(),
+                now());
+        if (run.goesOn()) {
+            return work.waitsForTurn(run.id()) ? answer.waitingForTurn() : answer;
+        }
+        return withOffer(runs.keptOnlineReason(run.id()).map(answer::withReason).orElse(answer), run);
+    }
+
+    private RunSummary withOffer(RunSummary answer, RunFacts run) {
+        Optional<NextRunbook> repetition = again.of(run);
+        if (repetition.isPresent() && again.isLast(run)) {
+            return answer.followedBy(repetition.get());
+        }
+        return answer.next() == null || lastRuns.determinesState(run) ? answer : answer.superseded();
+    }
+
+    /** Rounds down to ten seconds, because every change in a sentence sends onlookers a new event. */
+    private Instant now() {
+        long seconds = clock.instant().getEpochSecond();
+        return Instant.ofEpochSecond(seconds - seconds % 10);
+    }
+}

@@ -1,0 +1,8 @@
+package io.quiesce.runs;
+
+/** The kinds of span in a run's timeline. */
+enum SpanKind {
+    step,
+    task,
+    phase
+}

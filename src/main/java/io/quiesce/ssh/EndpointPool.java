@@ -1,0 +1,327 @@
+package io.quiesce.ssh;
+
+import io.quiesce.command.CommandResult.NotStarted;
+import io.quiesce.command.CommandResult.Reason;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import net.schmizz.sshj.common.SSHException;
+import net.schmizz.sshj.connection.channel.OpenFailException;
+import net.schmizz.sshj.connection.channel.direct.DirectConnection;
+import net.schmizz.sshj.connection.channel.direct.Session;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connection pool of one endpoint. A connection is opened on demand, shared by a few commands at a time, and
+ * replaced when it breaks.
+ *
+ * <p>The server limits the commands per connection ({@code MaxSessions} of OpenSSH). It also counts commands that keep
+ * running after their channel was closed. A refused channel is therefore opened on another connection.
+ */
+final class EndpointPool {
+
+    private final Endpoint endpoint;
+    private final Connector connector;
+    private final Semaphore channels;
+    private final int channelCount;
+    private final ReentrantLock opening = new ReentrantLock();
+    private final List<PooledConnection> lanes = new CopyOnWriteArrayList<>();
+    private final Map<Session, PooledConnection> inUse = new ConcurrentHashMap<>();
+    // the server's limit of commands per connection, as learned from its refusals
+    private volatile int channelsPerLane;
+    private volatile long lastUsed = System.nanoTime();
+    private final AtomicInteger failures = new AtomicInteger();
+    private @Nullable NotConnected lastFailure;
+    private int tunnels;
+
+    EndpointPool(Endpoint endpoint, Connector connector, int channelCount) {
+        this.endpoint = endpoint;
+        this.connector = connector;
+        this.channels = new Semaphore(channelCount);
+        this.channelCount = channelCount;
+        this.channelsPerLane = channelCount;
+    }
+
+    Endpoint endpoint() {
+        return endpoint;
+    }
+
+    /**
+     * Opens a channel. Replaces a broken connection once, which is safe because nothing has been sent yet.
+     *
+     * @param patience how long to wait while all channels are in use
+     */
+    Session open(Duration patience) throws NotConnected, InterruptedException {
+        if (!channels.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw broken("all %d channels stayed in use for %s".formatted(channelCount, patience), null);
+        }
+        boolean opened = false;
+        try {
+            Session session = session();
+            opened = true;
+            return session;
+        } finally {
+            lastUsed = System.nanoTime();
+            if (!opened) {
+                channels.release();
+            }
+        }
+    }
+
+    private Session session() throws NotConnected, InterruptedException {
+        List<PooledConnection> before = List.copyOf(lanes);
+        List<PooledConnection> avoided = List.of();
+        while (true) {
+            PooledConnection lane = take(avoided);
+            try {
+                Session session = lane.open();
+                inUse.put(session, lane);
+                return session;
+            } catch (OpenFailException e) {
+                learnFromRefusal(lane, e);
+            } catch (SSHException e) {
+                lane.giveBack();
+                ConnectFailures.throwIfInterrupt(e);
+                if (!before.contains(lane)) {
+                    throw broken("the connection broke before the command was sent", e);
+                }
+                drop(lane);
+                // the other existing connections may be dead too
+                avoided = before;
+            }
+        }
+    }
+
+    /** Reserves a channel on an open connection, or opens another connection if all are full. */
+    private PooledConnection take(List<PooledConnection> avoided) throws NotConnected, InterruptedException {
+        int failuresSeen = failures.get();
+        Optional<PooledConnection> vacant = takeVacantLane(avoided);
+        if (vacant.isPresent()) {
+            return vacant.get();
+        }
+        opening.lockInterruptibly();
+        try {
+            vacant = takeVacantLane(avoided);
+            if (vacant.isPresent()) {
+                return vacant.get();
+            }
+            PooledConnection lane = newLane(failuresSeen);
+            lane.take(channelsPerLane);
+            lanes.add(lane);
+            return lane;
+        } finally {
+            opening.unlock();
+        }
+    }
+
+    private Optional<PooledConnection> takeVacantLane(List<PooledConnection> avoided) {
+        return lanes.stream()
+                .filter(lane -> !avoided.contains(lane) && lane.isRunning() && lane.take(channelsPerLane))
+                .findFirst();
+    }
+
+    /** Lowers the limit of commands per connection. Drops a connection that is full although no channel is in use. */
+    private void learnFromRefusal(PooledConnection lane, OpenFailException e) throws NotConnected {
+        int others = lane.giveBack();
+        if (others > 0) {
+            channelsPerLane = Math.min(channelsPerLane, others);
+        } else if (lane.retire()) {
+            drop(lane);
+            if (!lane.isProven()) {
+                throw broken("it lets nobody run a command: see MaxSessions in its sshd_config", e);
+            }
+        }
+    }
+
+    /** Gives back a channel that {@link #open} gave. */
+    void release(Session session) {
+        PooledConnection lane = inUse.remove(session);
+        if (lane != null) {
+            lane.giveBack();
+        }
+        lastUsed = System.nanoTime();
+        channels.release();
+    }
+
+    /** Opens a tunnel to a host behind this one; give it back by {@link #releaseTunnel}. */
+    DirectConnection tunnel(String host, int port) throws NotConnected, InterruptedException {
+        opening.lockInterruptibly();
+        try {
+            tunnels++;
+        } finally {
+            opening.unlock();
+        }
+        boolean opened = false;
+        try {
+            DirectConnection tunnel = jumpConnection(host, port).client().newDirectConnection(host, port);
+            opened = true;
+            return tunnel;
+        } catch (OpenFailException e) {
+            throw new NotConnected(
+                    new NotStarted(
+                            reasonOfTarget(e),
+                            "%s does not get through to %s:%d: %s".formatted(endpoint, host, port, e.getMessage())),
+                    e);
+        } catch (IOException e) {
+            ConnectFailures.throwIfInterrupt(e);
+            throw broken("the connection broke before the tunnel was open", e);
+        } finally {
+            if (!opened) {
+                releaseTunnel();
+            }
+        }
+    }
+
+    /** Connects to this jump host. Its own closed port or silence says nothing about the host behind it. */
+    private Connection jumpConnection(String host, int port) throws NotConnected, InterruptedException {
+        try {
+            return laneForTunnel().connection();
+        } catch (NotConnected e) {
+            if (e.reason() != Reason.REFUSED && e.reason() != Reason.UNREACHABLE && e.reason() != Reason.SILENT) {
+                throw e;
+            }
+            throw new NotConnected(
+                    new NotStarted(
+                            Reason.NO_WAY,
+                            "%s:%d cannot be asked, for there is no way through %s: %s"
+                                    .formatted(host, port, endpoint, e.getMessage())),
+                    e);
+        }
+    }
+
+    /** Derives the state of the target host from the jump host's refusal to open a tunnel. */
+    private static Reason reasonOfTarget(OpenFailException e) {
+        String message = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
+        if (e.getReason() != OpenFailException.Reason.CONNECT_FAILED || message.contains("name")) {
+            // the jump host has not tried: forwarding is forbidden or unavailable, or the name is unknown
+            return Reason.NO_WAY;
+        }
+        return message.contains("refused") ? Reason.REFUSED : Reason.UNREACHABLE;
+    }
+
+    void releaseTunnel() {
+        opening.lock();
+        try {
+            tunnels--;
+            lastUsed = System.nanoTime();
+        } finally {
+            opening.unlock();
+        }
+    }
+
+    /** Closes all connections if none has been used for the given time. */
+    void closeIfIdle(Duration idle) {
+        if (!opening.tryLock()) {
+            return;
+        }
+        try {
+            boolean unused = channels.availablePermits() == channelCount && tunnels == 0;
+            if (unused && System.nanoTime() - lastUsed > idle.toNanos()) {
+                close();
+            }
+        } finally {
+            opening.unlock();
+        }
+    }
+
+    /** Whether {@link #closeIfIdle} would close a connection. */
+    boolean isIdle(Duration idle) {
+        return !lanes.isEmpty()
+                && channels.availablePermits() == channelCount
+                && System.nanoTime() - lastUsed > idle.toNanos();
+    }
+
+    boolean isOpen() {
+        return runningLane().isPresent();
+    }
+
+    /** Cuts each connection that has received nothing for longer than {@code longest}. */
+    void cutIfSilent(Duration longest) {
+        lanes.forEach(lane -> connector.cutIfSilent(lane.connection(), longest));
+    }
+
+    void close() {
+        lanes.forEach(this::drop);
+        channelsPerLane = channelCount;
+    }
+
+    private Optional<PooledConnection> runningLane() {
+        return lanes.stream().filter(PooledConnection::isRunning).findFirst();
+    }
+
+    /** Returns a connection for a tunnel. Reserves no channel, because servers do not count tunnels as sessions. */
+    private PooledConnection laneForTunnel() throws NotConnected, InterruptedException {
+        int failuresSeen = failures.get();
+        Optional<PooledConnection> running = runningLane();
+        if (running.isPresent()) {
+            return running.get();
+        }
+        opening.lockInterruptibly();
+        try {
+            running = runningLane();
+            if (running.isPresent()) {
+                return running.get();
+            }
+            PooledConnection lane = newLane(failuresSeen);
+            lanes.add(lane);
+            return lane;
+        } finally {
+            opening.unlock();
+        }
+    }
+
+    /** Opens a connection; the caller holds the lock. */
+    private PooledConnection newLane(int failuresSeen) throws NotConnected, InterruptedException {
+        if (lastFailure != null && failures.get() > failuresSeen) {
+            // threads that waited for a failed attempt share its failure, instead of each trying and failing in turn
+            throw lastFailure;
+        }
+        lanes.stream().filter(lane -> !lane.isRunning()).forEach(this::drop);
+        return new PooledConnection(connect());
+    }
+
+    private Connection connect() throws NotConnected, InterruptedException {
+        try {
+            return connectTwice();
+        } catch (NotConnected e) {
+            lastFailure = e;
+            failures.incrementAndGet();
+            throw e;
+        }
+    }
+
+    private Connection connectTwice() throws NotConnected, InterruptedException {
+        try {
+            return connector.connect(endpoint);
+        } catch (NotConnected e) {
+            if (!e.isReset()) {
+                throw e;
+            }
+            // a busy server resets connections before the login (MaxStartups)
+            Thread.sleep(ThreadLocalRandom.current().nextLong(100, 400));
+            return connector.connect(endpoint);
+        }
+    }
+
+    private void drop(PooledConnection lane) {
+        if (lanes.remove(lane)) {
+            connector.close(lane.connection());
+        }
+    }
+
+    private NotConnected broken(String why, @Nullable Exception cause) {
+        String detail = cause == null ? "" : " (" + ConnectFailures.message(cause) + ")";
+        NotStarted refusal = new NotStarted(Reason.BROKEN, "%s: %s%s".formatted(endpoint, why, detail));
+        return cause == null ? new NotConnected(refusal) : new NotConnected(refusal, cause);
+    }
+}

@@ -1,0 +1,14 @@
+package io.quiesce.steps;
+
+import java.util.List;
+
+/**
+ * The result of a clean-up.
+ *
+ * @param done one sentence for each thing that is clean
+ * @param left one sentence for each thing that is not known to be clean
+ */
+public record StackRemains(List<String> done, List<String> left) {
+
+    static final StackRemains NONE = new StackRemains(List.of(), List.of());
+}

@@ -1,0 +1,3 @@
+package io.quiesce.transcript;
+
+public record RecordedAbort(String person, String reason) {}

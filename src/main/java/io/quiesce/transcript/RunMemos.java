@@ -1,0 +1,100 @@
+package io.quiesce.transcript;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Stores a run's memos for later steps and runs: one JSON text per kind, in the caller's format. Thread-safe. */
+@Component
+public final class RunMemos {
+
+    private final JdbcClient jdbc;
+    private final TransactionTemplate transaction;
+    private final Clock clock;
+    private final Transcript transcript;
+
+    RunMemos(JdbcClient jdbc, PlatformTransactionManager transactions, Clock clock, Transcript transcript) {
+        this.jdbc = jdbc;
+        this.transcript = transcript;
+        this.transaction = new TransactionTemplate(transactions);
+        this.clock = clock;
+    }
+
+    /** The text of a run; empty before the first change. */
+    public Optional<String> of(MemoKind kind, String rootId) {
+        return jdbc.sql("select body from %s where root_id = ?".formatted(kind.table))
+                .param(rootId)
+                .query(String.class)
+                .optional();
+    }
+
+    /**
+     * Updates a run's memo under a row lock.
+     *
+     * @param initial the text that is passed to {@code change} if the run has no memo yet
+     */
+    public void change(MemoKind kind, String rootId, String cluster, String initial, UnaryOperator<String> change) {
+        Runnable once = () -> transaction.executeWithoutResult(
+                status -> transcript.write(() -> changeUnderLock(kind, rootId, cluster, initial, change)));
+        try {
+            once.run();
+        } catch (DuplicateKeyException somebodyWasFirst) {
+            once.run();
+        }
+    }
+
+    private void changeUnderLock(
+            MemoKind kind, String rootId, String cluster, String initial, UnaryOperator<String> change) {
+        Optional<String> body = jdbc.sql("select body from %s where root_id = ? for update".formatted(kind.table))
+                .param(rootId)
+                .query(String.class)
+                .optional();
+        if (body.isPresent()) {
+            jdbc.sql("update %s set body = ? where root_id = ?".formatted(kind.table))
+                    .params(change.apply(body.get()), rootId)
+                    .update();
+        } else {
+            jdbc.sql("insert into %s (root_id, cluster, made_at, body) values (?, ?, ?, ?)".formatted(kind.table))
+                    .params(rootId, cluster, Instant.now(clock).atOffset(ZoneOffset.UTC), change.apply(initial))
+                    .update();
+        }
+    }
+
+    /**
+     * The text of one run.
+     *
+     * @param madeAt when it was first written
+     */
+    public record DatedMemo(String rootId, Instant madeAt, String body) {}
+
+    /** Returns the clusters that have memos of this kind. */
+    public List<String> clusters(MemoKind kind) {
+        return jdbc.sql("select distinct cluster from %s order by cluster".formatted(kind.table))
+                .query(String.class)
+                .list();
+    }
+
+    /** Returns the latest memos of a cluster, the newest first. */
+    public List<DatedMemo> latest(MemoKind kind, String cluster, int atMost) {
+        return jdbc.sql(
+                        """
+                        select root_id, made_at, body from %s
+                        where cluster = ? order by made_at desc fetch first %s rows only"""
+                                .formatted(kind.table, atMost))
+                .param(cluster)
+                .query((row, index) -> new DatedMemo(
+                        row.getString("root_id"),
+                        row.getObject("made_at", OffsetDateTime.class).toInstant(),
+                        row.getString("body")))
+                .list();
+    }
+}

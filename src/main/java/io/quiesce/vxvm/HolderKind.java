@@ -1,0 +1,26 @@
+package io.quiesce.vxvm;
+
+public enum HolderKind {
+    /** A program that has files on the volume's file system open, or the device itself. */
+    PROCESS,
+    MOUNT,
+    NFS_EXPORT,
+    CHECKPOINT,
+    SWAP,
+    LOOP,
+    /** The volume is open, but no holder was found: the opener is in the kernel. Waiting does not help. */
+    UNKNOWN;
+
+    /** Returns the name shown to the operator. */
+    public String word() {
+        return switch (this) {
+            case PROCESS -> "process";
+            case MOUNT -> "mount";
+            case NFS_EXPORT -> "NFS export";
+            case CHECKPOINT -> "checkpoint";
+            case SWAP -> "swap";
+            case LOOP -> "loop device";
+            case UNKNOWN -> "kernel opener unknown";
+        };
+    }
+}

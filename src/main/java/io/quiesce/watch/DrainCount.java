@@ -1,0 +1,4 @@
+package io.quiesce.watch;
+
+/** @param unit such as "volumes" */
+record DrainCount(String cluster, String unit, long number) {}

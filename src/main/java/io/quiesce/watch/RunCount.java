@@ -1,0 +1,3 @@
+package io.quiesce.watch;
+
+record RunCount(String runbook, String cluster, long number) {}

@@ -1,0 +1,44 @@
+package io.quiesce.work;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import org.springframework.stereotype.Component;
+
+/**
+ * The active runs that this JVM has worked on. For each run, remembers the acts of cancelled steps that it has tried to
+ * stop. A silent node thus delays the run only once. Thread-safe.
+ */
+@Component
+final class VisitedRuns {
+
+    private final Map<String, Set<String>> tried = new ConcurrentHashMap<>();
+
+    /** Registers a run. Returns true if it is new. */
+    boolean meet(String rootId) {
+        return tried.putIfAbsent(rootId, ConcurrentHashMap.newKeySet()) == null;
+    }
+
+    /** Returns the live set of acts that this JVM has tried to stop. Callers add to it. */
+    Set<String> stopsTried(String rootId) {
+        return tried.computeIfAbsent(rootId, run -> ConcurrentHashMap.newKeySet());
+    }
+
+    /** The runs that are known now. */
+    Set<String> rootIds() {
+        return Set.copyOf(tried.keySet());
+    }
+
+    /**
+     * Forgets the runs that have ended.
+     *
+     * @param goingOn filters a set of run ids down to the active runs
+     */
+    void forgetWhatIsOver(UnaryOperator<Set<String>> goingOn) {
+        Set<String> over = new HashSet<>(tried.keySet());
+        over.removeAll(goingOn.apply(Set.copyOf(over)));
+        tried.keySet().removeAll(over);
+    }
+}
