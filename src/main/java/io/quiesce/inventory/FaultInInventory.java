@@ -6,8 +6,7 @@ import java.util.OptionalInt;
  * One fault in the file.
  *
  * @param path the location, such as {@code quiesce.clusters[0].nodes[2].port}
- * @param line the line number, counted from 1; empty if unknown
- * @param column the column, counted from 1
+ * @param line counted from 1, like the column; empty if unknown
  * @param value the value found, shortened; never a secret
  * @param expected a description of the valid values
  */

@@ -1,5 +1,6 @@
 package io.quiesce.inventory;
 
+import io.quiesce.inventory.Grammar.HostAndPort;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -106,7 +107,7 @@ final class InventoryReader {
             Branch at, Optional<Stack> stack, SshLevel above, SshLevel.Defaults defaults, Map<String, String> names) {
         Fields fields = at.fields(NODE_KEYS);
         String name = name(fields, "node", names);
-        Optional<Grammar.HostAndPort> place = fields.readRequired("address", Grammar.PLACE, Grammar::place);
+        Optional<HostAndPort> place = fields.readRequired("address", Grammar.PLACE, Grammar::place);
         Set<Role> roles = roles(fields, stack);
         SshLevel ssh = nodeSsh(fields).over(above);
         Optional<PowerControl> control = fields.get("power").flatMap(power::read);
@@ -115,13 +116,13 @@ final class InventoryReader {
         if (place.isPresent() && port != SshLevel.UNREAD_PORT) {
             requireOwnAddress(fields, place.get().host(), port);
         }
-        String host = place.map(Grammar.HostAndPort::host).orElse(UNREAD);
+        String host = place.map(HostAndPort::host).orElse(UNREAD);
         return new Node(name, host, Math.max(port, 1), roles, ssh.complete(defaults), control);
     }
 
     /** A port in the address overrides the SSH settings. It is a fault if the node also has the key {@code port}. */
-    private static int port(Fields fields, Optional<Grammar.HostAndPort> place, SshLevel ssh) {
-        Optional<Integer> inAddress = place.flatMap(Grammar.HostAndPort::port);
+    private static int port(Fields fields, Optional<HostAndPort> place, SshLevel ssh) {
+        Optional<Integer> inAddress = place.flatMap(HostAndPort::port);
         if (inAddress.isPresent()) {
             fields.wrong("port", "written here and behind the address", "one of the two");
         }

@@ -23,6 +23,7 @@ public final class NodeSelector {
 
     private NodeSelector() {}
 
+    /** The nodes that a selector stands for, or why it stands for none. */
     public sealed interface NodeSelection {
 
         /** At least one node, without duplicates. A role or {@code all} expands in inventory order. */

@@ -32,7 +32,6 @@ public sealed interface PowerControl {
      * @param url the controller's root, without {@code /redfish/v1}
      * @param system the id of the system, if the controller has more than one
      * @param certificate a PEM file with the controller's certificate or its CA, if the default trust store lacks it
-     * @param login the authentication method
      */
     record Redfish(
             URI url,

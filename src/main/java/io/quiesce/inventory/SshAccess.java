@@ -7,10 +7,8 @@ import java.util.Optional;
 /**
  * How a node is reached.
  *
- * @param user the login name
  * @param identity the private key file
  * @param knownHosts the host keys that are trusted, in OpenSSH's format
- * @param connectTimeout how long a connect may take
  * @param jump the host to go through, if any
  * @param sudo whether commands are run through {@code sudo -n}
  */

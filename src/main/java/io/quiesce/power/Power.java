@@ -9,6 +9,7 @@ import io.quiesce.command.CommandResult.TimedOut;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Output;
 import io.quiesce.command.Target;
+import io.quiesce.power.PowerState.PowerUnknown;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -31,9 +32,9 @@ public final class Power {
         this.runner = runner;
     }
 
-    /** Reads a node's power state. Returns {@link PowerState.PowerUnknown} on any failure, or without a readable control. */
+    /** Reads a node's power state. Returns {@link PowerUnknown} on any failure, or without a readable control. */
     public PowerState read(Target target) {
-        return state(run(target, PowerRequest.STATE, READ_DEADLINE));
+        return state(run(target, PowerRequest.STATE));
     }
 
     /**
@@ -41,37 +42,38 @@ public final class Power {
      * control reports no UUID or a placeholder.
      */
     public Optional<SystemUuid> uuid(Target target) {
-        CommandResult result = run(target, PowerRequest.UUID, READ_DEADLINE);
+        CommandResult result = run(target, PowerRequest.UUID);
         return result instanceof Exited exited && exited.ok()
                 ? SystemUuid.in(exited.out().text())
                 : Optional.empty();
     }
 
     public Switched on(Target target) {
-        return switched(run(target, PowerRequest.ON, SWITCH_DEADLINE));
+        return switched(run(target, PowerRequest.ON));
     }
 
     /** Asks the node's operating system to shut down. The node stays on until it complies, which it may never do. */
     public Switched askOff(Target target) {
-        return switched(run(target, PowerRequest.SOFT_OFF, SWITCH_DEADLINE));
+        return switched(run(target, PowerRequest.SOFT_OFF));
     }
 
     /** Cuts a node's power, so unwritten data is lost. Needs a person's decision; never use it as a fallback. */
     public Switched forceOff(Target target) {
-        return switched(run(target, PowerRequest.FORCE_OFF, SWITCH_DEADLINE));
+        return switched(run(target, PowerRequest.FORCE_OFF));
     }
 
-    private CommandResult run(Target target, PowerRequest request, Duration limit) {
+    private CommandResult run(Target target, PowerRequest request) {
+        Duration limit = request.isRead() ? READ_DEADLINE : SWITCH_DEADLINE;
         return runner.run(target, Command.power(request.id(), request.line(), limit));
     }
 
     static PowerState state(CommandResult result) {
         if (result instanceof Exited exited && exited.ok()) {
             Optional<PowerState> state = PowerWord.in(exited.out()).flatMap(PowerWord::state);
-            return state.orElseGet(() -> new PowerState.PowerUnknown(unexpectedAnswer(
+            return state.orElseGet(() -> new PowerUnknown(unexpectedAnswer(
                     exited, PowerWord.ON, PowerWord.OFF, PowerWord.POWERING_ON, PowerWord.POWERING_OFF)));
         }
-        return new PowerState.PowerUnknown(reason(result), NotDone.isLoginRefused(result));
+        return new PowerUnknown(reason(result), NotDone.isLoginRefused(result));
     }
 
     static Switched switched(CommandResult result) {

@@ -79,9 +79,9 @@ public final class PowerControls {
         return (request, id, limit) -> NotDone.refused(why).result();
     }
 
-    private PowerDriver unlessOvertaken(PowerDriver control) {
+    private PowerDriver unlessOvertaken(PowerDriver driver) {
         return (request, id, limit) -> request.isRead() || mayAct.getAsBoolean()
-                ? control.ask(request, id, limit)
+                ? driver.ask(request, id, limit)
                 : NotDone.overtaken().result();
     }
 

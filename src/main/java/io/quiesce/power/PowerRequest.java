@@ -30,7 +30,6 @@ enum PowerRequest {
         return "power " + word;
     }
 
-    /** Returns the command id for this request. */
     String id() {
         return "power-" + word;
     }

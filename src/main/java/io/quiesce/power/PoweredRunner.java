@@ -46,13 +46,13 @@ public final class PoweredRunner implements CommandRunner {
         if (node.isEmpty()) {
             return NotStarted.noSuchNode(target);
         }
-        PowerDriver control = controls.control(node.get());
+        PowerDriver driver = controls.control(node.get());
         if (Thread.currentThread().isInterrupted()) {
             return NotDone.notSent(
                             Reason.CANCELLED, "told to stop before the power control of " + target + " was asked")
                     .result();
         }
-        return control.ask(request, command.id(), command.deadline());
+        return driver.ask(request, command.id(), command.deadline());
     }
 
     private static IllegalArgumentException unknownRequest(Command command) {

@@ -18,17 +18,17 @@ import org.springframework.stereotype.Component;
 @Component
 final class AskVirtualMachinesToStop implements Step {
 
-    private final GuestsOfPlan machines;
+    private final GuestsOfPlan guests;
 
-    AskVirtualMachinesToStop(GuestsOfPlan machines) {
-        this.machines = machines;
+    AskVirtualMachinesToStop(GuestsOfPlan guests) {
+        this.guests = guests;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
-        return machines.stop(
+        return guests.stop(
                 assignment,
-                machines.read(assignment),
+                guests.read(assignment),
                 VirtualMachines::askToStop,
                 name(),
                 "The virtual machines of these nodes are not asked to stop.");

@@ -38,8 +38,8 @@ final class Brokers {
      * until Arakoon has a master.
      */
     boolean areElsewhere(List<Broker> brokers, CommandRunner runner) {
-        NodeExaminer look = new NodeExaminer(runner, clock);
-        return fanOut.over(brokers.stream().map(Broker::node).toList(), look::facts).values().stream()
+        NodeExaminer examiner = new NodeExaminer(runner, clock);
+        return fanOut.over(brokers.stream().map(Broker::node).toList(), examiner::facts).values().stream()
                 .flatMap(reading -> reading.asOptional().stream())
                 .anyMatch(node -> node.isMaster() && !node.hasBroker());
     }

@@ -85,12 +85,12 @@ final class BugReportAuthor {
         long silent = answers.stream()
                 .filter(answer -> answer.facts().asOptional().isEmpty())
                 .count();
+        String since =
+                record.since().map(at -> ", from " + Moments.text(at) + " on").orElse("");
         return "All %d nodes were looked at%s. Repairs that were tried: %d. What stayed is listed below.%s"
                 .formatted(
                         answers.size(),
-                        record.since()
-                                .map(since -> ", from " + Moments.text(since) + " on")
-                                .orElse(""),
+                        since,
                         record.tried().size(),
                         silent == 0 ? "" : " Nodes that did not answer when this was written: " + silent + ".");
     }

@@ -58,9 +58,9 @@ final class ClusterExaminer {
             controllers.remember(cluster.name(), assignment.runner());
         }
         healthRecords.change(rootId, record -> record.begunAt(Instant.now(clock)));
-        NodeExaminer look = new NodeExaminer(assignment.runner(), clock);
+        NodeExaminer examiner = new NodeExaminer(assignment.runner(), clock);
         ClusterAnswers current = new ClusterAnswers(
-                cluster, fanOut.over(NodeTargets.all(cluster), target -> look.look(target, cluster.vpools())));
+                cluster, fanOut.over(NodeTargets.all(cluster), target -> examiner.look(target, cluster.vpools())));
         HealthRecord earlier = healthRecords.of(rootId);
         Instant now = Instant.now(clock);
         healthRecords.change(rootId, record -> record.withQueues(current.queues(), Instant.now(clock)));
@@ -82,18 +82,19 @@ final class ClusterExaminer {
     }
 
     /** Probes the vPools only when everything else is healthy, because the probe volume needs all services. */
-    Diagnosis diagnose(ClusterAnswers checkup, Lease lease, Assignment assignment) {
+    Diagnosis diagnose(ClusterAnswers answers, Lease lease, Assignment assignment) {
         Set<String> oldProblems = priorProblems.of(lease);
-        Diagnosis services = Diagnosis.of(checkup, oldProblems);
-        Diagnosis health = services.healthy() ? Diagnosis.of(probeVPools(checkup, assignment), oldProblems) : services;
-        healthRecords.change(assignment.rootId(), record -> record.withProblems(health.problems()));
-        return health;
+        Diagnosis services = Diagnosis.of(answers, oldProblems);
+        Diagnosis diagnosis =
+                services.healthy() ? Diagnosis.of(probeVPools(answers, assignment), oldProblems) : services;
+        healthRecords.change(assignment.rootId(), record -> record.withProblems(diagnosis.problems()));
+        return diagnosis;
     }
 
-    private ClusterAnswers probeVPools(ClusterAnswers checkup, Assignment assignment) {
-        Map<Target, List<VPool>> mounted = mountedVPools(checkup);
+    private ClusterAnswers probeVPools(ClusterAnswers answers, Assignment assignment) {
+        Map<Target, List<VPool>> mounted = mountedVPools(answers);
         if (mounted.isEmpty()) {
-            return checkup;
+            return answers;
         }
         List<String> places = new ArrayList<>();
         mounted.forEach((target, vpools) -> vpools.forEach(vpool -> places.add(target.node() + "/" + vpool.name())));
@@ -108,13 +109,13 @@ final class ClusterExaminer {
             return byVPool;
         });
         healthRecords.change(assignment.rootId(), record -> record.afterProbes(places, placesWithFiles(probes)));
-        return new ClusterAnswers(checkup.cluster(), checkup.nodes(), checkup.later(), checkup.apart(), probes);
+        return new ClusterAnswers(answers.cluster(), answers.nodes(), answers.later(), answers.apart(), probes);
     }
 
-    private static Map<Target, List<VPool>> mountedVPools(ClusterAnswers checkup) {
+    private static Map<Target, List<VPool>> mountedVPools(ClusterAnswers answers) {
         Map<Target, List<VPool>> mounted = new TreeMap<>();
-        checkup.nodes().forEach((target, node) -> node.facts().ifPresent(facts -> {
-            for (VPool vpool : checkup.cluster().vpools()) {
+        answers.nodes().forEach((target, node) -> node.facts().ifPresent(facts -> {
+            for (VPool vpool : answers.cluster().vpools()) {
                 if (facts.serves(vpool.name()) && facts.vpools().get(vpool.name()) == MountStatus.MOUNTED) {
                     mounted.computeIfAbsent(target, any -> new ArrayList<>()).add(vpool);
                 }

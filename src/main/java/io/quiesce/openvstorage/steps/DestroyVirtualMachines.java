@@ -22,20 +22,20 @@ import org.springframework.stereotype.Component;
 final class DestroyVirtualMachines implements Step {
 
     private final ConfirmedForce force;
-    private final GuestsOfPlan machines;
+    private final GuestsOfPlan guests;
 
-    DestroyVirtualMachines(ConfirmedForce force, GuestsOfPlan machines) {
+    DestroyVirtualMachines(ConfirmedForce force, GuestsOfPlan guests) {
         this.force = force;
-        this.machines = machines;
+        this.guests = guests;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
         force.mustBeConfirmed(assignment, "destroy");
-        RunningGuests running = machines.read(assignment);
+        RunningGuests running = guests.read(assignment);
         RunningGuests agreed =
                 force.listedNames(assignment.rootId()).map(running::only).orElse(running);
-        return machines.stop(
+        return guests.stop(
                 assignment,
                 agreed,
                 VirtualMachines::destroy,

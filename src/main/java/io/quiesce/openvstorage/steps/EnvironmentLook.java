@@ -66,16 +66,9 @@ final class EnvironmentLook {
                 readings(visits, SurveyReadings::machines),
                 readings(visits, SurveyReadings::arakoon),
                 readings(visits, SurveyReadings::rabbit),
-                quickParts(visits, NodeBasics::daemons),
-                quickParts(visits, NodeBasics::disks),
+                readings(visits, visit -> visit.node().asOptional().map(NodeBasics::daemons)),
+                readings(visits, visit -> visit.node().asOptional().map(NodeBasics::disks)),
                 provedOff(visits, runner));
-    }
-
-    private static <T> Map<Target, T> quickParts(Map<Target, SurveyReadings> visits, Function<NodeBasics, T> part) {
-        Map<Target, T> parts = new TreeMap<>();
-        visits.forEach(
-                (target, visit) -> visit.node().asOptional().ifPresent(quick -> parts.put(target, part.apply(quick))));
-        return parts;
     }
 
     /** Only a power control proves that a silent node is off; a closed port alone may be a host that hangs. */
@@ -115,9 +108,9 @@ final class EnvironmentLook {
         return wanted ? Optional.of(Reading.readable(look)) : Optional.empty();
     }
 
-    private static <T> Map<Target, Reading<T>> readings(
-            Map<Target, SurveyReadings> visits, Function<SurveyReadings, Optional<Reading<T>>> part) {
-        Map<Target, Reading<T>> readings = new TreeMap<>();
+    private static <T> Map<Target, T> readings(
+            Map<Target, SurveyReadings> visits, Function<SurveyReadings, Optional<T>> part) {
+        Map<Target, T> readings = new TreeMap<>();
         visits.forEach((target, visit) -> part.apply(visit).ifPresent(reading -> readings.put(target, reading)));
         return readings;
     }

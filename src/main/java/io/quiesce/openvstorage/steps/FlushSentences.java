@@ -60,7 +60,7 @@ final class FlushSentences {
                 .limit(MOST_LISTED)
                 .map(volume -> label(plan, volume) + " on " + owner(sample, volume) + ": "
                         + volume.state().word()
-                        + volume.why().map(unread -> " (" + unread + ")").orElse(""))
+                        + volume.why().map(reason -> " (" + reason + ")").orElse(""))
                 .collect(Collectors.joining("; "));
     }
 

@@ -4,6 +4,7 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.BrokerStart;
 import io.quiesce.openvstorage.ForcedBoot;
+import io.quiesce.openvstorage.ForcedBoot.BootOutcome;
 import io.quiesce.openvstorage.RepairOutcome;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.steps.ApprovedPlan;
@@ -72,17 +73,17 @@ final class ForceBootRabbitMq implements Step {
                             + ": no boot of RabbitMQ was forced, since things are not as they were shown any more");
             return Outcome.done();
         }
-        Reading<ForcedBoot.BootOutcome> reading = new ForcedBoot(assignment.runner()).force(target.get());
-        return reading instanceof Reading.NotRead<ForcedBoot.BootOutcome> failed
+        Reading<BootOutcome> reading = new ForcedBoot(assignment.runner()).force(target.get());
+        return reading instanceof Reading.NotRead<BootOutcome> failed
                 ? Outcome.disturbed(failure(target.get(), failed.why()))
                 : recordOutcome(assignment, target.get(), reading.asOptional().orElseThrow());
     }
 
-    private Outcome recordOutcome(Assignment assignment, Target target, ForcedBoot.BootOutcome outcome) {
-        if (outcome instanceof ForcedBoot.BootOutcome.BootRefused refused) {
+    private Outcome recordOutcome(Assignment assignment, Target target, BootOutcome outcome) {
+        if (outcome instanceof BootOutcome.BootRefused refused) {
             return Outcome.failed(failure(target, refused.why()));
         }
-        String text = outcome instanceof ForcedBoot.BootOutcome.BootForced forced
+        String text = outcome instanceof BootOutcome.BootForced forced
                 ? "the boot of RabbitMQ was forced; " + startSentence(forced.start())
                 : "no boot of RabbitMQ was forced, since it runs";
         transcript.note(assignment.rootId(), target.node() + ": " + text);

@@ -44,14 +44,14 @@ final class ForceOffNodes implements Step {
     private final ApprovedPlan plans;
     private final ConfirmedForce force;
     private final PowerCut powerCut;
-    private final RestartTimeouts settings;
+    private final RestartTimeouts timeouts;
     private final Clock clock;
 
-    ForceOffNodes(ApprovedPlan plans, ConfirmedForce force, PowerCut powerCut, RestartTimeouts settings, Clock clock) {
+    ForceOffNodes(ApprovedPlan plans, ConfirmedForce force, PowerCut powerCut, RestartTimeouts timeouts, Clock clock) {
         this.plans = plans;
         this.force = force;
         this.powerCut = powerCut;
-        this.settings = settings;
+        this.timeouts = timeouts;
         this.clock = clock;
     }
 
@@ -65,7 +65,7 @@ final class ForceOffNodes implements Step {
                 .toList();
         PowerCut.StillPowered powered = powerCut.cutSilentNodes(chosen, assignment.runner());
         Duration waited = Duration.between(assignment.since(), Instant.now(clock));
-        if (!powered.notYet().isEmpty() && waited.compareTo(settings.offWithin()) < 0) {
+        if (!powered.notYet().isEmpty() && waited.compareTo(timeouts.offWithin()) < 0) {
             return Outcome.again(PAUSE);
         }
         Map<Target, String> reasons = new TreeMap<>(powered.byHand());

@@ -5,6 +5,7 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.MachineListing;
 import io.quiesce.openvstorage.MachineStart;
+import io.quiesce.openvstorage.MachineToStart;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.openvstorage.VirtualMachine;
 import io.quiesce.openvstorage.VirtualMachines;
@@ -33,9 +34,10 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
 
     static GuestsToRestart of(RestartPlan plan) {
         Map<Target, List<String>> byNode = new TreeMap<>();
-        plan.machines().forEach(machine -> byNode.computeIfAbsent(
-                        new Target(plan.cluster(), machine.node()), target -> new ArrayList<>())
-                .add(machine.name()));
+        for (MachineToStart machine : plan.machines()) {
+            Target node = new Target(plan.cluster(), machine.node());
+            byNode.computeIfAbsent(node, any -> new ArrayList<>()).add(machine.name());
+        }
         Set<Target> nodes = new TreeSet<>(byNode.keySet());
         List.of(plan.backends(), plan.masters(), plan.extras(), plan.leftAlone())
                 .forEach(group -> nodes.addAll(NodeTargets.of(plan.cluster(), group)));
@@ -47,13 +49,13 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
     }
 
     /** Starts each machine that does not run. Returns the problems by node. */
-    Map<Target, String> start(VirtualMachines machines, FanOut fanOut) {
-        return onEachNode(machines, fanOut, expected -> start(machines, expected));
+    Map<Target, String> start(VirtualMachines libvirt, FanOut fanOut) {
+        return onEachNode(libvirt, fanOut, expected -> start(libvirt, expected));
     }
 
     /** Checks that each machine runs. Returns the problems by node. */
-    Map<Target, String> notRunning(VirtualMachines machines, FanOut fanOut) {
-        return onEachNode(machines, fanOut, GuestsToRestart::notRunning);
+    Map<Target, String> notRunning(VirtualMachines libvirt, FanOut fanOut) {
+        return onEachNode(libvirt, fanOut, GuestsToRestart::notRunning);
     }
 
     /**
@@ -65,9 +67,9 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
     private record ExpectedMachines(Target node, List<String> names, Map<String, VirtualMachine> now) {}
 
     private Map<Target, String> onEachNode(
-            VirtualMachines machines, FanOut fanOut, Function<ExpectedMachines, List<String>> work) {
+            VirtualMachines libvirt, FanOut fanOut, Function<ExpectedMachines, List<String>> work) {
         Map<Target, Reading<MachineListing>> listings =
-                fanOut.over(nodes, target -> Reading.readable(() -> machines.list(target)));
+                fanOut.over(nodes, target -> Reading.readable(() -> libvirt.list(target)));
         Set<String> activeUuids = new HashSet<>();
         for (Reading<MachineListing> listing : listings.values()) {
             if (listing instanceof Reading.Read<MachineListing> read) {
@@ -111,14 +113,14 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
     }
 
     /** Gives up on the node after a start that gets no answer. The next start would hang as well. */
-    private static List<String> start(VirtualMachines machines, ExpectedMachines expected) {
+    private static List<String> start(VirtualMachines libvirt, ExpectedMachines expected) {
         List<String> problems = new ArrayList<>();
         for (String name : expected.names()) {
             VirtualMachine machine = expected.now().get(name);
             if (machine != null && machine.state().runs()) {
                 continue;
             }
-            Reading<MachineStart> start = Reading.readable(() -> machines.start(expected.node(), name));
+            Reading<MachineStart> start = Reading.readable(() -> libvirt.start(expected.node(), name));
             if (start instanceof Reading.NotRead<MachineStart> failed) {
                 problems.add(name + ": " + failed.why() + "; no other was tried after it");
                 return problems;

@@ -3,6 +3,7 @@ package io.quiesce.openvstorage.steps;
 import io.quiesce.openvstorage.MachineToStart;
 import io.quiesce.openvstorage.PastShutdown;
 import io.quiesce.openvstorage.ShutdownPlan;
+import io.quiesce.openvstorage.steps.ShutdownRecords.DatedShutdownRecord;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.DebtKind;
 import io.quiesce.plan.Moments;
@@ -44,7 +45,7 @@ final class LastShutdown {
         return records.toUndo(cluster, broughtBack).map(this::pastShutdown);
     }
 
-    private PastShutdown pastShutdown(ShutdownRecords.DatedShutdownRecord dated) {
+    private PastShutdown pastShutdown(DatedShutdownRecord dated) {
         Optional<HistoricProcessInstance> run = historyOf(dated.run());
         ShutdownRecord record = dated.record();
         return new PastShutdown(

@@ -50,7 +50,7 @@ final class LookAtServices implements Step {
 
     private final Leases leases;
     private final Inventory inventory;
-    private final ClusterExaminer examination;
+    private final ClusterExaminer examiner;
     private final RecordPerRun<HealthRecord> healthRecords;
     private final TroubleLogs logs;
     private final Clock clock;
@@ -58,13 +58,13 @@ final class LookAtServices implements Step {
     LookAtServices(
             Leases leases,
             Inventory inventory,
-            ClusterExaminer examination,
+            ClusterExaminer examiner,
             RecordPerRun<HealthRecord> healthRecords,
             TroubleLogs logs,
             Clock clock) {
         this.leases = leases;
         this.inventory = inventory;
-        this.examination = examination;
+        this.examiner = examiner;
         this.healthRecords = healthRecords;
         this.logs = logs;
         this.clock = clock;
@@ -73,35 +73,35 @@ final class LookAtServices implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         Lease lease = leases.ofRun(assignment.rootId());
-        Optional<ClusterAnswers> checkup = examination.lookAtNodes(inventory.require(lease.cluster()), assignment);
-        if (checkup.isEmpty()) {
+        Optional<ClusterAnswers> answers = examiner.lookAtNodes(inventory.require(lease.cluster()), assignment);
+        if (answers.isEmpty()) {
             return Outcome.again(BETWEEN_SAMPLES);
         }
-        Diagnosis health = examination.diagnose(checkup.get(), lease, assignment);
-        return outcome(assignment, lease, checkup.get(), health);
+        Diagnosis diagnosis = examiner.diagnose(answers.get(), lease, assignment);
+        return outcome(assignment, lease, answers.get(), diagnosis);
     }
 
-    private Outcome outcome(Assignment assignment, Lease lease, ClusterAnswers checkup, Diagnosis health) {
+    private Outcome outcome(Assignment assignment, Lease lease, ClusterAnswers answers, Diagnosis diagnosis) {
         HealthRecord record = healthRecords.of(assignment.rootId());
-        RepairOrder.NextRepairs next = RepairOrder.next(health.problems(), record.tries());
+        RepairOrder.NextRepairs next = RepairOrder.next(diagnosis.problems(), record.tries());
         Instant now = Instant.now(clock);
         Duration waited = Duration.between(record.since().orElse(now), now);
         boolean withinLimit = waited.compareTo(Duration.parse(lease.setting("drainLimit"))) < 0;
         boolean repairable = !next.batch().isEmpty();
         boolean worthWaiting = next.worthWaiting() && withinLimit;
-        boolean needsPerson = !health.healthy() && !repairable && !worthWaiting;
-        String logLines = needsPerson ? logs.of(checkup.nodes(), health.problems(), assignment.runner()) : "";
+        boolean needsPerson = !diagnosis.healthy() && !repairable && !worthWaiting;
+        String logLines = needsPerson ? logs.of(answers.nodes(), diagnosis.problems(), assignment.runner()) : "";
         return Outcome.done(
                 Map.of(
                         "healthy",
-                        health.healthy(),
+                        diagnosis.healthy(),
                         "repairable",
                         repairable,
                         "worthWaiting",
                         worthWaiting,
                         "nextLook",
                         pause(waited).toString()),
-                Map.of("services", ServicesView.of(health.problems(), now, logLines)));
+                Map.of("services", ServicesView.of(diagnosis.problems(), now, logLines)));
     }
 
     /** A tenth of the time waited so far, within bounds. */

@@ -110,8 +110,8 @@ final class LookForNodes implements Step {
         Set<Target> up =
                 targets.stream().filter(target -> !missing.containsKey(target)).collect(Collectors.toSet());
         if (!up.isEmpty() && !group.equals("extras")) {
-            NodeExaminer look = new NodeExaminer(assignment.runner(), clock);
-            fanOut.over(up, target -> obstacle(group, target, look, oldProblems))
+            NodeExaminer examiner = new NodeExaminer(assignment.runner(), clock);
+            fanOut.over(up, target -> obstacle(group, target, examiner, oldProblems))
                     .forEach((target, obstacle) ->
                             obstacle.ifPresent(text -> missing.put(target, row(target, "up, but " + text, true))));
         }
@@ -122,15 +122,16 @@ final class LookForNodes implements Step {
         return new AwaitedNodeRow("node " + target.node(), target.node(), state, answers);
     }
 
-    private static Optional<String> obstacle(String group, Target target, NodeExaminer look, Set<String> oldProblems) {
-        Reading<NodeBasics> reading = Reading.readable(() -> look.basics(target, List.of()));
+    private static Optional<String> obstacle(
+            String group, Target target, NodeExaminer examiner, Set<String> oldProblems) {
+        Reading<NodeBasics> reading = Reading.readable(() -> examiner.basics(target, List.of()));
         if (reading instanceof NotRead<NodeBasics> failed) {
             return Optional.of("it could not be looked at: " + failed.why());
         }
-        NodeBasics quick = reading.asOptional().orElseThrow();
+        NodeBasics basics = reading.asOptional().orElseThrow();
         return group.equals("masters")
-                ? FirstStage.obstacleOfMaster(quick)
-                : FirstStage.obstacleOfBackend(target.node(), quick, oldProblems);
+                ? FirstStage.obstacleOfMaster(basics)
+                : FirstStage.obstacleOfBackend(target.node(), basics, oldProblems);
     }
 
     /** A tenth of the time waited so far, within bounds. */

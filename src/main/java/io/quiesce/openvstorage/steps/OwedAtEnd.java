@@ -1,7 +1,6 @@
 package io.quiesce.openvstorage.steps;
 
 import io.quiesce.openvstorage.NodeToPowerOff;
-import io.quiesce.openvstorage.PoolToFlush;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.DebtKind;
@@ -54,7 +53,7 @@ record OwedAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> notFlushe
                 new TreeSet<>(flush.isPresent() ? sizes.keySet() : volumes().toList());
         plan.pools().stream()
                 .filter(pool -> notFlushed.contains(pool.vpool()) || notFlushed.contains(pool.node()))
-                .flatMap(OwedAtEnd::volumes)
+                .flatMap(PlannedFlush::volumeKeys)
                 .forEach(named::add);
         volumes().filter(notFlushed::contains).forEach(named::add);
         long unnamed = flush.map(Sample::left).orElse(0L) - rest.size();
@@ -81,13 +80,9 @@ record OwedAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> notFlushe
 
     private Stream<String> volumes() {
         return Stream.concat(
-                        plan.pools().stream().flatMap(OwedAtEnd::volumes),
+                        plan.pools().stream().flatMap(PlannedFlush::volumeKeys),
                         plan.notFlushed().stream().map(ShutdownPlan.Unflushed::volume))
                 .distinct();
-    }
-
-    private static Stream<String> volumes(PoolToFlush pool) {
-        return pool.volumes().stream().map(volume -> pool.vpool() + "/" + volume);
     }
 
     /** A run that was abandoned before the power-off has recorded no roles. Its nodes stay on without being a debt. */

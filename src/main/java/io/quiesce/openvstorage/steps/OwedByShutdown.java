@@ -5,7 +5,6 @@ import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.MachineToStop;
 import io.quiesce.openvstorage.ShutdownPlan;
-import io.quiesce.openvstorage.VirtualMachine;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.DebtKind;
 import io.quiesce.steps.ApprovedPlan;
@@ -81,10 +80,7 @@ final class OwedByShutdown {
         }
         RunningGuests now =
                 RunningGuests.read(plan.get(), node -> nodes.get(node) != NodePresence.UP, assignment.runner(), fanOut);
-        Set<String> running = now.running().values().stream()
-                .flatMap(List::stream)
-                .map(VirtualMachine::name)
-                .collect(Collectors.toSet());
+        Set<String> running = now.asPlanned().stream().map(MachineToStop::name).collect(Collectors.toSet());
         Set<String> silent = now.notRead().keySet().stream().map(Target::node).collect(Collectors.toSet());
         nodes.forEach((node, presence) -> {
             if (presence == NodePresence.UNKNOWN) {

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Asks the nodes of a plan about their volumes, and compares the answers with the plan. */
 final class PlannedFlush {
@@ -39,6 +40,10 @@ final class PlannedFlush {
                 ? Map.of()
                 : fanOut.over(pools.keySet(), target -> phase.apply(target, pools.getOrDefault(target, List.of())));
         return plan.ofOneServer() ? Flush.ownOnly(readings) : Flush.sample(readings);
+    }
+
+    static Stream<String> volumeKeys(PoolToFlush pool) {
+        return pool.volumes().stream().map(volume -> pool.vpool() + "/" + volume);
     }
 
     /** Returns the vPools to query on each node. */
@@ -107,7 +112,7 @@ final class PlannedFlush {
         Map<String, String> volumes = new TreeMap<>();
         for (PoolToFlush pool : plan.pools()) {
             if (sample.notRead().containsKey(new Target(plan.cluster(), pool.node()))) {
-                pool.volumes().forEach(volume -> volumes.put(pool.vpool() + "/" + volume, pool.node()));
+                volumeKeys(pool).forEach(volume -> volumes.put(volume, pool.node()));
             }
         }
         volumes.keySet().removeAll(sample.holders().keySet());

@@ -3,7 +3,6 @@ package io.quiesce.openvstorage.steps;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.NodeToPowerOff;
 import io.quiesce.openvstorage.OpenVStorage;
-import io.quiesce.openvstorage.PoolToFlush;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.Volume;
 import io.quiesce.openvstorage.VolumeSample;
@@ -11,7 +10,6 @@ import io.quiesce.openvstorage.VolumeState;
 import io.quiesce.steps.Sighting;
 import io.quiesce.work.Failure;
 import io.quiesce.work.Step;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,16 +76,11 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
     }
 
     private List<String> promisedVolumes() {
-        List<String> promised = new ArrayList<>();
-        for (PoolToFlush pool : plan.pools()) {
-            if (!leftOut.contains(pool.node()) && !leftOut.contains(pool.vpool())) {
-                pool.volumes().stream()
-                        .map(volume -> pool.vpool() + "/" + volume)
-                        .filter(volume -> !leftOut.contains(volume))
-                        .forEach(promised::add);
-            }
-        }
-        return promised;
+        return plan.pools().stream()
+                .filter(pool -> !leftOut.contains(pool.node()) && !leftOut.contains(pool.vpool()))
+                .flatMap(PlannedFlush::volumeKeys)
+                .filter(volume -> !leftOut.contains(volume))
+                .toList();
     }
 
     /** Once a master is off, silence must not halt the shutdown: some Arakoon clusters span only a few masters. */

@@ -56,6 +56,7 @@ final class PowerOffLook {
                 debts.canVolumesBeAsked() ? Optional.of(volumes(plan, off, assignment)) : Optional.empty();
         // reading the volumes may take minutes, so list the machines afterwards: a person may have started one
         RunningGuests machines = RunningGuests.read(plan, debts.record()::isStopped, assignment.runner(), fanOut);
+        List<Target> earlier = debts.nodesBefore(going);
         return new BeforePowerOff(
                 flush,
                 !flush.isEmpty()
@@ -64,7 +65,7 @@ final class PowerOffLook {
                 volumes,
                 machines.running(),
                 machines.upButUnread(off),
-                sightings(debts.nodesBefore(going), assignment.runner()),
+                earlier.isEmpty() ? Map.of() : stillThere.ask(earlier, assignment.runner()),
                 plan.ofOneServer() ? quorumLost(plan, assignment.runner()) : Optional.empty());
     }
 
@@ -81,15 +82,11 @@ final class PowerOffLook {
             if (off.contains(target.node())) {
                 return NOTHING;
             }
-            Reading<VolumeReport> seen = volumes.leftovers(target, pools, snapshot, volumesOfOffNodes);
+            Reading<VolumeReport> report = volumes.leftovers(target, pools, snapshot, volumesOfOffNodes);
             boolean isSilent =
-                    seen instanceof Reading.NotRead<VolumeReport> failed && Sighting.mayBeOff(failed.result());
-            return isSilent && !off.isEmpty() ? NOTHING : seen;
+                    report instanceof Reading.NotRead<VolumeReport> failed && Sighting.mayBeOff(failed.result());
+            return isSilent && !off.isEmpty() ? NOTHING : report;
         });
-    }
-
-    private Map<Target, Sighting> sightings(List<Target> earlier, CommandRunner runner) {
-        return earlier.isEmpty() ? Map.of() : stillThere.ask(earlier, runner);
     }
 
     /** Counts the masters again. Since the count in the diagram, the run may have waited hours for a decision. */

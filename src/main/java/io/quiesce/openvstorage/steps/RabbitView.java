@@ -35,11 +35,10 @@ record RabbitView(
         List<BrokerRow> rows) {
 
     private static final int LONGEST_STATE = 400;
+    private static final String FORCED_BOOT = "RabbitMQ boots without waiting for the others";
 
-    /** One master. */
     record BrokerRow(String order, String node, String state, String tried) {}
 
-    /** The effect of a forced boot, and its node. */
     record ForcedBootRow(String what, String node) {}
 
     static RabbitView of(RestartPlan plan, List<Broker> brokers, List<Repair> tried, BrokerAction next, Instant at) {
@@ -51,11 +50,9 @@ record RabbitView(
                 orderSentence(plan),
                 next instanceof BrokerAction.AskAboutBrokers ask ? ask.why() : "",
                 forceSentence(forced, running),
-                forced
-                        .map(target ->
-                                new ForcedBootRow("RabbitMQ boots without waiting for the others", target.node()))
-                        .stream()
-                        .toList(),
+                forced.isEmpty()
+                        ? List.of()
+                        : List.of(new ForcedBootRow(FORCED_BOOT, forced.get().node())),
                 rows(brokers, tried));
     }
 

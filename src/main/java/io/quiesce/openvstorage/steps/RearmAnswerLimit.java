@@ -21,17 +21,17 @@ import org.springframework.stereotype.Component;
 @Component
 final class RearmAnswerLimit implements JavaDelegate {
 
-    private final RestartTimeouts settings;
+    private final RestartTimeouts timeouts;
     private final Clock clock;
 
-    RearmAnswerLimit(RestartTimeouts settings, Clock clock) {
-        this.settings = settings;
+    RearmAnswerLimit(RestartTimeouts timeouts, Clock clock) {
+        this.timeouts = timeouts;
         this.clock = clock;
     }
 
     @Override
     public void execute(DelegateExecution execution) {
         execution.setVariable("waitingSince", Instant.now(clock).toString());
-        execution.setVariable("answerLimit", settings.answerWithin().toString());
+        execution.setVariable("answerLimit", timeouts.answerWithin().toString());
     }
 }

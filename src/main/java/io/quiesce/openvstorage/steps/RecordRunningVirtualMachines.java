@@ -16,17 +16,17 @@ import org.springframework.stereotype.Component;
 @Component
 final class RecordRunningVirtualMachines implements Step {
 
-    private final GuestsOfPlan machinesOfPlan;
+    private final GuestsOfPlan guests;
     private final ShutdownRecords records;
 
-    RecordRunningVirtualMachines(GuestsOfPlan machinesOfPlan, ShutdownRecords records) {
-        this.machinesOfPlan = machinesOfPlan;
+    RecordRunningVirtualMachines(GuestsOfPlan guests, ShutdownRecords records) {
+        this.guests = guests;
         this.records = records;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
-        RunningGuests machines = machinesOfPlan.read(assignment);
+        RunningGuests machines = guests.read(assignment);
         if (!machines.notRead().isEmpty()) {
             return Outcome.disturbed(
                     machines.failure(name(), "The virtual machines of these nodes are neither recorded nor stopped."));

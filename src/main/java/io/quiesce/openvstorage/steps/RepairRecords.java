@@ -12,12 +12,12 @@ import org.springframework.context.annotation.Configuration;
 final class RepairRecords {
 
     @Bean
-    RecordPerRun<HealthRecord> healthRecords(RunMemos rows, Leases leases) {
-        return new RecordPerRun<>(rows, MemoKind.HEALTH, leases, HealthRecord.EMPTY, HealthRecord.class);
+    RecordPerRun<HealthRecord> healthRecords(RunMemos memos, Leases leases) {
+        return new RecordPerRun<>(memos, MemoKind.HEALTH, leases, HealthRecord.EMPTY, HealthRecord.class);
     }
 
     @Bean
-    RecordPerRun<RabbitRecord> rabbitRecords(RunMemos rows, Leases leases) {
-        return new RecordPerRun<>(rows, MemoKind.RABBITMQ, leases, RabbitRecord.EMPTY, RabbitRecord.class);
+    RecordPerRun<RabbitRecord> rabbitRecords(RunMemos memos, Leases leases) {
+        return new RecordPerRun<>(memos, MemoKind.RABBITMQ, leases, RabbitRecord.EMPTY, RabbitRecord.class);
     }
 }

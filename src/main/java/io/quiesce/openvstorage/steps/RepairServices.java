@@ -50,21 +50,21 @@ final class RepairServices implements Step {
         }
         Map<Target, List<Repair>> byNode =
                 batch.stream().collect(Collectors.groupingBy(Repair::target, TreeMap::new, Collectors.toList()));
-        ServiceStarter repairing = new ServiceStarter(assignment.runner());
-        fanOut.over(byNode.keySet(), target -> repairInTurn(byNode.getOrDefault(target, List.of()), repairing))
+        ServiceStarter starter = new ServiceStarter(assignment.runner());
+        fanOut.over(byNode.keySet(), target -> repairInTurn(byNode.getOrDefault(target, List.of()), starter))
                 .values()
                 .forEach(notes -> notes.forEach(note -> transcript.note(assignment.rootId(), note)));
         healthRecords.change(assignment.rootId(), before -> before.withTried(batch));
         return Outcome.done();
     }
 
-    private static List<String> repairInTurn(List<Repair> repairs, ServiceStarter repairing) {
-        return repairs.stream().map(repair -> repair(repair, repairing)).toList();
+    private static List<String> repairInTurn(List<Repair> repairs, ServiceStarter starter) {
+        return repairs.stream().map(repair -> repair(repair, starter)).toList();
     }
 
     /** Does the repair, and returns a note about its result. */
-    static String repair(Repair repair, ServiceStarter repairing) {
-        return sentence(repair, Reading.readable(() -> repairing.repair(repair)));
+    static String repair(Repair repair, ServiceStarter starter) {
+        return sentence(repair, Reading.readable(() -> starter.repair(repair)));
     }
 
     private static String sentence(Repair repair, Reading<RepairOutcome> reading) {

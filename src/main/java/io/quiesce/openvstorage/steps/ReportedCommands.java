@@ -59,16 +59,18 @@ final class ReportedCommands {
                 .filter(command -> distinctLines.add(List.of(command.node(), command.line())))
                 .limit(MOST)
                 .sorted(Comparator.comparingLong(Sent::no))
-                .map(command -> ran(command).excerptFor(problemsShownBy(command, problems, nodes)))
+                .map(command -> reported(command).excerptFor(problemsShownBy(command, problems, nodes)))
                 .toList();
     }
 
     private static List<Problem> problemsShownBy(Sent sent, Collection<Problem> problems, Set<String> nodes) {
-        BugReportCommand ran = ran(sent);
-        return problems.stream().filter(problem -> ran.concerns(problem, nodes)).toList();
+        BugReportCommand command = reported(sent);
+        return problems.stream()
+                .filter(problem -> command.concerns(problem, nodes))
+                .toList();
     }
 
-    private static BugReportCommand ran(Sent sent) {
+    private static BugReportCommand reported(Sent sent) {
         return new BugReportCommand(sent.at(), sent.node(), sent.line(), sent.ended(), sent.printed());
     }
 }

@@ -57,7 +57,6 @@ record RestartView(
                 .formatted(stop.isBrokenOffEarly() ? "the virtual machines" : String.join(", ", stop.stopped()));
     }
 
-    /** Describes the shutdown for the text of a plan. */
     private static String description(PastShutdown before) {
         String what = before.isOfServers() && !before.isBrokenOffEarly()
                 ? "the stop of %s, ".formatted(String.join(", ", before.stopped()))
@@ -87,6 +86,7 @@ record RestartView(
         return table.rows();
     }
 
+    /** Adds the rows of nodes that are switched on together, under one number. */
     private record SwitchOnRows(
             PlanTable table, Cluster cluster, Map<String, PresenceBeforeRestart> states, boolean isShort) {
 

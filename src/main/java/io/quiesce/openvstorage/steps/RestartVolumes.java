@@ -118,10 +118,10 @@ final class RestartVolumes implements Step {
     }
 
     private Map<Target, List<VPoolAccess>> poolsByNode(Cluster cluster, Assignment assignment) {
-        NodeExaminer look = new NodeExaminer(assignment.runner(), clock);
+        NodeExaminer examiner = new NodeExaminer(assignment.runner(), clock);
 
         Map<Target, NodeFacts> nodes = new TreeMap<>();
-        fanOut.over(NodeTargets.all(cluster), look::facts)
+        fanOut.over(NodeTargets.all(cluster), examiner::facts)
                 .forEach((target, reading) -> reading.asOptional().ifPresent(facts -> nodes.put(target, facts)));
         return Flush.accessesByNode(nodes, cluster.vpools());
     }
@@ -139,9 +139,9 @@ final class RestartVolumes implements Step {
     }
 
     /** Describes the results of the restart, in one sentence per vPool and result. */
-    static List<String> resultNotes(VolumeReport seen) {
+    static List<String> resultNotes(VolumeReport report) {
         Map<String, List<String>> ids = new TreeMap<>();
-        for (Volume volume : seen.volumes()) {
+        for (Volume volume : report.volumes()) {
             String what = volume.state() == VolumeState.PRESENT
                     ? "restarted"
                     : "not restarted (%s)"
@@ -151,8 +151,8 @@ final class RestartVolumes implements Step {
         }
         List<String> notes = new ArrayList<>();
         ids.forEach((what, volumes) -> notes.add(what + Naming.firstFew(volumes, NAMED)));
-        seen.listed().stream()
-                .filter(vpool -> seen.volumes().stream()
+        report.listed().stream()
+                .filter(vpool -> report.volumes().stream()
                         .noneMatch(volume -> volume.vpool().equals(vpool)))
                 .sorted()
                 .forEach(vpool -> notes.add(vpool + ": no volume was stopped"));

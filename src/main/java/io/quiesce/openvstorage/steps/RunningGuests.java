@@ -43,14 +43,11 @@ record RunningGuests(Map<Target, List<VirtualMachine>> running, Map<Target, Read
         readings.forEach((target, reading) -> {
             if (reading instanceof Reading.NotRead<MachineListing> notRead) {
                 failed.put(target, notRead);
+            } else if (reading instanceof Reading.Read<MachineListing> read) {
+                running.put(target, VirtualMachines.notStopped(read.value().machines()));
             }
-            reading.asOptional().ifPresent(listed -> {
-                List<VirtualMachine> notStopped = VirtualMachines.notStopped(listed.machines());
-                if (!notStopped.isEmpty()) {
-                    running.put(target, notStopped);
-                }
-            });
         });
+        running.values().removeIf(List::isEmpty);
         return new RunningGuests(running, failed);
     }
 

@@ -1,6 +1,7 @@
 package io.quiesce.openvstorage.steps;
 
 import io.quiesce.openvstorage.Volumes;
+import io.quiesce.openvstorage.steps.FlushPhase.FlushAnswers;
 import io.quiesce.steps.DrainRow;
 import io.quiesce.steps.Drains;
 import io.quiesce.work.Assignment;
@@ -42,7 +43,7 @@ final class SampleFlush implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        FlushPhase.FlushAnswers answers = phase.ask(assignment, Volumes::pollAndBegin);
+        FlushAnswers answers = phase.ask(assignment, Volumes::pollAndBegin);
         List<DrainRow> rows = PlannedFlush.rows(answers.plan(), answers.sample(), answers.leftOut());
         Optional<Failure> silence = answers.silence(name());
         if (silence.isEmpty()) {

@@ -25,12 +25,12 @@ final class SampleVirtualMachines implements Step {
     private static final String UNIT = "virtual machines";
 
     private final ApprovedPlan plans;
-    private final GuestsOfPlan machinesOfPlan;
+    private final GuestsOfPlan guests;
     private final Drains drains;
 
-    SampleVirtualMachines(ApprovedPlan plans, GuestsOfPlan machinesOfPlan, Drains drains) {
+    SampleVirtualMachines(ApprovedPlan plans, GuestsOfPlan guests, Drains drains) {
         this.plans = plans;
-        this.machinesOfPlan = machinesOfPlan;
+        this.guests = guests;
         this.drains = drains;
     }
 
@@ -38,7 +38,7 @@ final class SampleVirtualMachines implements Step {
     public Outcome run(Assignment assignment) {
         ShutdownPlan plan =
                 plans.of(assignment.rootId(), SurveyedShutdown.class).plan();
-        RunningGuests machines = machinesOfPlan.read(plan, assignment);
+        RunningGuests machines = guests.read(plan, assignment);
         List<DrainRow> rows = machines.rows(plan);
         if (!machines.notRead().isEmpty()) {
             // lets the run page keep showing the progress of the other nodes

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** The shutdown records of runs, as {@link ShutdownRecord}. */
+/** Stores each run's {@link ShutdownRecord}, and works out which stops the next restart undoes. */
 @Component
 final class ShutdownRecords {
 
@@ -25,7 +25,7 @@ final class ShutdownRecords {
     /** A machine or node that has been off for longer than this may be off on purpose. */
     private static final Duration BROKEN_OFF_WITHIN = Duration.ofDays(1);
 
-    private final RunMemos rows;
+    private final RunMemos memos;
     private final RecordPerRun<ShutdownRecord> records;
 
     /** The record of a run, and when it was begun. */
@@ -40,9 +40,9 @@ final class ShutdownRecords {
         }
     }
 
-    ShutdownRecords(RunMemos rows, Leases leases) {
-        this.rows = rows;
-        this.records = new RecordPerRun<>(rows, MemoKind.SHUTDOWN, leases, ShutdownRecord.EMPTY, ShutdownRecord.class);
+    ShutdownRecords(RunMemos memos, Leases leases) {
+        this.memos = memos;
+        this.records = new RecordPerRun<>(memos, MemoKind.SHUTDOWN, leases, ShutdownRecord.EMPTY, ShutdownRecord.class);
     }
 
     ShutdownRecord of(String rootId) {
@@ -72,7 +72,7 @@ final class ShutdownRecords {
     }
 
     List<String> clusters() {
-        return rows.clusters(MemoKind.SHUTDOWN);
+        return memos.clusters(MemoKind.SHUTDOWN);
     }
 
     /** Returns the runs whose records determine the result of {@link #toUndo}. */
@@ -81,7 +81,7 @@ final class ShutdownRecords {
     }
 
     private List<DatedShutdownRecord> latest(String cluster) {
-        return rows.latest(MemoKind.SHUTDOWN, cluster, MOST_READ).stream()
+        return memos.latest(MemoKind.SHUTDOWN, cluster, MOST_READ).stream()
                 .map(row -> new DatedShutdownRecord(row.rootId(), row.madeAt(), records.read(row.body())))
                 .toList();
     }

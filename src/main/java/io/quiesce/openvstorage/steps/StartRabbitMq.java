@@ -61,8 +61,8 @@ final class StartRabbitMq implements Step {
         if (due.isEmpty()) {
             return Outcome.done();
         }
-        ServiceStarter repairing = new ServiceStarter(assignment.runner());
-        fanOut.over(due.keySet(), target -> RepairServices.repair(Objects.requireNonNull(due.get(target)), repairing))
+        ServiceStarter starter = new ServiceStarter(assignment.runner());
+        fanOut.over(due.keySet(), target -> RepairServices.repair(Objects.requireNonNull(due.get(target)), starter))
                 .values()
                 .forEach(text -> transcript.note(assignment.rootId(), text));
         rabbitRecords.change(

@@ -42,15 +42,15 @@ final class SwitchOnNodes implements Step {
 
     private final ApprovedPlan plans;
     private final SwitchOnRequest request;
-    private final RestartTimeouts settings;
+    private final RestartTimeouts timeouts;
     private final Transcript transcript;
     private final Clock clock;
 
     SwitchOnNodes(
-            ApprovedPlan plans, SwitchOnRequest request, RestartTimeouts settings, Transcript transcript, Clock clock) {
+            ApprovedPlan plans, SwitchOnRequest request, RestartTimeouts timeouts, Transcript transcript, Clock clock) {
         this.plans = plans;
         this.request = request;
-        this.settings = settings;
+        this.timeouts = timeouts;
         this.transcript = transcript;
         this.clock = clock;
     }
@@ -70,7 +70,7 @@ final class SwitchOnNodes implements Step {
         boolean underWay = answers.values().stream().allMatch(SwitchOnProgress::underWay);
         return Outcome.done(Map.of(
                 "answerLimit",
-                (underWay ? settings.answerWithin() : Duration.ZERO).toString(),
+                (underWay ? timeouts.answerWithin() : Duration.ZERO).toString(),
                 "waitingSince",
                 Instant.now(clock).toString(),
                 "controlsSaid",

@@ -43,14 +43,13 @@ final class TroubleLogs {
                 troubles.put(target, new FailingServices(facts, services));
             }
         }));
-        StringBuilder text = new StringBuilder();
-        if (!troubles.isEmpty()) {
-            Logs logs = new Logs(runner);
-            fanOut.over(troubles.keySet(), target -> lines(logs, target, Objects.requireNonNull(troubles.get(target))))
-                    .values()
-                    .forEach(text::append);
+        if (troubles.isEmpty()) {
+            return "";
         }
-        return text.toString().strip();
+        Logs logs = new Logs(runner);
+        Map<Target, String> lines = fanOut.over(
+                troubles.keySet(), target -> lines(logs, target, Objects.requireNonNull(troubles.get(target))));
+        return String.join("", lines.values()).strip();
     }
 
     private static String lines(Logs logs, Target target, FailingServices trouble) {

@@ -4,6 +4,7 @@ import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.FirstStage;
+import io.quiesce.openvstorage.NodeFacts;
 import io.quiesce.openvstorage.NodeLook;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.steps.ApprovedPlan;
@@ -75,9 +76,8 @@ final class WaitForBackend implements Step {
                         obstacles.put(target.node(), "not looked at: " + failed.why());
                         return;
                     }
-                    List<String> down = FirstStage.stoppedAlbaServices(
-                                    reading.asOptional().orElseThrow())
-                            .stream()
+                    NodeFacts facts = reading.asOptional().orElseThrow();
+                    List<String> down = FirstStage.stoppedAlbaServices(facts).stream()
                             .filter(service -> !oldProblems.contains(target.node() + "/" + service))
                             .toList();
                     if (!down.isEmpty()) {

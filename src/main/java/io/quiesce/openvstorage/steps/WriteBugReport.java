@@ -80,7 +80,7 @@ final class WriteBugReport implements Step {
         Map<Target, NodeFacts> facts = facts(answers);
         Mask mask = new Mask(cluster, facts, names.of(cluster, facts, report.decisions(), assignment));
         reports.keep(
-                rootId, assignment.since(), form(report), form(report.masked(mask)), number -> note(number, report));
+                rootId, assignment.since(), text(report), text(report.masked(mask)), number -> note(number, report));
         return Outcome.done();
     }
 
@@ -96,7 +96,7 @@ final class WriteBugReport implements Step {
         return facts;
     }
 
-    private static BugReportText form(BugReport report) {
+    private static BugReportText text(BugReport report) {
         return new BugReportText(report.title(), report.markdown(), report.logs());
     }
 }

@@ -15,6 +15,7 @@ class BrokersTest {
         assertThat(Brokers.expected(MASTERS, Set.of("m2", "e1"))).containsExactly("m3", "m1");
     }
 
+    /** A person has skipped every master. */
     @Test
     void noBrokerAtAllIsNeverWell() {
         assertThat(Brokers.expected(MASTERS, Set.copyOf(MASTERS))).isEqualTo(MASTERS);

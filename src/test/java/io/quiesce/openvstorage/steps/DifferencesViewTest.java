@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.openvstorage.Comparison.Difference;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -57,10 +57,7 @@ class DifferencesViewTest {
 
     @Test
     void keepsWhatAFormShowsWithinBounds() {
-        List<Difference> many = new ArrayList<>();
-        for (int i = 0; i < 500; i++) {
-            many.add(new Difference("m1", "s" + i, "running", "x".repeat(5000)));
-        }
+        List<Difference> many = Collections.nCopies(500, new Difference("m1", "nginx", "running", "x".repeat(5000)));
 
         DifferencesView view = DifferencesView.of(many, AT);
 

@@ -11,9 +11,6 @@ import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.openvstorage.VirtualMachines;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class GuestsToRestartTest {
@@ -22,15 +19,9 @@ class GuestsToRestartTest {
     private static final Target E1 = new Target("ovs", "e1");
     private static final Target E2 = new Target("ovs", "e2");
 
-    private final ExecutorService threads = Executors.newFixedThreadPool(2);
-    private final FanOut fanOut = new FanOut(threads, 4);
+    private final FanOut fanOut = new FanOut(Runnable::run, 1);
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
     private final VirtualMachines machines = new VirtualMachines(nodes);
-
-    @AfterEach
-    void stop() {
-        threads.shutdownNow();
-    }
 
     private static GuestsToRestart ran(MachineToStart... all) {
         return GuestsToRestart.of(
@@ -46,13 +37,8 @@ class GuestsToRestartTest {
         for (String one : each) {
             String name = one.substring(0, one.indexOf(' '));
             String state = one.substring(one.indexOf(' ') + 1);
-            text.append("@domain 0\n|")
-                    .append(name)
-                    .append("\n|Name: ")
-                    .append(name)
-                    .append("\n|State: ")
-                    .append(state)
-                    .append("\n|Autostart: enable\n|Managed save: no\n");
+            text.append("@domain 0\n|%1$s\n|Name: %1$s\n|State: %2$s\n".formatted(name, state));
+            text.append("|Autostart: enable\n|Managed save: no\n");
         }
         return text.append("@end 0\n").toString();
     }
@@ -168,6 +154,7 @@ class GuestsToRestartTest {
                 .isEqualTo(Map.of(E2, "there is no virsh on the node"));
     }
 
+    /** A later libvirt may know more states. */
     @Test
     void anAnswerNobodyUnderstandsIsNotTakenForRunning() {
         nodes.when(LIST).prints(listed("web02 dreaming"));

@@ -48,6 +48,10 @@ class LeftOutOfPlanTest {
         assertThat(plan.masters()).hasSize(1);
         assertThat(plan.hash()).isNotEqualTo(WHOLE.hash());
         assertThat(Json.read("the plan", Json.write(plan), ShutdownPlan.class)).isEqualTo(plan);
+    }
+
+    @Test
+    void leavingOutAVPoolNeedsConsent() {
         assertThat(findings("vp2")).singleElement().satisfies(finding -> {
             assertThat(finding.severity()).isEqualTo(FindingSeverity.NEEDS_CONSENT);
             assertThat(finding.kind()).isEqualTo(LeaveOut.NOT_FLUSHED);

@@ -13,9 +13,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class NodesNowTest {
@@ -26,13 +23,7 @@ class NodesNowTest {
     private static final Target B1 = new Target("ovs", "b1");
     private static final Clock CLOCK = Clock.fixed(Instant.ofEpochSecond(1_700_000_000), ZoneOffset.UTC);
 
-    private final ExecutorService threads = Executors.newFixedThreadPool(2);
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
-
-    @AfterEach
-    void stop() {
-        threads.shutdownNow();
-    }
 
     /** Returns the probe output of a node of an early release, whose role follows from its units. */
     private static String node(String unit) {
@@ -59,7 +50,7 @@ class NodesNowTest {
     }
 
     private NodesNow look(Target... targets) {
-        return NodesNow.look(List.of(targets), nodes, new FanOut(threads, 4), CLOCK);
+        return NodesNow.look(List.of(targets), nodes, new FanOut(Runnable::run, 1), CLOCK);
     }
 
     @Test

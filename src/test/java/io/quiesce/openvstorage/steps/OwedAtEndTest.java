@@ -64,6 +64,7 @@ class OwedAtEndTest {
         assertThat(debts.get(0).things()).containsExactly("c.raw of web01 (vp2/c), 700 MiB");
     }
 
+    /** A sample stores only its first rows. */
     @Test
     void ofManyVolumesSomeAreNamedAndAllAreCounted() {
         assertThat(words(after(OFF).all(true, left(150), List.of(row("vp1/a", ""), row("vp1/b", "")))))

@@ -103,16 +103,9 @@ class PowerOffDebtsTest {
     }
 
     private static BeforePowerOff withVolume(VolumeState state, boolean forced, String... snapshots) {
+        OptionalLong noSize = OptionalLong.empty();
         Volume volume = new Volume(
-                "vp1",
-                "a",
-                Optional.empty(),
-                state,
-                "",
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                List.of(snapshots),
-                Optional.empty());
+                "vp1", "a", Optional.empty(), state, "", noSize, noSize, List.of(snapshots), Optional.empty());
         VolumeSample left = new VolumeSample(List.of(volume), Map.of(), Map.of(), Set.of(), Map.of());
         return new BeforePowerOff(
                 samples(0), forced, true, Optional.of(left), Map.of(), Map.of(), Map.of(), Optional.empty());
@@ -272,14 +265,8 @@ class PowerOffDebtsTest {
     }
 
     private static BeforePowerOff earlier(CommandResult probe) {
+        Map<Target, Sighting> earlier = Map.of(M1, new Sighting(probe, Optional.empty()));
         return new BeforePowerOff(
-                samples(0),
-                false,
-                false,
-                Optional.empty(),
-                Map.of(),
-                Map.of(),
-                Map.of(M1, new Sighting(probe, Optional.empty())),
-                Optional.empty());
+                samples(0), false, false, Optional.empty(), Map.of(), Map.of(), earlier, Optional.empty());
     }
 }

@@ -42,6 +42,7 @@ class PowerOffSelectionTest {
         refuses("masters", "all", "position is 'all'");
     }
 
+    /** The group is a process variable, which others can overwrite. */
     @Test
     void aPlanOfOneServerIsForThatServerWhateverGroupIsAskedFor() {
         ShutdownPlan one = new ShutdownPlan(

@@ -15,16 +15,8 @@ import org.junit.jupiter.api.Test;
 class RestartVolumesTest {
 
     private static Volume volume(String id, VolumeState state, String why) {
-        return new Volume(
-                "vp1",
-                id,
-                Optional.empty(),
-                state,
-                "",
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                List.of(),
-                Optional.of(why).filter(text -> !text.isEmpty()));
+        OptionalLong noSize = OptionalLong.empty();
+        return new Volume("vp1", id, Optional.empty(), state, "", noSize, noSize, List.of(), Optional.ofNullable(why));
     }
 
     @Test
@@ -40,8 +32,8 @@ class RestartVolumesTest {
         VolumeReport seen = new VolumeReport(
                 Set.of("vp1", "vp2"),
                 List.of(
-                        volume("a", VolumeState.PRESENT, ""),
-                        volume("b", VolumeState.PRESENT, ""),
+                        volume("a", VolumeState.PRESENT, null),
+                        volume("b", VolumeState.PRESENT, null),
                         volume("c", VolumeState.ERROR, "RuntimeError: got fault response restartVolume")),
                 List.of());
 

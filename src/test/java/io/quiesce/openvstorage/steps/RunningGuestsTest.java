@@ -39,20 +39,12 @@ class RunningGuestsTest {
 
     @Test
     void theRowsOfNodesThatAnswerAreThereThoughOthersDoNot() {
+        List<MachineToStop> planned = List.of(
+                new MachineToStop("e1", "web01", "running", true),
+                new MachineToStop("e1", "db01", "running", true),
+                new MachineToStop("e2", "wiki01", "running", true));
         ShutdownPlan plan = new ShutdownPlan(
-                "ovs",
-                "",
-                List.of(
-                        new MachineToStop("e1", "web01", "running", true),
-                        new MachineToStop("e1", "db01", "running", true),
-                        new MachineToStop("e2", "wiki01", "running", true)),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                Map.of());
+                "ovs", "", planned, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Map.of());
 
         assertThat(SEEN.rows(plan))
                 .containsExactly(new DrainRow("web01", "e1", "running"), new DrainRow("wiki01", "e2", "not known"));

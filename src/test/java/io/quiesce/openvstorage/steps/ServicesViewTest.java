@@ -6,7 +6,7 @@ import io.quiesce.openvstorage.Problem;
 import io.quiesce.openvstorage.ProblemSeverity;
 import io.quiesce.openvstorage.Subject;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -55,10 +55,7 @@ class ServicesViewTest {
 
     @Test
     void keepsWhatAFormShowsWithinBounds() {
-        List<Problem> many = new ArrayList<>();
-        for (int i = 0; i < 500; i++) {
-            many.add(problem(ProblemSeverity.FAULT, "s" + i, "x".repeat(5000)));
-        }
+        List<Problem> many = Collections.nCopies(500, problem(ProblemSeverity.FAULT, "nginx", "x".repeat(5000)));
 
         ServicesView view = ServicesView.of(many, AT, "y".repeat(50_000));
 

@@ -53,7 +53,7 @@ class ShutdownRecordTest {
                 .withStopped("e1", NOW.plus(Duration.ofSeconds(1)))
                 .withStopped("e2", NOW.plus(Duration.ofSeconds(2)));
 
-        assertThat(record.stopped()).extracting(ShutdownRecord.Stopped::node).containsExactly("e2", "e1");
+        assertThat(record.stoppedNodes()).containsExactly("e2", "e1");
         assertThat(record.isStopped("e1")).isTrue();
         assertThat(record.isStopped("m1")).isFalse();
     }

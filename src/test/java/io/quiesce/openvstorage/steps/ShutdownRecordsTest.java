@@ -1,5 +1,8 @@
 package io.quiesce.openvstorage.steps;
 
+import static io.quiesce.openvstorage.steps.ShutdownRecords.lastShutdown;
+import static io.quiesce.openvstorage.steps.ShutdownRecords.runsNeededByRestart;
+import static io.quiesce.openvstorage.steps.ShutdownRecords.stoppedSince;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.openvstorage.MachineToStop;
@@ -29,11 +32,11 @@ class ShutdownRecordsTest {
     /** A run that got as far as powering off the whole environment. */
     private static DatedShutdownRecord shutdown(
             String name, Duration before, List<String> stopped, MachineToStop... machines) {
-        DatedShutdownRecord kept = run(name, before, stopped, machines);
+        DatedShutdownRecord dated = run(name, before, stopped, machines);
         return new DatedShutdownRecord(
                 name,
-                kept.at(),
-                kept.record().withCluster(Map.of("e1", "extra", "e2", "extra", "b1", "backend"), Map.of(), List.of()));
+                dated.at(),
+                dated.record().withCluster(Map.of("e1", "extra", "e2", "extra", "b1", "backend"), Map.of(), List.of()));
     }
 
     private static MachineToStop machine(String node, String name) {
@@ -41,15 +44,12 @@ class ShutdownRecordsTest {
     }
 
     private static List<String> machines(DatedShutdownRecord... all) {
-        return ShutdownRecords.lastShutdown(List.of(all), Instant.EPOCH).stream()
-                .flatMap(kept -> kept.record().machines().stream())
-                .map(machine -> machine.node() + "/" + machine.name())
-                .toList();
+        return names(lastShutdown(List.of(all), Instant.EPOCH));
     }
 
     @Test
     void theLastShutdownIsTheLastThatGotToThePower() {
-        assertThat(ShutdownRecords.lastShutdown(
+        assertThat(lastShutdown(
                                 List.of(
                                         run("rejected", Duration.ZERO, List.of()),
                                         shutdown("last", Duration.ofHours(1), BOTH),
@@ -57,7 +57,7 @@ class ShutdownRecordsTest {
                                 Instant.EPOCH)
                         .map(DatedShutdownRecord::run))
                 .contains("last");
-        assertThat(ShutdownRecords.lastShutdown(List.of(run("rejected", Duration.ZERO, List.of())), Instant.EPOCH))
+        assertThat(lastShutdown(List.of(run("rejected", Duration.ZERO, List.of())), Instant.EPOCH))
                 .isEmpty();
     }
 
@@ -89,12 +89,11 @@ class ShutdownRecordsTest {
                         .record()
                         .withCluster(Map.of("e1", "extra"), Map.of(), List.of("e1/nginx", "e2/node")));
 
-        ShutdownRecord record = ShutdownRecords.lastShutdown(List.of(last, first), Instant.EPOCH)
-                .orElseThrow()
-                .record();
+        ShutdownRecord record =
+                lastShutdown(List.of(last, first), Instant.EPOCH).orElseThrow().record();
 
         assertThat(record.roles()).containsOnlyKeys("e1", "e2");
-        assertThat(record.stopped()).extracting(ShutdownRecord.Stopped::node).containsExactly("e2", "e1");
+        assertThat(record.stoppedNodes()).containsExactly("e2", "e1");
         assertThat(record.known()).as("what did not work before").containsExactly("e1/nginx");
     }
 
@@ -118,9 +117,9 @@ class ShutdownRecordsTest {
         DatedShutdownRecord brokenOff = run("broken off", Duration.ofHours(3), List.of(), machine("e1", "web01"));
         DatedShutdownRecord longAgo = shutdown("long ago", Duration.ofHours(26), BOTH);
 
-        assertThat(ShutdownRecords.runsNeededByRestart(List.of(rejected, last, brokenOff, longAgo)))
+        assertThat(runsNeededByRestart(List.of(rejected, last, brokenOff, longAgo)))
                 .containsExactlyInAnyOrder("last", "broken off");
-        assertThat(ShutdownRecords.runsNeededByRestart(List.of(rejected))).isEmpty();
+        assertThat(runsNeededByRestart(List.of(rejected))).isEmpty();
     }
 
     @Test
@@ -131,19 +130,16 @@ class ShutdownRecordsTest {
         DatedShutdownRecord whole = shutdown("whole", Duration.ofHours(9), BOTH, machine("e1", "old01"));
         List<DatedShutdownRecord> all = List.of(rejected, second, first, whole);
 
-        DatedShutdownRecord both =
-                ShutdownRecords.stoppedSince(all, Instant.EPOCH).orElseThrow();
+        DatedShutdownRecord both = stoppedSince(all, Instant.EPOCH).orElseThrow();
 
         assertThat(both.run()).isEqualTo("second");
-        assertThat(both.record().stopped())
-                .extracting(ShutdownRecord.Stopped::node)
-                .containsExactly("e1", "e2");
+        assertThat(both.record().stoppedNodes()).containsExactly("e1", "e2");
         assertThat(both.record().machines()).extracting(MachineToStop::name).containsExactly("web01", "web02");
-        assertThat(ShutdownRecords.stoppedSince(all, NOON.minus(Duration.ofHours(2)))
-                        .map(kept -> kept.record().machines()))
+        assertThat(stoppedSince(all, NOON.minus(Duration.ofHours(2)))
+                        .map(dated -> dated.record().machines()))
                 .contains(List.of(machine("e2", "web02")));
-        assertThat(ShutdownRecords.stoppedSince(all, NOON)).isEmpty();
-        assertThat(ShutdownRecords.runsNeededByRestart(all)).containsExactlyInAnyOrder("first", "second", "whole");
+        assertThat(stoppedSince(all, NOON)).isEmpty();
+        assertThat(runsNeededByRestart(all)).containsExactlyInAnyOrder("first", "second", "whole");
     }
 
     @Test
@@ -151,12 +147,11 @@ class ShutdownRecordsTest {
         DatedShutdownRecord whole = shutdown("whole", Duration.ZERO, BOTH);
         DatedShutdownRecord server = run("server", Duration.ofHours(3), List.of("e1"));
 
-        assertThat(ShutdownRecords.stoppedSince(List.of(whole, server), Instant.EPOCH))
-                .isEmpty();
+        assertThat(stoppedSince(List.of(whole, server), Instant.EPOCH)).isEmpty();
     }
 
-    private static List<String> names(Optional<DatedShutdownRecord> kept) {
-        return kept.stream()
+    private static List<String> names(Optional<DatedShutdownRecord> dated) {
+        return dated.stream()
                 .flatMap(one -> one.record().machines().stream())
                 .map(machine -> machine.node() + "/" + machine.name())
                 .toList();
@@ -169,17 +164,16 @@ class ShutdownRecordsTest {
                 run("aborted", Duration.ZERO, List.of(), machine("e1", "web01"), machine("e2", "wiki01"));
         DatedShutdownRecord whole = shutdown("whole", Duration.ofHours(9), BOTH, machine("e1", "old01"));
 
-        Optional<DatedShutdownRecord> alone = ShutdownRecords.stoppedSince(List.of(aborted), Instant.EPOCH);
-        Optional<DatedShutdownRecord> after =
-                ShutdownRecords.stoppedSince(List.of(aborted, whole), NOON.minus(Duration.ofHours(8)));
+        Optional<DatedShutdownRecord> alone = stoppedSince(List.of(aborted), Instant.EPOCH);
+        Optional<DatedShutdownRecord> after = stoppedSince(List.of(aborted, whole), NOON.minus(Duration.ofHours(8)));
 
         assertThat(alone.map(DatedShutdownRecord::run)).contains("aborted");
         assertThat(names(alone)).containsExactly("e1/web01", "e2/wiki01");
         assertThat(names(after)).as("nothing of an older shutdown").isEqualTo(names(alone));
-        assertThat(ShutdownRecords.stoppedSince(List.of(aborted), NOON))
+        assertThat(stoppedSince(List.of(aborted), NOON))
                 .as("a restart brought them back")
                 .isEmpty();
-        assertThat(ShutdownRecords.runsNeededByRestart(List.of(aborted))).containsExactly("aborted");
+        assertThat(runsNeededByRestart(List.of(aborted))).containsExactly("aborted");
     }
 
     /** A person started a machine again between the two attempts. */
@@ -189,7 +183,7 @@ class ShutdownRecordsTest {
                 "at the power", Duration.ofHours(2), List.of("e1"), machine("e1", "web01"), machine("e1", "db01"));
         DatedShutdownRecord second = run("in the flush", Duration.ZERO, List.of(), machine("e2", "web01"));
 
-        Optional<DatedShutdownRecord> both = ShutdownRecords.stoppedSince(List.of(second, first), Instant.EPOCH);
+        Optional<DatedShutdownRecord> both = stoppedSince(List.of(second, first), Instant.EPOCH);
 
         assertThat(both.map(DatedShutdownRecord::run)).contains("at the power");
         assertThat(names(both)).as("each once, where it ran last").containsExactly("e1/db01", "e2/web01");
@@ -202,13 +196,11 @@ class ShutdownRecordsTest {
                 shutdown("at the power", Duration.ofHours(2), List.of("e1"), machine("e1", "web01"));
         DatedShutdownRecord server = run("server", Duration.ZERO, List.of("e2"), machine("e2", "web02"));
 
-        Optional<DatedShutdownRecord> both = ShutdownRecords.stoppedSince(List.of(server, first), Instant.EPOCH);
+        Optional<DatedShutdownRecord> both = stoppedSince(List.of(server, first), Instant.EPOCH);
 
         assertThat(both.map(DatedShutdownRecord::run)).contains("at the power");
         assertThat(names(both)).containsExactly("e1/web01", "e2/web02");
-        assertThat(both.orElseThrow().record().stopped())
-                .extracting(ShutdownRecord.Stopped::node)
-                .containsExactly("e1", "e2");
+        assertThat(both.orElseThrow().record().stoppedNodes()).containsExactly("e1", "e2");
     }
 
     @Test
@@ -217,8 +209,7 @@ class ShutdownRecordsTest {
         DatedShutdownRecord server = run("server", Duration.ofHours(1), List.of("e2"), machine("e2", "web02"));
         DatedShutdownRecord longAgo = run("long ago", Duration.ofHours(30), List.of(), machine("e1", "old01"));
 
-        Optional<DatedShutdownRecord> both =
-                ShutdownRecords.stoppedSince(List.of(aborted, server, longAgo), Instant.EPOCH);
+        Optional<DatedShutdownRecord> both = stoppedSince(List.of(aborted, server, longAgo), Instant.EPOCH);
 
         assertThat(both.map(DatedShutdownRecord::run)).contains("server");
         assertThat(names(both)).containsExactly("e1/web01", "e2/web02");
@@ -230,8 +221,7 @@ class ShutdownRecordsTest {
         DatedShutdownRecord second = run("second", Duration.ZERO, List.of("e2"), machine("e2", "web01"));
         DatedShutdownRecord first = run("first", Duration.ofHours(1), List.of("e1"), machine("e1", "web01"));
 
-        assertThat(names(ShutdownRecords.stoppedSince(List.of(second, first), Instant.EPOCH)))
-                .containsExactly("e2/web01");
+        assertThat(names(stoppedSince(List.of(second, first), Instant.EPOCH))).containsExactly("e2/web01");
     }
 
     /** A machine that a person stopped after the restart must stay off. */
@@ -241,9 +231,9 @@ class ShutdownRecordsTest {
         DatedShutdownRecord aborted =
                 run("aborted", Duration.ofHours(3), List.of(), machine("e1", "web01"), machine("e1", "test01"));
 
-        assertThat(names(ShutdownRecords.lastShutdown(List.of(last, aborted), NOON.minus(Duration.ofHours(2)))))
+        assertThat(names(lastShutdown(List.of(last, aborted), NOON.minus(Duration.ofHours(2)))))
                 .containsExactly("e1/web01");
-        assertThat(names(ShutdownRecords.lastShutdown(List.of(last, aborted), NOON.plusSeconds(1))))
+        assertThat(names(lastShutdown(List.of(last, aborted), NOON.plusSeconds(1))))
                 .as("the restart that followed the last shutdown says nothing of what was before")
                 .containsExactly("e1/test01", "e1/web01");
     }
