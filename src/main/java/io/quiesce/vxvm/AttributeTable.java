@@ -104,9 +104,9 @@ record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
 
     /** Adds one flag, or several that only blanks separated. The longest known name decides where a flag ends. */
     private void addFlags(Set<String> flags, AttributeRow row, String words) {
-        String left = words;
+        String unread = words;
         do {
-            String rest = left;
+            String rest = unread;
             String flag = FLAGS.stream()
                     .filter(known -> (rest + "_").startsWith(known + "_"))
                     .max(Comparator.comparingInt(String::length))
@@ -115,7 +115,7 @@ record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
                 throw printed.refuse(row.line(), "flags such as ONLINE, OFFLINE or ADMIN_WAIT");
             }
             flags.add(flag);
-            left = left.substring(Math.min(left.length(), flag.length() + 1));
-        } while (!left.isEmpty());
+            unread = unread.substring(Math.min(unread.length(), flag.length() + 1));
+        } while (!unread.isEmpty());
     }
 }

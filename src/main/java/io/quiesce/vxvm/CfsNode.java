@@ -1,7 +1,7 @@
 package io.quiesce.vxvm;
 
 /**
- * One node.
+ * One node in the output of {@code cfscluster status}.
  *
  * @param host its name as VCS knows it
  * @param manager whether its cluster manager, VCS, runs

@@ -1,6 +1,6 @@
 package io.quiesce.vxvm;
 
-/** Master and slave, or primary and secondary in newer versions. */
+/** A node's role in CVM. Newer versions call master and slave primary and secondary. */
 public enum CvmRole {
     MASTER,
     SLAVE,

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The parts that belong to one disk group. */
+/** The sections of the output of {@link Probes} that belong to one disk group. */
 record DiskGroupSections(String name, List<Section> parts) {
 
     List<SharedVolume> volumes() {

@@ -63,7 +63,9 @@ final class GroupFindings {
             findings.add(blocks(group.name(), VcsSentences.cvmNotOnline(flagsText(group))));
         }
         checkMountsOfCvmGroup(group);
-        checkProgramsOfCvmGroup(group);
+        if (!group.programTypes().isEmpty()) {
+            findings.add(needsConsent(group.name(), VcsSentences.cvmHasPrograms(group.programTypes())));
+        }
     }
 
     /** Oracle RAC clusters may keep their voting disk, a shared Oracle home and listeners in the CVM group. */
@@ -75,13 +77,6 @@ final class GroupFindings {
                 .toList();
         if (!mounted.isEmpty()) {
             findings.add(blocks(group.name(), VcsSentences.cvmHasMounts(mounted)));
-        }
-    }
-
-    private void checkProgramsOfCvmGroup(ServiceGroup group) {
-        List<String> programs = group.programTypes();
-        if (!programs.isEmpty()) {
-            findings.add(needsConsent(group.name(), VcsSentences.cvmHasPrograms(programs)));
         }
     }
 
@@ -125,7 +120,7 @@ final class GroupFindings {
                 .filter(entry -> plan.survivors().contains(entry.getKey()))
                 .map(entry -> entry.getValue().host())
                 .toList();
-        return new GroupOrder(vcs, host).successor(group, vcs, members).isPresent();
+        return new GroupOrder(vcs, host).successor(group, members).isPresent();
     }
 
     private String flagsText(ServiceGroup group) {

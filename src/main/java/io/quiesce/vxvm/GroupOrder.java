@@ -14,11 +14,13 @@ import java.util.Set;
  */
 final class GroupOrder {
 
+    private final Vcs vcs;
     private final String host;
     private final List<ServiceGroup> halted;
     private final Set<String> late;
 
     GroupOrder(Vcs vcs, String host) {
+        this.vcs = vcs;
         this.host = host;
         this.halted = vcs.groups().stream()
                 .filter(group -> !group.isCvm() && group.mayRunOn(host) && !group.isOffline(host))
@@ -45,7 +47,7 @@ final class GroupOrder {
      *
      * @param members the hosts of the members that stay
      */
-    Optional<String> successor(ServiceGroup group, Vcs vcs, Collection<String> members) {
+    Optional<String> successor(ServiceGroup group, Collection<String> members) {
         if (group.parallel()) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package io.quiesce.vxvm;
 
+/** The ways in which a {@link Holder} keeps a volume open. */
 public enum HolderKind {
     /** A program that has files on the volume's file system open, or the device itself. */
     PROCESS,

@@ -37,7 +37,7 @@ final class Holders {
         mounts.rows().forEach(row -> add(volumesBehind(row.key()), Holder.of(row.mount(""))));
     }
 
-    Holders exports(List<Export> exports) {
+    void addExports(List<Export> exports) {
         for (Export export : exports) {
             Holder holder = new Holder(HolderKind.NFS_EXPORT, export.path());
             add(volumesOf(export.path()), holder);
@@ -47,22 +47,19 @@ final class Holders {
                         .forEach(row -> add(volumesBehind(row.key()), holder));
             }
         }
-        return this;
     }
 
-    Holders swaps(List<String> swaps) {
+    void addSwaps(List<String> swaps) {
         swaps.forEach(path -> add(volumesOf(path), new Holder(HolderKind.SWAP, path)));
-        return this;
     }
 
-    Holders loops(List<Loop> loops) {
+    void addLoops(List<Loop> loops) {
         loops.forEach(loop ->
                 add(volumesOf(loop.behind()), new Holder(HolderKind.LOOP, loop.device() + " on " + loop.behind())));
-        return this;
     }
 
     /** @param open the keys of the open volumes; lsof was asked about these and about the mounted ones */
-    Holders processes(List<HoldingProcess> processes, Set<String> open) {
+    void addProcesses(List<HoldingProcess> processes, Set<String> open) {
         Set<String> inUse = new TreeSet<>(open);
         inUse.addAll(holdersByVolume.keySet());
         for (HoldingProcess process : processes) {
@@ -72,7 +69,6 @@ final class Holders {
                 add(held.isEmpty() ? inUse : held, new Holder(HolderKind.PROCESS, process.name() + by));
             }
         }
-        return this;
     }
 
     /** Returns the holders by volume key. An open volume without a known holder gets a {@link HolderKind#UNKNOWN} one. */

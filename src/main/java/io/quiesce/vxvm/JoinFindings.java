@@ -14,14 +14,12 @@ import java.util.Map;
 /** Makes the findings that the operator reads before a node rejoins. Has no side effects. */
 public final class JoinFindings {
 
-    private final Cluster cluster;
     private final String node;
     private final boolean somethingIsToBePutBack;
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final List<Finding> findings = new ArrayList<>();
 
-    private JoinFindings(Cluster cluster, String node, boolean somethingIsToBePutBack) {
-        this.cluster = cluster;
+    private JoinFindings(String node, boolean somethingIsToBePutBack) {
         this.node = node;
         this.somethingIsToBePutBack = somethingIsToBePutBack;
     }
@@ -30,30 +28,26 @@ public final class JoinFindings {
      * Returns all findings, the most severe first.
      *
      * @param node the joining node
-     * @param members the probe result of each inventory node, including {@code node}
+     * @param looks the probe result of each inventory node, including {@code node}
      * @param somethingIsToBePutBack whether a recorded leave of the node has not been undone yet
      */
     public static List<Finding> of(
-            Cluster cluster, String node, Map<String, Reading<Member>> members, boolean somethingIsToBePutBack) {
-        JoinFindings rules = new JoinFindings(cluster, node, somethingIsToBePutBack);
-        rules.findings.addAll(new ClusterFindings(cluster, node, false, members).all());
-        Member.joinedAmong(members).forEach((name, member) -> {
+            Cluster cluster, String node, Map<String, Reading<Member>> looks, boolean somethingIsToBePutBack) {
+        JoinFindings rules = new JoinFindings(node, somethingIsToBePutBack);
+        rules.findings.addAll(new ClusterFindings(cluster, node, false, looks).all());
+        Member.joinedAmong(looks).forEach((name, member) -> {
             if (!name.equals(node) && cluster.node(name).isPresent()) {
                 rules.members.put(name, member);
             }
         });
-        rules.checkSomebodyIsMember();
-        if (members.get(node) instanceof Reading.Read<Member> own) {
+        if (rules.members.isEmpty()) {
+            rules.findings.add(blocks(cluster.name(), JoinSentences.NO_MEMBER));
+        }
+        if (looks.get(node) instanceof Reading.Read<Member> own) {
             rules.checkNode(own.value());
         }
         rules.findings.add(informs(cluster.name(), JoinSentences.DISKS_PAUSE));
         return rules.findings.stream().sorted().distinct().toList();
-    }
-
-    private void checkSomebodyIsMember() {
-        if (members.isEmpty()) {
-            findings.add(blocks(cluster.name(), JoinSentences.NO_MEMBER));
-        }
     }
 
     private void checkNode(Member member) {

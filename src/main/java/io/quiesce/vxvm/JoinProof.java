@@ -3,6 +3,10 @@ package io.quiesce.vxvm;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.plan.Naming;
+import io.quiesce.vxvm.JoinProof.JoinVerdict.JoinPending;
+import io.quiesce.vxvm.JoinProof.JoinVerdict.JoinUnproven;
+import io.quiesce.vxvm.JoinProof.JoinVerdict.Joined;
+import io.quiesce.vxvm.JoinProof.JoinVerdict.NotAdmitted;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,13 +59,13 @@ public final class JoinProof {
     public static JoinVerdict of(
             String host, Reading<Member> node, Map<String, Reading<Member>> others, String reasonBefore) {
         if (node instanceof NotRead<Member> failed) {
-            return new JoinVerdict.JoinUnproven("The node could not be read: " + failed.why());
+            return new JoinUnproven("The node could not be read: " + failed.why());
         }
         Member view = node.asOptional().orElseThrow();
         return switch (view.membership().state()) {
             case MEMBER -> ofMember(host, view, Witnesses.of(others));
             case JOINING, ABORTING ->
-                new JoinVerdict.JoinPending("the node is " + view.membership().stateText() + activitySuffix(view));
+                new JoinPending("the node is " + view.membership().stateText() + activitySuffix(view));
             case OUT -> ofOut(host, view, reasonBefore);
         };
     }
@@ -82,11 +86,10 @@ public final class JoinProof {
         String reason = view.membership().reason();
         Optional<ServiceGroup> cvm = view.cvmGroup();
         if (cvm.filter(group -> group.isMoving(host)).isPresent()) {
-            return new JoinVerdict.JoinPending(
-                    "VCS is at the group " + cvm.get().name());
+            return new JoinPending("VCS is at the group " + cvm.get().name());
         }
         if (cvm.filter(group -> group.flags(host).contains("FAULTED")).isPresent()) {
-            return new JoinVerdict.NotAdmitted("%sVCS calls the group %s faulted here until a person clears that"
+            return new NotAdmitted("%sVCS calls the group %s faulted here until a person clears that"
                     .formatted(reason.isEmpty() ? "" : reason + "; ", cvm.get().name()));
         }
         return ofReason(reason, reasonBefore);
@@ -94,31 +97,30 @@ public final class JoinProof {
 
     private static JoinVerdict ofReason(String reason, String reasonBefore) {
         if (reason.equals(RECOVERY_IN_PROGRESS)) {
-            return new JoinVerdict.JoinPending(RECOVERY_IN_PROGRESS);
+            return new JoinPending(RECOVERY_IN_PROGRESS);
         }
         if (reason.isEmpty() || reason.equals(reasonBefore)) {
-            return new JoinVerdict.JoinUnproven("The node has not begun to join");
+            return new JoinUnproven("The node has not begun to join");
         }
-        return new JoinVerdict.NotAdmitted(reason);
+        return new NotAdmitted(reason);
     }
 
     private static JoinVerdict ofMember(String host, Member view, Witnesses others) {
         int members = view.membership().members().size() - 1;
         if (!others.suffice(members)) {
-            return new JoinVerdict.JoinUnproven("The node says that it is a member, and " + others.shortfall(members));
+            return new JoinUnproven("The node says that it is a member, and " + others.shortfall(members));
         }
         Optional<String> seeJoining =
                 others.subjectAndVerb(witness -> witness.seesJoining(host), "still sees", "still see");
         if (seeJoining.isPresent()) {
-            return new JoinVerdict.JoinPending(seeJoining.get() + " the node joining");
+            return new JoinPending(seeJoining.get() + " the node joining");
         }
         Optional<String> denying = others.subjectAndVerb(witness -> !witness.counts(host), "does", "do");
         if (denying.isPresent()) {
-            return new JoinVerdict.JoinUnproven(
-                    "The node says that it is a member; " + denying.get() + " not count it");
+            return new JoinUnproven("The node says that it is a member; " + denying.get() + " not count it");
         }
         Optional<String> delay = reasonToWait(host, view).or(others::unrest);
-        return delay.isPresent() ? new JoinVerdict.JoinPending(delay.get()) : ofSettledMember(host, view, others);
+        return delay.isPresent() ? new JoinPending(delay.get()) : ofSettledMember(host, view, others);
     }
 
     private static Optional<String> reasonToWait(String host, Member view) {
@@ -145,15 +147,15 @@ public final class JoinProof {
         all.add(new Witness("the node", view));
         Optional<String> disagreement = Witnesses.disagreement(all);
         if (disagreement.isPresent()) {
-            return new JoinVerdict.JoinUnproven("The members disagree about who is one: " + disagreement.get());
+            return new JoinUnproven("The members disagree about who is one: " + disagreement.get());
         }
         List<String> denying = all.stream()
                 .filter(witness -> witness.showsNoCvmOn(host))
                 .map(Witness::name)
                 .toList();
         return denying.isEmpty()
-                ? new JoinVerdict.Joined()
-                : new JoinVerdict.JoinUnproven(
+                ? new Joined()
+                : new JoinUnproven(
                         "The node says that it is a member; cfscluster on %s says that CVM does not run on it"
                                 .formatted(String.join(", ", denying)));
     }

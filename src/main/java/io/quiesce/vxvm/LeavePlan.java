@@ -5,6 +5,7 @@ import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.plan.Canonical;
+import io.quiesce.plan.PlannedAct;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -111,14 +112,10 @@ public record LeavePlan(
         return survivors;
     }
 
+    /** Treats a missing or zero protocol version as sufficient. If it is not, {@code setmaster} will report the error. */
     static boolean canHandMasterOn(Member member) {
-        return member.isMaster() && protocolOf(member) >= MASTER_PROTOCOL;
-    }
-
-    /** Treats a missing or zero version as sufficient. If it is not, {@code setmaster} will report the error. */
-    private static int protocolOf(Member member) {
         int version = member.protocol().orElse(0);
-        return version == 0 ? MASTER_PROTOCOL : version;
+        return member.isMaster() && (version == 0 || version >= MASTER_PROTOCOL);
     }
 
     private static Optional<String> successor(Map<String, Member> survivors) {
@@ -134,7 +131,7 @@ public record LeavePlan(
         return order.inOrder().stream()
                 .map(group -> new GroupMove(
                         group.name(),
-                        switchGroups ? order.successor(group, vcs, members).orElse("") : "",
+                        switchGroups ? order.successor(group, members).orElse("") : "",
                         order.isLate(group)))
                 .toList();
     }
@@ -190,13 +187,17 @@ public record LeavePlan(
         return List.copyOf(keys);
     }
 
+    /** Returns the plan as rows, in the order in which they run. */
+    public List<PlannedAct> acts() {
+        return LeaveActs.of(this);
+    }
+
     public Target target() {
         return new Target(cluster, node);
     }
 
     /** SHA-256 over everything in the plan, in lower-case hexadecimal: two plans with the same hash do the same. */
     public String hash() {
-
         Canonical text = new Canonical("quiesce vxvm leave plan 1")
                 .add(cluster)
                 .add(node)

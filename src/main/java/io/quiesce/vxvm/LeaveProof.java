@@ -2,6 +2,10 @@ package io.quiesce.vxvm;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
+import io.quiesce.vxvm.LeaveProof.LeaveVerdict.LeaveUnproven;
+import io.quiesce.vxvm.LeaveProof.LeaveVerdict.LeftCleanly;
+import io.quiesce.vxvm.LeaveProof.LeaveVerdict.LeftUncleanly;
+import io.quiesce.vxvm.LeaveProof.LeaveVerdict.NotLeft;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,15 +71,15 @@ public final class LeaveProof {
         String silence = "The node does not answer: " + why;
         Optional<String> stillThere = countingClause().or(this::leavingClause).or(() -> cvmRunsClause(List.of()));
         if (stillThere.isPresent()) {
-            return new LeaveVerdict.NotLeft(silence + "; " + stillThere.get());
+            return new NotLeft(silence + "; " + stillThere.get());
         }
         if (!hasEnoughWitnesses()) {
             return ofTooFewWitnesses(silence);
         }
         Optional<String> unrest = witnesses.unrest();
         return unrest.isPresent()
-                ? new LeaveVerdict.LeaveUnproven(silence + "; " + unrest.get())
-                : new LeaveVerdict.LeftUncleanly(LeaveProofSentences.goneForSurvivors(silence, witnesses));
+                ? new LeaveUnproven(silence + "; " + unrest.get())
+                : new LeftUncleanly(LeaveProofSentences.goneForSurvivors(silence, witnesses));
     }
 
     private LeaveVerdict ofNodeThatIsIn(Member view) {
@@ -85,18 +89,18 @@ public final class LeaveProof {
                 && witnesses.unrest().isEmpty();
         String ownView = "The node says that it is " + view.membership().stateText();
         return allSayGone && view.membership().isMember()
-                ? new LeaveVerdict.LeaveUnproven(LeaveProofSentences.goneForSurvivors(ownView, witnesses))
-                : new LeaveVerdict.NotLeft(ownView);
+                ? new LeaveUnproven(LeaveProofSentences.goneForSurvivors(ownView, witnesses))
+                : new NotLeft(ownView);
     }
 
     private LeaveVerdict ofNodeThatIsOut(Member view) {
         Optional<String> leaving = leavingClause();
         if (leaving.isPresent()) {
-            return new LeaveVerdict.NotLeft("The node is leaving just now: " + leaving.get());
+            return new NotLeft("The node is leaving just now: " + leaving.get());
         }
         Optional<String> counting = countingClause();
         if (counting.isPresent()) {
-            return new LeaveVerdict.LeaveUnproven(SAYS_OUT + "; " + counting.get());
+            return new LeaveUnproven(SAYS_OUT + "; " + counting.get());
         }
         return hasEnoughWitnesses() ? ofConfirmedLeave(view) : ofTooFewWitnesses(SAYS_OUT);
     }
@@ -105,19 +109,19 @@ public final class LeaveProof {
     private LeaveVerdict ofConfirmedLeave(Member view) {
         Optional<String> doubt = doubtAboutNode(view);
         if (doubt.isPresent()) {
-            return new LeaveVerdict.LeaveUnproven(doubt.get());
+            return new LeaveUnproven(doubt.get());
         }
         Optional<String> remains =
                 openPortsClause(view).or(() -> cvmRunsClause(List.of(new Witness("the node", view))));
         if (remains.isPresent()) {
-            return new LeaveVerdict.NotLeft("The node is out of the cluster, but " + remains.get());
+            return new NotLeft("The node is out of the cluster, but " + remains.get());
         }
         Optional<String> unsettled = doubtAboutSurvivors();
-        return unsettled.isPresent() ? new LeaveVerdict.LeaveUnproven(unsettled.get()) : cleanliness(view);
+        return unsettled.isPresent() ? new LeaveUnproven(unsettled.get()) : cleanliness(view);
     }
 
     private LeaveVerdict ofTooFewWitnesses(String ownView) {
-        return new LeaveVerdict.LeaveUnproven(
+        return new LeaveUnproven(
                 ownView + ", and " + witnesses.shortfall(plan.survivors().size()));
     }
 
@@ -141,7 +145,7 @@ public final class LeaveProof {
 
     private Optional<String> doubtAboutSurvivors() {
         Optional<String> unrest = witnesses.unrest().map(LeaveProofSentences::notAtRest);
-        return unrest.or(() -> witnesses.disagreement().map(LeaveProofSentences::survivorsDisagree));
+        return unrest.or(() -> Witnesses.disagreement(witnesses.fit()).map(LeaveProofSentences::survivorsDisagree));
     }
 
     /** Describes the CVM ports, on the node and on the survivors, that still list a node that is not joined. */
@@ -183,12 +187,12 @@ public final class LeaveProof {
         witnesses.fit().forEach(witness -> began.putAll(Resync.of(witness.view())));
         began.keySet().removeAll(plan.recovering());
         if (!began.isEmpty()) {
-            return new LeaveVerdict.LeftUncleanly(LeaveProofSentences.recoveryBegan(began));
+            return new LeftUncleanly(LeaveProofSentences.recoveryBegan(began));
         }
         String reason = view.membership().reason();
         return reason.equals(Membership.USER_INITIATED_STOP)
-                ? new LeaveVerdict.LeftCleanly()
-                : new LeaveVerdict.LeftUncleanly(LeaveProofSentences.unexpectedReason(reason));
+                ? new LeftCleanly()
+                : new LeftUncleanly(LeaveProofSentences.unexpectedReason(reason));
     }
 
     private Optional<String> countingClause() {

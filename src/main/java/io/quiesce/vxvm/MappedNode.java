@@ -1,7 +1,7 @@
 package io.quiesce.vxvm;
 
 /**
- * One node.
+ * One node in the output of {@code vxclustadm nidmap}.
  *
  * @param host its name as CVM knows it
  * @param cvmId its id in CVM: the number of its bit in the masks of {@link Membership}

@@ -40,10 +40,7 @@ final class MemberAnswers {
 
     /** Member mask and node map come from vxclustadm a moment apart. In a quiet cluster, each bit must have a row. */
     private void requireAllMembersToHaveNames() {
-        Set<Integer> named = ids.entries().stream()
-                .filter(MappedNode::isJoined)
-                .map(MappedNode::cvmId)
-                .collect(Collectors.toSet());
+        Set<Integer> named = ids.joined().stream().map(MappedNode::cvmId).collect(Collectors.toSet());
         if (membership.isMember() && membership.isQuiet() && !named.containsAll(membership.members())) {
             throw new Unreadable(
                     "vxclustadm nidmap", part("nidmap").text(), "the members " + new TreeSet<>(membership.members()));
@@ -149,19 +146,16 @@ final class MemberAnswers {
         }
         CfsStatus status = CfsCluster.read(part("cfs").lines());
         if (!status.entries().isEmpty()) {
-            requireItsNodes(status, vcs.get());
+            requireExpectedNodes(status, vcs.get());
         }
         return Optional.of(status);
     }
 
     /** Rejects a missing node, which would read as "CVM is not running", and an unknown name, which may be garbled. */
-    private void requireItsNodes(CfsStatus status, Vcs vcs) {
+    private void requireExpectedNodes(CfsStatus status, Vcs vcs) {
         Set<String> listed = status.entries().stream().map(CfsNode::host).collect(Collectors.toSet());
         Set<String> needed = new TreeSet<>();
-        ids.entries().stream()
-                .filter(MappedNode::isJoined)
-                .map(MappedNode::host)
-                .forEach(needed::add);
+        ids.joined().stream().map(MappedNode::host).forEach(needed::add);
         vcs.cvm().ifPresent(cvm -> cvm.systems().stream()
                 .filter(system -> RUN_VCS.contains(vcs.systems().getOrDefault(system, "")))
                 .forEach(needed::add));

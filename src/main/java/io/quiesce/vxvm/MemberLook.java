@@ -33,36 +33,32 @@ public final class MemberLook {
     private static final String WHAT = "the look at a member";
     private static final Probes MEMBERSHIP = new Probes().ask("nodestate", "vxclustadm -v nodestate");
     private static final Probes VCS = new Probes().vcs().endVcs();
-    private static final Probes PROBES = probes();
+    private static final Probes PROBES = new Probes()
+            .ask("hostname", "uname -n")
+            .ask("nodestate", "vxclustadm -v nodestate")
+            .ask("nidmap", "vxclustadm nidmap")
+            .ask("mode", "vxdctl -c mode")
+            .ask("protocol", "vxdctl protocolversion")
+            .ask("tasks", "vxtask list")
+            .ask("ports", "gabconfig -a")
+            .ask("fencing", "vxfenadm -d")
+            .shell("section serviceguard command -v cmviewcl\n")
+            .vcs()
+            .ask("cfs", CfsCluster.PROGRAM)
+            .endVcs()
+            .eachGroup()
+            .ask("records", "vxprint -g \"$g\" -ht")
+            .ask("volumes", "vxprint -g \"$g\" -lv")
+            // run vxstat only if a volume of the group needs recovery
+            .shell("case $out in *state=NEEDSYNC*|*state=SYNC*|*state=REPLAY*)\n")
+            .ask("recovery", "vxstat -g \"$g\" -f b")
+            .shell(";; esac\n")
+            .endEach();
 
     private final CommandRunner runner;
 
     public MemberLook(CommandRunner runner) {
         this.runner = runner;
-    }
-
-    private static Probes probes() {
-        return new Probes()
-                .ask("hostname", "uname -n")
-                .ask("nodestate", "vxclustadm -v nodestate")
-                .ask("nidmap", "vxclustadm nidmap")
-                .ask("mode", "vxdctl -c mode")
-                .ask("protocol", "vxdctl protocolversion")
-                .ask("tasks", "vxtask list")
-                .ask("ports", "gabconfig -a")
-                .ask("fencing", "vxfenadm -d")
-                .shell("section serviceguard command -v cmviewcl\n")
-                .vcs()
-                .ask("cfs", CfsCluster.PROGRAM)
-                .endVcs()
-                .eachGroup()
-                .ask("records", "vxprint -g \"$g\" -ht")
-                .ask("volumes", "vxprint -g \"$g\" -lv")
-                // run vxstat only if a volume of the group needs recovery
-                .shell("case $out in *state=NEEDSYNC*|*state=SYNC*|*state=REPLAY*)\n")
-                .ask("recovery", "vxstat -g \"$g\" -f b")
-                .shell(";; esac\n")
-                .endEach();
     }
 
     /**

@@ -1,6 +1,6 @@
 package io.quiesce.vxvm;
 
-/** The states of the manual page. */
+/** The states of a node in its cluster, as vxclustadm(1M) lists them. */
 public enum MembershipState {
     MEMBER,
     JOINING,

@@ -18,9 +18,10 @@ record MountTable(List<MountRow> rows) {
     private static final String PROGRAM = "/proc/mounts";
     private static final Pattern ROW = Pattern.compile("(\\S*) (\\S+) (\\S+) (\\S+) \\d+ \\d+");
     private static final Pattern DEVICE = Pattern.compile("/dev/vx/dsk/([^/:]+)/([^/:]+)(?::(.+))?");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
     private static final Pattern LOCK = Pattern.compile("(?:^|,)mntlock(?:=(?:\"([^\"]*)\"|([^,\"]*)))?(?=,|$)");
 
-    private static final Pattern NO_OPTION =
+    private static final Pattern LOCK_OR_SECLABEL =
             Pattern.compile("(?:^|,)(?:seclabel|mntlock(?:=(?:\"[^\"]*\"|[^,\"]*))?)(?=,|$)");
 
     MountTable {
@@ -50,7 +51,7 @@ record MountTable(List<MountRow> rows) {
 
         /** Returns options fit for {@code mount}: without the lock, and without SELinux's marker {@code seclabel}. */
         private String withoutLock() {
-            return NO_OPTION.matcher(options).replaceAll("").replaceFirst("^,", "");
+            return LOCK_OR_SECLABEL.matcher(options).replaceAll("").replaceFirst("^,", "");
         }
 
         private static String lockKey(Matcher lock) {
@@ -95,20 +96,10 @@ record MountTable(List<MountRow> rows) {
 
     /** The kernel writes blanks, tabs, line ends and backslashes as a backslash and three octal digits. */
     static String unescaped(String field) {
-        StringBuilder text = new StringBuilder();
-        for (int i = 0; i < field.length(); i++) {
-            if (field.charAt(i) == '\\' && isOctal(field, i + 1)) {
-                text.append((char) Integer.parseInt(field.substring(i + 1, i + 4), 8));
-                i += 3;
-            } else {
-                text.append(field.charAt(i));
-            }
-        }
-        return text.toString();
-    }
-
-    private static boolean isOctal(String field, int at) {
-        return at + 3 <= field.length() && field.substring(at, at + 3).matches("[0-7]{3}");
+        return ESCAPE.matcher(field).replaceAll(escape -> {
+            int code = Integer.parseInt(escape.group(1), 8);
+            return Matcher.quoteReplacement(Character.toString(code));
+        });
     }
 
     /** Returns the mount that contains the path. The longest mount point wins; on a tie, the last mount does. */

@@ -17,4 +17,8 @@ public record NodeIds(List<MappedNode> entries) {
     public Optional<MappedNode> of(String host) {
         return entries.stream().filter(entry -> entry.host().equals(host)).findFirst();
     }
+
+    List<MappedNode> joined() {
+        return entries.stream().filter(MappedNode::isJoined).toList();
+    }
 }

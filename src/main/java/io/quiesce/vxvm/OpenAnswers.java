@@ -3,6 +3,7 @@ package io.quiesce.vxvm;
 import io.quiesce.command.Sections;
 import io.quiesce.command.Sections.Section;
 import io.quiesce.command.Unreadable;
+import io.quiesce.vxvm.MountTable.MountRow;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -75,7 +76,7 @@ final class OpenAnswers {
     /** Returns the sections whose program must be runnable. The query for the CFS primary may still fail. */
     Set<String> runnableSections() {
         Set<String> run = new HashSet<>();
-        if (mounts.rows().stream().anyMatch(MountTable.MountRow::isCluster)) {
+        if (mounts.rows().stream().anyMatch(MountRow::isCluster)) {
             run.add("primary");
         }
         if (!isOut() && sections.find("files").isPresent()) {
@@ -148,10 +149,10 @@ final class OpenAnswers {
     private Map<String, List<Holder>> holders(Map<String, Set<String>> devices, Set<String> open) {
         Holders holders = new Holders(mounts, devices);
         // failed sections can be skipped: the caller has checked the required ones
-        lines("swaps").ifPresent(lines -> holders.swaps(HostUses.swaps(lines)));
-        lines("loops").ifPresent(lines -> holders.loops(HostUses.loops(lines)));
-        lines("exports").ifPresent(lines -> holders.exports(HostUses.exports(lines)));
-        sections.find("files").ifPresent(files -> holders.processes(OpenFiles.read(files.lines()), open));
+        lines("swaps").ifPresent(lines -> holders.addSwaps(HostUses.swaps(lines)));
+        lines("loops").ifPresent(lines -> holders.addLoops(HostUses.loops(lines)));
+        lines("exports").ifPresent(lines -> holders.addExports(HostUses.exports(lines)));
+        sections.find("files").ifPresent(files -> holders.addProcesses(OpenFiles.read(files.lines()), open));
         return holders.byVolume(open);
     }
 
@@ -162,7 +163,7 @@ final class OpenAnswers {
     }
 
     /** Returns the mounts of all groups not known to be private. After an abort, a mount can outlast its group. */
-    private List<MountTable.MountRow> possiblySharedMounts() {
+    private List<MountRow> possiblySharedMounts() {
         Set<String> ofThisHost = groups.stream()
                 .filter(group -> !group.shared())
                 .map(DiskGroup::name)
@@ -172,7 +173,7 @@ final class OpenAnswers {
                 .toList();
     }
 
-    private static List<ClusterMount> mountsOf(List<MountTable.MountRow> rows, Map<String, String> primaries) {
+    private static List<ClusterMount> mountsOf(List<MountRow> rows, Map<String, String> primaries) {
         return rows.stream()
                 .map(row -> row.mount(primaries.getOrDefault(row.point(), "")))
                 .toList();

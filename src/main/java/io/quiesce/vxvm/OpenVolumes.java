@@ -55,36 +55,32 @@ public final class OpenVolumes {
 
     private static final String IF_ANYTHING_IS_OPEN = "if [ $# -gt 0 ]; then\n";
 
-    private static final Probes PROBES = probes();
+    private static final Probes PROBES = new Probes()
+            .ask("nodestate", "vxclustadm -v nodestate")
+            .ask("mode", "vxdctl -c mode")
+            .ask("exports", "cat /var/lib/nfs/etab")
+            .ask("swaps", "cat /proc/swaps")
+            .ask("loops", "losetup -a")
+            .ask("mounts", "cat /proc/mounts")
+            .shell("table=$out\nset --\n")
+            .eachGroup()
+            .ask("records", "vxprint -g \"$g\" -ht")
+            .ask("volumes", "vxprint -g \"$g\" -lv")
+            .shell(OPEN_DEVICES)
+            .shell(EACH_MOUNT)
+            .ask("primary", "fsclustadm -v showprimary \"$p\"")
+            .endEach()
+            .endEach()
+            .shell(IF_ANYTHING_IS_OPEN)
+            .ask("odm", "ls /dev/odm")
+            .shell(ODM_DEVICES)
+            .ask("files", "lsof -w -F pcLn -- \"$@\"")
+            .shell("fi\n");
 
     private final CommandRunner runner;
 
     public OpenVolumes(CommandRunner runner) {
         this.runner = runner;
-    }
-
-    private static Probes probes() {
-        return new Probes()
-                .ask("nodestate", "vxclustadm -v nodestate")
-                .ask("mode", "vxdctl -c mode")
-                .ask("exports", "cat /var/lib/nfs/etab")
-                .ask("swaps", "cat /proc/swaps")
-                .ask("loops", "losetup -a")
-                .ask("mounts", "cat /proc/mounts")
-                .shell("table=$out\nset --\n")
-                .eachGroup()
-                .ask("records", "vxprint -g \"$g\" -ht")
-                .ask("volumes", "vxprint -g \"$g\" -lv")
-                .shell(OPEN_DEVICES)
-                .shell(EACH_MOUNT)
-                .ask("primary", "fsclustadm -v showprimary \"$p\"")
-                .endEach()
-                .endEach()
-                .shell(IF_ANYTHING_IS_OPEN)
-                .ask("odm", "ls /dev/odm")
-                .shell(ODM_DEVICES)
-                .ask("files", "lsof -w -F pcLn -- \"$@\"")
-                .shell("fi\n");
     }
 
     /**

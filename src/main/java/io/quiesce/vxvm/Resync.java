@@ -1,6 +1,5 @@
 package io.quiesce.vxvm;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -64,15 +63,12 @@ final class Resync {
      */
     private static List<SharedVolume> candidates(Member member, RecoveryTask task) {
         Set<String> words = new HashSet<>(List.of(task.object().strip().split("\\s+")));
-        List<SharedVolume> candidates = new ArrayList<>();
-        for (SharedVolume volume : member.volumes()) {
-            if (words.contains(volume.key()) || words.contains(volume.name())) {
-                candidates.add(volume);
-            }
-        }
-        return preferring(
-                preferring(candidates, volume -> words.contains(volume.key()) || words.contains(volume.group())),
-                SharedVolume::needsRecovery);
+        List<SharedVolume> named = member.volumes().stream()
+                .filter(volume -> words.contains(volume.key()) || words.contains(volume.name()))
+                .toList();
+        List<SharedVolume> inNamedGroup =
+                preferring(named, volume -> words.contains(volume.key()) || words.contains(volume.group()));
+        return preferring(inNamedGroup, SharedVolume::needsRecovery);
     }
 
     private static List<SharedVolume> preferring(List<SharedVolume> all, Predicate<SharedVolume> preferred) {

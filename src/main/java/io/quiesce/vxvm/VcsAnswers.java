@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Builds a {@link Vcs} from the output of the VCS probes. Each group needs a state on each of its systems, and each
@@ -178,19 +179,14 @@ final class VcsAnswers {
             throw resources.printed().lacks("State and Flags of " + resource + " on the same systems");
         }
         Map<String, Set<String>> bySystem = new TreeMap<>();
-        stateRows.forEach(row -> bySystem.put(row.system(), resources.flags(row)));
-        flags.forEach(row -> bySystem.merge(row.system(), resources.flags(row), VcsAnswers::union));
+        Stream.concat(stateRows.stream(), flags.stream())
+                .forEach(row -> bySystem.computeIfAbsent(row.system(), system -> new TreeSet<>())
+                        .addAll(resources.flags(row)));
         List<ResourceTrouble> troubles = new ArrayList<>();
         bySystem.forEach((system, all) -> all.stream()
                 .filter(state -> TROUBLES.contains(state) || !AttributeTable.isKnownFlag(state))
                 .forEach(state -> troubles.add(new ResourceTrouble(resource, system, state))));
         return troubles;
-    }
-
-    private static Set<String> union(Set<String> one, Set<String> other) {
-        Set<String> all = new TreeSet<>(one);
-        all.addAll(other);
-        return all;
     }
 
     private static Set<String> systemsOf(List<AttributeRow> rows) {

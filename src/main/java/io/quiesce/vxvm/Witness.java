@@ -1,7 +1,6 @@
 package io.quiesce.vxvm;
 
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -59,17 +58,13 @@ record Witness(String name, Member view) {
     /** Returns the CVM ids that are in the member mask but are not joined according to the node map. */
     Set<Integer> strangers() {
         Set<Integer> ids = new TreeSet<>(view.membership().members());
-        joined().forEach(entry -> ids.remove(entry.cvmId()));
+        view.ids().joined().forEach(entry -> ids.remove(entry.cvmId()));
         return ids;
-    }
-
-    List<MappedNode> joined() {
-        return view.ids().entries().stream().filter(MappedNode::isJoined).toList();
     }
 
     /** Returns the cluster monitor ids of the joined nodes. GAB identifies nodes by these ids. */
     Set<Integer> monitorIds() {
-        return joined().stream().map(MappedNode::monitorId).collect(Collectors.toCollection(TreeSet::new));
+        return view.ids().joined().stream().map(MappedNode::monitorId).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Lists the host names for the CVM ids. An id that the node map lacks is shown as a number. */

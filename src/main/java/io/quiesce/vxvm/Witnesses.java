@@ -74,10 +74,6 @@ record Witnesses(List<Witness> fit, List<String> excuses) {
     }
 
     /** Describes how the witnesses contradict each other or themselves about the members; empty if they agree. */
-    Optional<String> disagreement() {
-        return disagreement(fit);
-    }
-
     static Optional<String> disagreement(Collection<Witness> witnesses) {
         for (Witness witness : witnesses) {
             Set<Integer> strangers = witness.strangers();

@@ -68,10 +68,6 @@ final class Fixtures {
         return new ClusterMount(volume, point, "", false, "", "", "");
     }
 
-    static Holder holder(HolderKind kind, String name) {
-        return new Holder(kind, name);
-    }
-
     /** A service group that every node may run. */
     static final class Group {
         final String name;
@@ -230,7 +226,7 @@ final class Fixtures {
             group("mnt_sg").types("CFSMount", "CVMVolDg").points("/data");
             group("app_sg").types("Application", "IP").failover().requires("mnt_sg");
             nodes.keySet().forEach(name -> groups.get("app_sg").on(name, name.equals("vx2") ? "ONLINE" : "OFFLINE"));
-            holders.put("dg1/vol1", List.of(holder(HolderKind.MOUNT, "/data")));
+            holders.put("dg1/vol1", List.of(new Holder(HolderKind.MOUNT, "/data")));
         }
 
         static Cvm ofFour() {

@@ -3,7 +3,6 @@ package io.quiesce.vxvm;
 import static io.quiesce.plan.Finding.blocks;
 import static io.quiesce.plan.Finding.informs;
 import static io.quiesce.plan.Finding.needsConsent;
-import static io.quiesce.vxvm.Fixtures.holder;
 import static io.quiesce.vxvm.Fixtures.host;
 import static io.quiesce.vxvm.Fixtures.mounted;
 import static io.quiesce.vxvm.Fixtures.silent;
@@ -238,7 +237,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
 
         @Test
         void saysWhoHoldsEach() {
-            heldBy(holder(HolderKind.MOUNT, "/data"), holder(HolderKind.MOUNT, "/more"));
+            heldBy(new Holder(HolderKind.MOUNT, "/data"), new Holder(HolderKind.MOUNT, "/more"));
 
             assertThat(graver()).isEmpty();
             assertInforms("dg1/vol1", "The volume is open: mount /data, mount /more.");
@@ -246,7 +245,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
 
         @Test
         void asksWhereAProgramKeepsTheNodeFromLeavingAndNamesIt() {
-            heldBy(holder(HolderKind.MOUNT, "/data"), holder(HolderKind.PROCESS, "pid 4242 (vi, user root)"));
+            heldBy(new Holder(HolderKind.MOUNT, "/data"), new Holder(HolderKind.PROCESS, "pid 4242 (vi, user root)"));
 
             assertThat(graver())
                     .containsExactly(needsConsent(
@@ -260,7 +259,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         @Test
         void namesAFewOfManyPrograms() {
             heldBy(IntStream.rangeClosed(1, 300)
-                    .mapToObj(pid -> holder(HolderKind.PROCESS, "pid " + pid))
+                    .mapToObj(pid -> new Holder(HolderKind.PROCESS, "pid " + pid))
                     .toArray(Holder[]::new));
 
             assertThat(graver())
@@ -275,9 +274,9 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         /** Processes come and go. Consent to wait for the processes of a volume covers later ones too. */
         @Test
         void asksOnceForTheProgramsOfAVolume() {
-            heldBy(holder(HolderKind.PROCESS, "pid 1 (oracle, user oracle)"));
+            heldBy(new Holder(HolderKind.PROCESS, "pid 1 (oracle, user oracle)"));
             Finding before = graver().get(0);
-            heldBy(holder(HolderKind.PROCESS, "pid 2 (oracle, user oracle)"));
+            heldBy(new Holder(HolderKind.PROCESS, "pid 2 (oracle, user oracle)"));
 
             assertThat(graver()).singleElement().matches(before::covers);
         }
@@ -288,7 +287,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
                     "dg1/vol1",
                     "The volume is open and nobody was found who holds it: kernel opener unknown. Waiting does not close it.");
 
-            heldBy(holder(HolderKind.UNKNOWN, "nobody was found"));
+            heldBy(new Holder(HolderKind.UNKNOWN, "nobody was found"));
             assertThat(graver()).containsExactly(unknown);
 
             heldBy();
@@ -305,7 +304,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
                     "LOOP | loop device | detach it (losetup -d) while the run drains."
                 })
         void asksWhereAPersonHasToLetGo(HolderKind kind, String word, String what) {
-            heldBy(holder(kind, "thing"));
+            heldBy(new Holder(kind, "thing"));
 
             assertOnlyAsks("dg1/vol1", "No run lets go of the " + word + " thing: " + what);
         }

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,10 +89,9 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
         @Test
         void blocksWhenTheInventoryDoesNotHaveIt() {
-            cvm.leaving = "vx2";
-            Cvm two = new Cvm(1);
+            Cvm onlyVx1 = new Cvm(1);
 
-            assertThat(LeaveFindings.of(two.cluster(), cvm.survey(), cvm.plan()))
+            assertThat(LeaveFindings.of(onlyVx1.cluster(), cvm.survey(), cvm.plan()))
                     .contains(blocks("vx2", "The inventory has no such node in this cluster."));
         }
 
@@ -521,23 +521,21 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
     @Nested
     class OfTheMasterRole {
 
-        LeaveFindingsTest theMaster() {
+        @BeforeEach
+        void theMasterLeaves() {
             cvm.leaving = "vx1";
             cvm.mounts.set(0, mounted("dg1/vol1", "/data"));
-            return LeaveFindingsTest.this;
         }
 
         @Test
         void saysWhoTakesItOver() {
-            theMaster();
-
             assertThat(graver()).isEmpty();
             assertInforms("vx1", "The node is the master: it hands the role on to vx2 first.");
         }
 
         @Test
         void asksWhereTheProtocolIsTooOldToHandItOn() {
-            theMaster().cvm.node("vx1").protocol = OptionalInt.of(90);
+            cvm.node("vx1").protocol = OptionalInt.of(90);
 
             assertThat(graver())
                     .containsExactly(needsConsent(
@@ -549,7 +547,6 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
         @Test
         void blocksWhenNobodyCanTakeIt() {
-            theMaster();
             Stream.of("vx2", "vx3", "vx4").forEach(name -> cvm.node(name).configdIsDisabled());
 
             assertBlocks(
@@ -558,7 +555,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
         @Test
         void blocksWhenTheNodeContradictsItself() {
-            theMaster().cvm.node("vx1").says(CvmRole.SLAVE);
+            cvm.node("vx1").says(CvmRole.SLAVE);
 
             assertOnlyBlocks("vx1", "nodestate and vxdctl contradict each other about whether the node is the master.");
         }

@@ -128,69 +128,69 @@ class LeaveProofTest {
     @Nested
     class HasLeftUncleanly {
 
+        private void assertLeftUncleanly(String why) {
+            assertThat(verdict()).isEqualTo(new LeftUncleanly(why));
+        }
+
         @ParameterizedTest
         @ValueSource(strings = {"user initiated abort", "User initiated stop", "recovery in progress"})
         void forAnyOtherReason(String reason) {
             cvm.left("vx2").node("vx2").reason = reason;
 
-            assertThat(verdict())
-                    .isEqualTo(new LeftUncleanly("The node has left for the reason '" + reason
-                            + "', where 'user initiated stop' was expected"));
+            assertLeftUncleanly(
+                    "The node has left for the reason '" + reason + "', where 'user initiated stop' was expected");
         }
 
         @Test
         void withoutAnyReason() {
             cvm.left("vx2").node("vx2").reason = "";
 
-            assertThat(verdict())
-                    .isEqualTo(new LeftUncleanly(
-                            "The node has left and gives no reason, where 'user initiated stop' was expected"));
+            assertLeftUncleanly("The node has left and gives no reason, where 'user initiated stop' was expected");
         }
 
         @Test
         void whenAVolumeNeedsResynchronisationNow() {
             cvm.left("vx2").node("vx4").volumes = List.of(ill("dg1/vol1", "NEEDSYNC"), ill("dg1/vol2", "SYNC"));
 
-            assertThat(verdict())
-                    .isEqualTo(new LeftUncleanly(
-                            "The node has left, and a resynchronisation began: dg1/vol1 (NEEDSYNC), dg1/vol2 (SYNC)"));
+            assertLeftUncleanly(
+                    "The node has left, and a resynchronisation began: dg1/vol1 (NEEDSYNC), dg1/vol2 (SYNC)");
         }
 
         @Test
         void whenATaskResynchronisesMirrorsNow() {
             cvm.left("vx2").node("vx1").tasks = List.of(resync(1, "VOLSTART mkting"));
 
-            assertThat(verdict())
-                    .isEqualTo(new LeftUncleanly(
-                            "The node has left, and a resynchronisation began: VOLSTART mkting (RDWRBACK)"));
+            assertLeftUncleanly("The node has left, and a resynchronisation began: VOLSTART mkting (RDWRBACK)");
         }
 
         @Test
         void whenItDoesNotAnswerAndTheSurvivorsSayThatItIsGone() {
             cvm.left("vx2").silent.add("vx2");
 
-            assertThat(verdict())
-                    .isEqualTo(new LeftUncleanly("The node does not answer: nothing was sent: no route;"
-                            + " its survivors say that it is gone: vx1, vx3, vx4"));
+            assertLeftUncleanly("The node does not answer: nothing was sent: no route;"
+                    + " its survivors say that it is gone: vx1, vx3, vx4");
         }
     }
 
     @Nested
     class HasNotLeft {
 
+        private void assertNotLeft(String why) {
+            assertThat(verdict()).isEqualTo(new NotLeft(why));
+        }
+
         @Test
         void whileItSaysThatItIsAMember() {
-            assertThat(verdict()).isEqualTo(new NotLeft("The node says that it is a member"));
+            assertNotLeft("The node says that it is a member");
         }
 
         @Test
         void whileItIsThrownOutOrJoins() {
             cvm.node("vx2").state = MembershipState.ABORTING;
-            assertThat(verdict())
-                    .isEqualTo(new NotLeft("The node says that it is being thrown out (cluster aborting)"));
+            assertNotLeft("The node says that it is being thrown out (cluster aborting)");
 
             cvm.node("vx2").state = MembershipState.JOINING;
-            assertThat(verdict()).isEqualTo(new NotLeft("The node says that it is joining"));
+            assertNotLeft("The node says that it is joining");
         }
 
         @Test
@@ -199,16 +199,15 @@ class LeaveProofTest {
             cvm.node("vx3").leavers = Set.of(1);
             cvm.node("vx4").leavers = Set.of(1);
 
-            assertThat(verdict()).isEqualTo(new NotLeft("The node is leaving just now: vx3, vx4 still see it leaving"));
+            assertNotLeft("The node is leaving just now: vx3, vx4 still see it leaving");
         }
 
         @Test
         void whileASurvivorCountsItAndItDoesNotAnswer() {
             cvm.silent.add("vx2");
 
-            assertThat(verdict())
-                    .isEqualTo(new NotLeft("The node does not answer: nothing was sent: no route;"
-                            + " vx1, vx3, vx4 count it as a member"));
+            assertNotLeft(
+                    "The node does not answer: nothing was sent: no route;" + " vx1, vx3, vx4 count it as a member");
         }
 
         @Test
@@ -216,46 +215,38 @@ class LeaveProofTest {
             cvm.left("vx2").node("vx2").ports.put("v", Set.of(LLT_OF_VX2));
             cvm.node("vx2").ports.put("w", Set.of(LLT_OF_VX2));
 
-            assertThat(verdict())
-                    .isEqualTo(new NotLeft("The node is out of the cluster, but ports of GAB are still open for it:"
-                            + " v, w on the node"));
+            assertNotLeft(
+                    "The node is out of the cluster, but ports of GAB are still open for it:" + " v, w on the node");
         }
 
         /** VCS learns of the leave a moment later, so the step probes again. */
         @Test
         void whileCfsclusterShowsCvmRunningOnIt() {
             cvm.left("vx2").node("vx3").cvmByCfs.put("vx2", true);
-            assertThat(verdict())
-                    .isEqualTo(
-                            new NotLeft("The node is out of the cluster, but cfscluster still says that CVM runs on it"
-                                    + " (asked on vx3)"));
+            assertNotLeft("The node is out of the cluster, but cfscluster still says that CVM runs on it"
+                    + " (asked on vx3)");
 
             cvm.node("vx2").cvmByCfs.put("vx2", true);
-            assertThat(verdict())
-                    .isEqualTo(
-                            new NotLeft("The node is out of the cluster, but cfscluster still says that CVM runs on it"
-                                    + " (asked on the node, vx3)"));
+            assertNotLeft("The node is out of the cluster, but cfscluster still says that CVM runs on it"
+                    + " (asked on the node, vx3)");
 
             cvm.silent.add("vx2");
-            assertThat(verdict())
-                    .isEqualTo(new NotLeft("The node does not answer: nothing was sent: no route; cfscluster still says"
-                            + " that CVM runs on it (asked on vx3)"));
+            assertNotLeft("The node does not answer: nothing was sent: no route; cfscluster still says"
+                    + " that CVM runs on it (asked on vx3)");
         }
 
         @Test
         void whilePortsOfASurvivorNameIt() {
             cvm.left("vx2").node("vx3").ports.put("w", Set.of(1, 2, 3, 4));
 
-            assertThat(verdict())
-                    .isEqualTo(new NotLeft(
-                            "The node is out of the cluster, but ports of GAB are still open for it: w on vx3"));
+            assertNotLeft("The node is out of the cluster, but ports of GAB are still open for it: w on vx3");
         }
     }
 
     @Nested
     class IsNotKnown {
 
-        private void unknown(String why) {
+        private void assertUnproven(String why) {
             assertThat(verdict()).isEqualTo(new LeaveUnproven(why));
         }
 
@@ -263,7 +254,7 @@ class LeaveProofTest {
         void whenOnlyOneOfTwoSurvivorsCanBeHeard() {
             cvm.left("vx2").silent.addAll(Set.of("vx3", "vx4"));
 
-            unknown(
+            assertUnproven(
                     "The node says that it is out of the cluster, and 1 of the 2 members that are needed can bear it out:"
                             + " vx3 could not be read: nothing was sent: no route; vx4 could not be read: nothing was sent: no route");
         }
@@ -272,7 +263,7 @@ class LeaveProofTest {
         void whenSurvivorsHaveLeftThemselvesOrCannotSeeTheirVolumes() {
             cvm.left("vx2").left("vx3").node("vx4").configdIsDisabled();
 
-            unknown(
+            assertUnproven(
                     "The node says that it is out of the cluster, and 1 of the 2 members that are needed can bear it out:"
                             + " vx3 is out of the cluster; vxconfigd is disabled on vx4");
         }
@@ -298,14 +289,16 @@ class LeaveProofTest {
                                     + " needed can bear it out"));
         }
 
-        @Test
-        void whenTheNodeSaysOutAndASurvivorCountsIt() {
+        /** Mask and node map are read a moment apart, so the map may be ahead of the mask. */
+        @ParameterizedTest
+        @ValueSource(strings = {"Joined: Slave", "Out of Cluster"})
+        void whenTheNodeSaysOutAndASurvivorCountsIt(String stateInMap) {
             cvm.left("vx2");
             NodeBuilder vx3 = cvm.node("vx3");
             vx3.members = Set.of(0, 1, 2, 3);
-            vx3.ids.put(host("vx2"), new MappedNode(host("vx2"), 1, LLT_OF_VX2, "Joined: Slave"));
+            vx3.ids.put(host("vx2"), new MappedNode(host("vx2"), 1, LLT_OF_VX2, stateInMap));
 
-            unknown("The node says that it is out of the cluster; vx3 counts it as a member");
+            assertUnproven("The node says that it is out of the cluster; vx3 counts it as a member");
         }
 
         @Test
@@ -314,25 +307,16 @@ class LeaveProofTest {
                     .filter(node -> !node.name.equals("vx2"))
                     .forEach(node -> cvm.forget(node, "vx2"));
 
-            unknown("The node says that it is a member; its survivors say that it is gone: vx1, vx3, vx4");
+            assertUnproven("The node says that it is a member; its survivors say that it is gone: vx1, vx3, vx4");
         }
 
         @Test
         void whenAMaskHoldsABitThatTheMapDoesNotName() {
             cvm.left("vx2").node("vx3").members = Set.of(0, 1, 2, 3);
 
-            unknown("The survivors disagree about who is a member: vx3 counts a member that its node map does not call"
-                    + " joined (CVM id 1)");
-        }
-
-        @Test
-        void whenAMapStillHasItsRowAndTheMaskItsBit() {
-            cvm.left("vx2");
-            NodeBuilder vx3 = cvm.node("vx3");
-            vx3.members = Set.of(0, 1, 2, 3);
-            vx3.ids.put(host("vx2"), new MappedNode(host("vx2"), 1, LLT_OF_VX2, "Out of Cluster"));
-
-            unknown("The node says that it is out of the cluster; vx3 counts it as a member");
+            assertUnproven(
+                    "The survivors disagree about who is a member: vx3 counts a member that its node map does not call"
+                            + " joined (CVM id 1)");
         }
 
         @Test
@@ -340,15 +324,16 @@ class LeaveProofTest {
             cvm.left("vx2");
             cvm.forget(cvm.node("vx1"), "vx4");
 
-            unknown("The survivors disagree about who is a member: vx1 counts vx1.lab, vx3.lab; vx3 counts vx1.lab,"
-                    + " vx3.lab, vx4.lab; vx4 counts vx1.lab, vx3.lab, vx4.lab");
+            assertUnproven(
+                    "The survivors disagree about who is a member: vx1 counts vx1.lab, vx3.lab; vx3 counts vx1.lab,"
+                            + " vx3.lab, vx4.lab; vx4 counts vx1.lab, vx3.lab, vx4.lab");
         }
 
         @Test
         void whenTheClusterIsNotAtRest() {
             cvm.left("vx2").node("vx1").switching = true;
 
-            unknown(
+            assertUnproven(
                     "The node is out of a cluster that is not at rest: vx1 says that the master role is being handed on");
         }
 
@@ -357,7 +342,7 @@ class LeaveProofTest {
             cvm.left("vx2").silent.add("vx2");
             cvm.node("vx1").leavers = Set.of(3);
 
-            unknown("The node does not answer: nothing was sent: no route; vx1 says that vx4.lab is leaving");
+            assertUnproven("The node does not answer: nothing was sent: no route; vx1 says that vx4.lab is leaving");
         }
 
         @Test
@@ -373,28 +358,29 @@ class LeaveProofTest {
         void whenVxconfigdOfTheNodeCanSayNothing() {
             cvm.left("vx2").node("vx2").configdIsDisabled();
 
-            unknown("vxconfigd is disabled on the node: what it has left of the cluster cannot be seen");
+            assertUnproven("vxconfigd is disabled on the node: what it has left of the cluster cannot be seen");
         }
 
         @Test
         void whenTheNodeContradictsItself() {
             cvm.left("vx2").node("vx2").says(CvmRole.SLAVE);
 
-            unknown("nodestate of the node says that it is out of the cluster, vxdctl that the cluster is active");
+            assertUnproven(
+                    "nodestate of the node says that it is out of the cluster, vxdctl that the cluster is active");
         }
 
         @Test
         void whenTheNodeStillListsSharedDiskGroups() {
             cvm.left("vx2").node("vx2").groups = List.of(new DiskGroup("dg1", false, true));
 
-            unknown("The node is out of the cluster, and still lists shared disk groups: dg1");
+            assertUnproven("The node is out of the cluster, and still lists shared disk groups: dg1");
         }
 
         @Test
         void whenTheNodeShowsNoPortAtAllUnderVcs() {
             cvm.left("vx2").node("vx2").ports.clear();
 
-            unknown("The node shows no port of GAB, though VCS runs on it");
+            assertUnproven("The node shows no port of GAB, though VCS runs on it");
         }
     }
 
@@ -457,9 +443,9 @@ class LeaveProofTest {
             cvm.holders.put(
                     "dg1/vol1",
                     List.of(
-                            Fixtures.holder(HolderKind.PROCESS, "pid 4242 (oracle, user oracle)"),
-                            Fixtures.holder(HolderKind.MOUNT, "/data")));
-            cvm.holders.put("dg1/vol2", List.of(Fixtures.holder(HolderKind.UNKNOWN, "nobody was found")));
+                            new Holder(HolderKind.PROCESS, "pid 4242 (oracle, user oracle)"),
+                            new Holder(HolderKind.MOUNT, "/data")));
+            cvm.holders.put("dg1/vol2", List.of(new Holder(HolderKind.UNKNOWN, "nobody was found")));
 
             assertThat(why())
                     .isEqualTo(

@@ -49,13 +49,10 @@ final class AgreedUse {
      * @param agreed the holders that the sample lists
      */
     static List<DrainRow> uncoveredHolders(long count, List<DrainRow> agreed, List<DrainRow> holders) {
-        List<DrainRow> unnamed = uncoveredHolders(agreed, holders);
-        return unnamed.size() <= count - agreed.size() ? List.of() : unnamed;
-    }
-
-    static List<DrainRow> uncoveredHolders(List<DrainRow> agreed, List<DrainRow> holders) {
         Set<String> agreedKeys = agreed.stream().map(AgreedUse::key).collect(Collectors.toSet());
-        return holders.stream().filter(row -> !agreedKeys.contains(key(row))).toList();
+        List<DrainRow> unnamed =
+                holders.stream().filter(row -> !agreedKeys.contains(key(row))).toList();
+        return unnamed.size() <= count - agreed.size() ? List.of() : unnamed;
     }
 
     private static String key(DrainRow row) {

@@ -34,13 +34,11 @@ final class BringGroupsBack implements Step {
 
     private final TakenFromNode takenFromNode;
     private final Inventory inventory;
-    private final GroupsBack groups;
     private final LeaveSteps steps;
 
-    BringGroupsBack(TakenFromNode takenFromNode, Inventory inventory, GroupsBack groups, LeaveSteps steps) {
+    BringGroupsBack(TakenFromNode takenFromNode, Inventory inventory, LeaveSteps steps) {
         this.takenFromNode = takenFromNode;
         this.inventory = inventory;
-        this.groups = groups;
         this.steps = steps;
     }
 
@@ -51,7 +49,7 @@ final class BringGroupsBack implements Step {
         List<GroupMove> running = LeaveRecord.lastFirst(taken.record().groups()).stream()
                 .filter(group -> !group.mounts())
                 .toList();
-        return groups.bringNext(round, taken.host(), running)
+        return GroupsBack.bringNext(round, taken.host(), running)
                 .orElseGet(() -> startNextApplication(round, taken.record()));
     }
 

@@ -10,10 +10,7 @@ import io.quiesce.vxvm.Member;
 import io.quiesce.vxvm.MemberLook;
 import io.quiesce.vxvm.Membership;
 import io.quiesce.vxvm.Mounts;
-import io.quiesce.vxvm.OpenVolumes;
-import io.quiesce.vxvm.Openness;
 import io.quiesce.vxvm.RecoveredBlocks;
-import io.quiesce.vxvm.Vcs;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -48,23 +45,6 @@ final class ClusterMembers {
 
     Map<String, Reading<Membership>> memberships(String cluster, Collection<String> nodes, CommandRunner runner) {
         return probeEach(cluster, nodes, new MemberLook(runner)::membership);
-    }
-
-    Reading<Member> lookAt(Target target, CommandRunner runner) {
-        return Reading.readable(() -> new MemberLook(runner).look(target));
-    }
-
-    Reading<Membership> membership(Target target, CommandRunner runner) {
-        return Reading.readable(() -> new MemberLook(runner).membership(target));
-    }
-
-    /** Probes the service groups. VCS must be running on the target. */
-    Reading<Vcs> groups(Target target, CommandRunner runner) {
-        return Reading.readable(() -> new MemberLook(runner).groups(target));
-    }
-
-    Reading<Openness> openness(Target target, CommandRunner runner) {
-        return Reading.readable(() -> new OpenVolumes(runner).look(target));
     }
 
     /** Returns the number of recovered blocks by node and disk group. Omits nodes that cannot be read. */

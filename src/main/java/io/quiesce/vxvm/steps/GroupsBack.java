@@ -9,24 +9,18 @@ import io.quiesce.vxvm.Vcs;
 import io.quiesce.work.Outcome;
 import java.util.List;
 import java.util.Optional;
-import org.springframework.stereotype.Component;
 
 /** Brings service groups back to a node one at a time. */
-@Component
 final class GroupsBack {
 
-    private final ClusterMembers members;
-
-    GroupsBack(ClusterMembers members) {
-        this.members = members;
-    }
+    private GroupsBack() {}
 
     /** Asks VCS for the next group that is not yet online on the node; returns empty when all are online. */
-    Optional<Outcome> bringNext(NodeRound round, String host, List<GroupMove> moves) {
+    static Optional<Outcome> bringNext(NodeRound round, String host, List<GroupMove> moves) {
         if (moves.isEmpty()) {
             return Optional.empty();
         }
-        Reading<Vcs> look = members.groups(round.node(), round.runner());
+        Reading<Vcs> look = round.readServiceGroups();
         if (look instanceof Reading.NotRead<Vcs> silent) {
             return Optional.of(round.unanswered(silent));
         }

@@ -30,13 +30,11 @@ final class HaltServiceGroups implements Step {
 
     private final ApprovedPlan plans;
     private final LeaveRecords records;
-    private final ClusterMembers members;
     private final LeaveSteps steps;
 
-    HaltServiceGroups(ApprovedPlan plans, LeaveRecords records, ClusterMembers members, LeaveSteps steps) {
+    HaltServiceGroups(ApprovedPlan plans, LeaveRecords records, LeaveSteps steps) {
         this.plans = plans;
         this.records = records;
-        this.members = members;
         this.steps = steps;
     }
 
@@ -50,7 +48,7 @@ final class HaltServiceGroups implements Step {
         if (moves.isEmpty()) {
             return Outcome.done();
         }
-        Reading<Vcs> look = members.groups(round.node(), round.runner());
+        Reading<Vcs> look = round.readServiceGroups();
         if (look instanceof Reading.NotRead<Vcs> silent) {
             return round.unanswered(silent);
         }

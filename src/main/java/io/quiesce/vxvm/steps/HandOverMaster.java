@@ -26,12 +26,10 @@ final class HandOverMaster implements Step {
     private static final String SKIPPING = "The node leaves as master, and the members that stay elect a new one.";
 
     private final ApprovedPlan plans;
-    private final ClusterMembers members;
     private final LeaveSteps steps;
 
-    HandOverMaster(ApprovedPlan plans, ClusterMembers members, LeaveSteps steps) {
+    HandOverMaster(ApprovedPlan plans, LeaveSteps steps) {
         this.plans = plans;
-        this.members = members;
         this.steps = steps;
     }
 
@@ -40,23 +38,21 @@ final class HandOverMaster implements Step {
         SurveyedLeave approved = plans.of(assignment.rootId(), SurveyedLeave.class);
         LeavePlan plan = approved.plan();
         NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(SKIPPING);
-        Reading<Member> own = members.lookAt(round.node(), round.runner());
+        Reading<Member> own = round.readMember();
         if (own instanceof Reading.NotRead<Member> silent) {
             return round.unanswered(silent);
         }
         Optional<Member> successor = Optional.empty();
         if (!plan.newMaster().isEmpty()) {
             NodeRound atSuccessor = round.on(plan.newMaster());
-            Reading<Member> other = members.lookAt(atSuccessor.node(), assignment.runner());
+            Reading<Member> other = atSuccessor.readMember();
             if (other instanceof Reading.NotRead<Member> silent) {
                 return atSuccessor.unanswered(silent);
             }
             successor = other.asOptional();
         }
-        return act(
-                round,
-                plan,
-                MasterHandover.asApproved(approved, own.asOptional().orElseThrow(), successor));
+        Member leaving = own.asOptional().orElseThrow();
+        return act(round, plan, MasterHandover.asApproved(approved, leaving, successor));
     }
 
     private static Outcome act(NodeRound round, LeavePlan plan, MasterHandover handover) {

@@ -11,6 +11,7 @@ import io.quiesce.vxvm.Actor;
 import io.quiesce.vxvm.Clustering;
 import io.quiesce.vxvm.JoinProof;
 import io.quiesce.vxvm.JoinProof.JoinVerdict;
+import io.quiesce.vxvm.JoinProof.JoinVerdict.NotJoined;
 import io.quiesce.vxvm.Member;
 import io.quiesce.vxvm.Membership;
 import io.quiesce.vxvm.MembershipState;
@@ -85,10 +86,10 @@ final class JoinCluster implements Step {
     public Outcome run(Assignment assignment) {
         RejoinPlan plan = plans.of(assignment.rootId(), SurveyedRejoin.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target());
-        Reading<Member> own = members.lookAt(round.node(), round.runner());
+        Reading<Member> own = round.readMember();
         Map<String, Reading<Member>> others = members.lookAtEach(plan.cluster(), plan.members(), assignment.runner());
         JoinVerdict verdict = JoinProof.of(plan.host(), own, others, plan.reasonBefore());
-        if (!(verdict instanceof JoinVerdict.NotJoined notJoined)) {
+        if (!(verdict instanceof NotJoined notJoined)) {
             return finish(assignment, plan.node(), others);
         }
         if (own instanceof Reading.NotRead<Member> silent) {
@@ -109,8 +110,7 @@ final class JoinCluster implements Step {
         return Outcome.done();
     }
 
-    private Outcome joinAfterRecovery(
-            NodeRound round, RejoinPlan plan, JoinVerdict.NotJoined verdict, Recovery recovery) {
+    private Outcome joinAfterRecovery(NodeRound round, RejoinPlan plan, NotJoined verdict, Recovery recovery) {
         if (!recovery.volumes().isEmpty()) {
             return waitWithoutLimit(round, verdict.why(), RecoveryRows.of(recovery));
         }
@@ -121,7 +121,7 @@ final class JoinCluster implements Step {
                 : round.failed(REFUSED_FOR_NOTHING.formatted(Durations.text(quiet)));
     }
 
-    private Outcome join(NodeRound round, RejoinPlan plan, JoinVerdict.NotJoined verdict) {
+    private Outcome join(NodeRound round, RejoinPlan plan, NotJoined verdict) {
         Optional<String> refusal = LeaveSteps.refusal(
                 new Clustering(round.runner()).join(round.node(), plan.actor(), plan.cvmGroup(), plan.host()));
         if (refusal.isEmpty()) {
@@ -134,11 +134,11 @@ final class JoinCluster implements Step {
     }
 
     private boolean wasTurnedAway(NodeRound round) {
-        Reading<Membership> membership = members.membership(round.node(), round.runner());
+        Reading<Membership> membership = round.readMembership();
         return membership.asOptional().filter(JoinProof::wasTurnedAway).isPresent();
     }
 
-    private Outcome awaitJoin(NodeRound round, JoinVerdict.NotJoined verdict) {
+    private Outcome awaitJoin(NodeRound round, NotJoined verdict) {
         if (verdict instanceof JoinVerdict.NotAdmitted && round.assignment().round() > 0) {
             return round.refused("The node was not admitted", verdict.why());
         }
@@ -157,7 +157,7 @@ final class JoinCluster implements Step {
     /** Records a sample with one row for the reason and one for each volume in recovery. */
     private void recordWait(NodeRound round, String reason, List<DrainRow> recovering) {
         List<DrainRow> rows = new ArrayList<>(recovering);
-        rows.add(0, LeaveSteps.reasonRow(reason, round.node().node(), "waits"));
+        rows.add(0, new DrainRow(reason, round.node().node(), "waits"));
         drains.keep(round.assignment(), DRAIN, "reasons", rows);
     }
 

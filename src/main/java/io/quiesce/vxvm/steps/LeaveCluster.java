@@ -75,7 +75,7 @@ final class LeaveCluster implements Step {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(SKIPPING);
         LeaveRecord record = records.of(assignment.rootId());
-        Reading<Membership> membership = members.membership(round.node(), round.runner());
+        Reading<Membership> membership = round.readMembership();
         if (LeaveProof.isOut(membership).orElse(false)) {
             records.change(assignment.rootId(), before -> before.withLeave(LeaveProgress.OUT));
             steps.recordWait(assignment, plan, List.of());
@@ -89,7 +89,7 @@ final class LeaveCluster implements Step {
     }
 
     private Outcome beginLeave(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Membership> membership) {
-        List<String> obstacles = LeaveObstacles.of(plan, look.before(round.assignment(), plan, membership));
+        List<String> obstacles = LeaveObstacles.of(plan, look.before(round, plan, membership));
         if (!obstacles.isEmpty()) {
             return heldUp(round, plan, obstacles);
         }
@@ -106,7 +106,7 @@ final class LeaveCluster implements Step {
     }
 
     private Outcome followLeave(NodeRound round, LeavePlan plan, LeaveRecord record) {
-        Reading<Openness> openness = members.openness(round.node(), round.runner());
+        Reading<Openness> openness = round.readOpenness();
         if (mayAskAgain(plan, record, openness)) {
             Optional<Outcome> refused = recordAnswer(round, plan, record, sendRequest(round, plan));
             if (refused.isPresent()) {
@@ -180,7 +180,7 @@ final class LeaveCluster implements Step {
     }
 
     private Outcome awaitLeave(NodeRound round, LeavePlan plan, Reading<Openness> openness) {
-        Reading<Member> member = members.lookAt(round.node(), round.runner());
+        Reading<Member> member = round.readMember();
         Map<String, Reading<Member>> survivors = members.lookAtEach(plan.cluster(), plan.survivors(), round.runner());
         if (LeaveSteps.isOffTheNetwork(member)
                 && LeaveProof.of(plan, member, survivors) instanceof LeaveProof.LeaveVerdict.LeftUncleanly) {

@@ -3,6 +3,7 @@ package io.quiesce.vxvm.steps;
 import io.quiesce.lease.Leases;
 import io.quiesce.steps.RecordPerRun;
 import io.quiesce.transcript.MemoKind;
+import io.quiesce.transcript.NeededRuns;
 import io.quiesce.transcript.RunMemos;
 import java.time.Instant;
 import java.util.HashMap;
@@ -16,7 +17,7 @@ import org.springframework.stereotype.Component;
 
 /** Stores and loads the {@link LeaveRecord} of each run. */
 @Component
-final class LeaveRecords {
+final class LeaveRecords implements NeededRuns {
 
     /** How many recent records are searched. A cluster has few leaves, and most recorded runs reach the request. */
     private static final int LOOKED_AT = 200;
@@ -43,11 +44,12 @@ final class LeaveRecords {
     /** The record of the last run by which a node left, or may have left; empty if it has come back since. */
     Optional<DatedLeaveRecord> lastLeave(String cluster, String node) {
         return Optional.ofNullable(lastByNode(latest(cluster)).get(node))
-                .filter(kept -> kept.record().isPastReturn());
+                .filter(dated -> dated.record().isPastReturn());
     }
 
-    /** Returns the ids of the runs, across all clusters, whose records {@link #lastLeave} depends on. */
-    Set<String> lastOfEachNode() {
+    /** Protects each node's last leave or rejoin from deletion, because the next rejoin reads that run's record. */
+    @Override
+    public Set<String> now() {
         return rows.clusters(MemoKind.LEAVE).stream()
                 .flatMap(cluster -> lastByNode(latest(cluster)).values().stream())
                 .map(DatedLeaveRecord::run)
@@ -68,8 +70,8 @@ final class LeaveRecords {
     static Map<String, DatedLeaveRecord> lastByNode(List<DatedLeaveRecord> all) {
         Map<String, DatedLeaveRecord> last = new HashMap<>();
         all.stream()
-                .filter(kept -> kept.record().leave() != LeaveProgress.NOT_ASKED)
-                .forEach(kept -> last.putIfAbsent(kept.record().node(), kept));
+                .filter(dated -> dated.record().leave() != LeaveProgress.NOT_ASKED)
+                .forEach(dated -> last.putIfAbsent(dated.record().node(), dated));
         return last;
     }
 }

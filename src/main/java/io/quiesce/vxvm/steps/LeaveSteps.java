@@ -73,14 +73,9 @@ final class LeaveSteps {
     /** Records a sample with the reasons why the leave is waiting. An empty list means that the wait is over. */
     void recordWait(Assignment assignment, LeavePlan plan, List<String> reasons) {
         List<DrainRow> rows = reasons.stream()
-                .map(reason -> reasonRow(reason, plan.node(), "waits"))
+                .map(reason -> new DrainRow(reason, plan.node(), "waits"))
                 .toList();
         drains.keep(assignment, "leave", "reasons", rows);
-    }
-
-    /** A reason for waiting has no amount that is left. */
-    static DrainRow reasonRow(String reason, String node, String state) {
-        return new DrainRow(reason, node, state);
     }
 
     /** Whether the probe could not even be started. A failed or unparseable probe does not mean the host is down. */
@@ -113,8 +108,7 @@ final class LeaveSteps {
      */
     static Optional<String> refusal(Reading<ActReceipt> asked) {
         if (asked instanceof NotRead<ActReceipt> lost) {
-            return lost.result() instanceof CommandResult.NotStarted notStarted
-                            && !notStarted.reason().mayPass()
+            return lost.result() instanceof CommandResult.NotStarted && !lost.isSilence()
                     ? Optional.of(lost.why())
                     : Optional.empty();
         }

@@ -31,14 +31,10 @@ final class MountFileSystems implements Step {
             "What is not mounted stays so, and the groups that need it stay where they are.";
 
     private final TakenFromNode takenFromNode;
-    private final ClusterMembers members;
-    private final GroupsBack groups;
     private final LeaveSteps steps;
 
-    MountFileSystems(TakenFromNode takenFromNode, ClusterMembers members, GroupsBack groups, LeaveSteps steps) {
+    MountFileSystems(TakenFromNode takenFromNode, LeaveSteps steps) {
         this.takenFromNode = takenFromNode;
-        this.members = members;
-        this.groups = groups;
         this.steps = steps;
     }
 
@@ -49,7 +45,7 @@ final class MountFileSystems implements Step {
         List<GroupMove> mounting = LeaveRecord.lastFirst(taken.record().groups()).stream()
                 .filter(GroupMove::mounts)
                 .toList();
-        return groups.bringNext(round, taken.host(), mounting)
+        return GroupsBack.bringNext(round, taken.host(), mounting)
                 .orElseGet(() ->
                         mountNext(round, LeaveRecord.lastFirst(taken.record().mounts())));
     }
@@ -58,7 +54,7 @@ final class MountFileSystems implements Step {
         if (mounts.isEmpty()) {
             return Outcome.done();
         }
-        Reading<Openness> openness = members.openness(round.node(), round.runner());
+        Reading<Openness> openness = round.readOpenness();
         if (openness instanceof NotRead<Openness> silent) {
             return round.unanswered(silent);
         }

@@ -7,6 +7,7 @@ import io.quiesce.vxvm.ClusterMount;
 import io.quiesce.vxvm.Mounts;
 import io.quiesce.vxvm.Openness;
 import io.quiesce.vxvm.ServiceGroup;
+import io.quiesce.vxvm.Vcs;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -29,19 +30,12 @@ final class MovePrimariesBack implements Step {
 
     private final TakenFromNode takenFromNode;
     private final LeaveRecords records;
-    private final ClusterMembers members;
     private final LeaveSteps steps;
     private final Transcript transcript;
 
-    MovePrimariesBack(
-            TakenFromNode takenFromNode,
-            LeaveRecords records,
-            ClusterMembers members,
-            LeaveSteps steps,
-            Transcript transcript) {
+    MovePrimariesBack(TakenFromNode takenFromNode, LeaveRecords records, LeaveSteps steps, Transcript transcript) {
         this.takenFromNode = takenFromNode;
         this.records = records;
-        this.members = members;
         this.steps = steps;
         this.transcript = transcript;
     }
@@ -53,7 +47,7 @@ final class MovePrimariesBack implements Step {
         if (taken.record().primaries().isEmpty()) {
             return closeRecord(round, taken);
         }
-        Reading<Openness> openness = members.openness(round.node(), round.runner());
+        Reading<Openness> openness = round.readOpenness();
         if (openness instanceof NotRead<Openness> silent) {
             return round.unanswered(silent);
         }
@@ -83,14 +77,13 @@ final class MovePrimariesBack implements Step {
 
     /** After a crash, no record lists the node's groups. Names the groups that could run there but are offline. */
     private String offlineGroupsClause(NodeRound round, NodeToRestore taken) {
-        List<String> groups = members.groups(round.node(), round.runner())
-                .asOptional()
-                .map(vcs -> vcs.groups().stream()
-                        .filter(group -> group.mayRunOn(taken.host()) && group.isOffline(taken.host()))
-                        .map(ServiceGroup::name)
-                        .sorted()
-                        .toList())
-                .orElse(List.of());
+        List<ServiceGroup> all =
+                round.readServiceGroups().asOptional().map(Vcs::groups).orElse(List.of());
+        List<String> groups = all.stream()
+                .filter(group -> group.mayRunOn(taken.host()) && group.isOffline(taken.host()))
+                .map(ServiceGroup::name)
+                .sorted()
+                .toList();
         return groups.isEmpty() ? "" : "; offline there: " + String.join(", ", groups);
     }
 

@@ -6,6 +6,12 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
 import io.quiesce.hosts.ActReceipt;
+import io.quiesce.vxvm.Member;
+import io.quiesce.vxvm.MemberLook;
+import io.quiesce.vxvm.Membership;
+import io.quiesce.vxvm.OpenVolumes;
+import io.quiesce.vxvm.Openness;
+import io.quiesce.vxvm.Vcs;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
 import io.quiesce.work.Outcome;
@@ -14,7 +20,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One round of a step that works on a node. Makes the outcomes that can end the round, and records each failure. */
+/**
+ * One round of a step that works on a node. Probes the node, makes the outcomes that can end the round, and records
+ * each failure. Unparseable output yields "not read" instead of an exception.
+ */
 record NodeRound(LeaveSteps steps, String step, Assignment assignment, Target node, @Nullable String whatSkipMeans) {
 
     /** Returns a copy whose failures tell the operator what a skip means. */
@@ -33,6 +42,23 @@ record NodeRound(LeaveSteps steps, String step, Assignment assignment, Target no
 
     CommandRunner runner() {
         return assignment.runner();
+    }
+
+    Reading<Member> readMember() {
+        return Reading.readable(() -> new MemberLook(runner()).look(node));
+    }
+
+    Reading<Membership> readMembership() {
+        return Reading.readable(() -> new MemberLook(runner()).membership(node));
+    }
+
+    /** VCS must be running on the node. */
+    Reading<Vcs> readServiceGroups() {
+        return Reading.readable(() -> new MemberLook(runner()).groups(node));
+    }
+
+    Reading<Openness> readOpenness() {
+        return Reading.readable(() -> new OpenVolumes(runner()).look(node));
     }
 
     /** Fails with {@code ifRefused} and the program's answer, or else waits for the request to take effect. */

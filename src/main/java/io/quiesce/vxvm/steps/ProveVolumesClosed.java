@@ -28,21 +28,14 @@ final class ProveVolumesClosed implements Step {
 
     private final ApprovedPlan plans;
     private final LeaveRecords records;
-    private final ClusterMembers members;
     private final LeaveSteps steps;
     private final AgreedUse agreed;
     private final Transcript transcript;
 
     ProveVolumesClosed(
-            ApprovedPlan plans,
-            LeaveRecords records,
-            ClusterMembers members,
-            LeaveSteps steps,
-            AgreedUse agreed,
-            Transcript transcript) {
+            ApprovedPlan plans, LeaveRecords records, LeaveSteps steps, AgreedUse agreed, Transcript transcript) {
         this.plans = plans;
         this.records = records;
-        this.members = members;
         this.steps = steps;
         this.agreed = agreed;
         this.transcript = transcript;
@@ -52,7 +45,7 @@ final class ProveVolumesClosed implements Step {
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target());
-        Reading<Openness> look = members.openness(round.node(), round.runner());
+        Reading<Openness> look = round.readOpenness();
         if (look instanceof Reading.NotRead<Openness> silent) {
             return round.unanswered(silent);
         }

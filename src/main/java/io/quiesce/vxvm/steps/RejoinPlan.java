@@ -2,8 +2,12 @@ package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Target;
 import io.quiesce.plan.Canonical;
+import io.quiesce.plan.PlannedAct;
 import io.quiesce.vxvm.Actor;
+import io.quiesce.vxvm.GroupMove;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The plan for bringing a node back into its cluster.
@@ -39,7 +43,7 @@ record RejoinPlan(
     }
 
     /** SHA-256 over everything in the plan but {@code leftAt}, which follows from the run; in lower-case hexadecimal. */
-    String hash() {
+    public String hash() {
         return new Canonical("quiesce vxvm rejoin plan 1")
                 .add(cluster)
                 .add(node)
@@ -51,5 +55,32 @@ record RejoinPlan(
                 .add(leaveRun)
                 .list("back", back)
                 .sha256();
+    }
+
+    /** Returns the plan as rows, in the order in which they run. */
+    public List<PlannedAct> acts() {
+        String how = actor == Actor.VCS ? ": VCS brings the group %s online".formatted(cvmGroup) : "";
+        Stream<String> joining = Stream.of("wait until no recovery is in progress", "join the cluster" + how);
+        return Stream.concat(joining, back.stream())
+                .map(text -> new PlannedAct(node, text))
+                .toList();
+    }
+
+    /** Returns the texts for {@link #back}. They are part of the hash. */
+    static List<String> undoing(LeaveRecord record) {
+        List<GroupMove> groups = LeaveRecord.lastFirst(record.groups());
+        List<String> texts = new ArrayList<>();
+        groups.stream().filter(GroupMove::mounts).forEach(move -> texts.add(bringingBack(move)));
+        LeaveRecord.lastFirst(record.mounts()).forEach(mount -> texts.add("mount " + mount.point()));
+        groups.stream().filter(move -> !move.mounts()).forEach(move -> texts.add(bringingBack(move)));
+        LeaveRecord.lastFirst(record.applications()).forEach(name -> texts.add("start " + name));
+        record.primaries().forEach(point -> texts.add("become CFS primary of " + point + " again"));
+        return texts;
+    }
+
+    private static String bringingBack(GroupMove move) {
+        return move.to().isEmpty()
+                ? "bring the service group %s online".formatted(move.group())
+                : "switch the service group %s back from %s".formatted(move.group(), move.to());
     }
 }

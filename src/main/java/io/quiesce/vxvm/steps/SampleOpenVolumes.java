@@ -25,13 +25,11 @@ final class SampleOpenVolumes implements Step {
     static final String DRAIN = "volumes";
 
     private final ApprovedPlan plans;
-    private final ClusterMembers members;
     private final LeaveSteps steps;
     private final Drains drains;
 
-    SampleOpenVolumes(ApprovedPlan plans, ClusterMembers members, LeaveSteps steps, Drains drains) {
+    SampleOpenVolumes(ApprovedPlan plans, LeaveSteps steps, Drains drains) {
         this.plans = plans;
-        this.members = members;
         this.steps = steps;
         this.drains = drains;
     }
@@ -40,14 +38,11 @@ final class SampleOpenVolumes implements Step {
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target());
-        Reading<Openness> openness = members.openness(round.node(), round.runner());
+        Reading<Openness> openness = round.readOpenness();
         if (openness instanceof Reading.NotRead<Openness> silent) {
             return round.unanswered(silent);
         }
-        return drains.sampled(
-                assignment,
-                DRAIN,
-                "holders",
-                HeldVolumes.users(plan.node(), openness.asOptional().orElseThrow()));
+        Openness open = openness.asOptional().orElseThrow();
+        return drains.sampled(assignment, DRAIN, "holders", HeldVolumes.users(plan.node(), open));
     }
 }

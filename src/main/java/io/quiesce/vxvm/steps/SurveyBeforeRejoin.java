@@ -14,6 +14,7 @@ import io.quiesce.vxvm.Actor;
 import io.quiesce.vxvm.JoinFindings;
 import io.quiesce.vxvm.Member;
 import io.quiesce.vxvm.ServiceGroup;
+import io.quiesce.vxvm.steps.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -68,7 +69,7 @@ final class SurveyBeforeRejoin implements PlanSurvey {
         Cluster cluster = inventory.require(lease.cluster());
         String node = lease.setting("node");
         Map<String, Reading<Member>> looks = members.lookAtAll(cluster.name(), assignment.runner());
-        Optional<LeaveRecords.DatedLeaveRecord> lastLeave = records.lastLeave(cluster.name(), node);
+        Optional<DatedLeaveRecord> lastLeave = records.lastLeave(cluster.name(), node);
         RejoinPlan plan = plan(cluster, node, looks, lastLeave);
         List<Finding> findings = JoinFindings.of(cluster, node, looks, lastLeave.isPresent());
         SurveyedRejoin surveyed =
@@ -78,10 +79,7 @@ final class SurveyBeforeRejoin implements PlanSurvey {
     }
 
     private static RejoinPlan plan(
-            Cluster cluster,
-            String node,
-            Map<String, Reading<Member>> looks,
-            Optional<LeaveRecords.DatedLeaveRecord> lastLeave) {
+            Cluster cluster, String node, Map<String, Reading<Member>> looks, Optional<DatedLeaveRecord> lastLeave) {
         Optional<Member> own = Optional.ofNullable(looks.get(node)).flatMap(Reading::asOptional);
         List<Member> others = Member.joinedAmong(looks).values().stream()
                 .filter(member -> !member.node().equals(node))
@@ -94,9 +92,9 @@ final class SurveyBeforeRejoin implements PlanSurvey {
                 cvmGroup(own, others),
                 others.stream().map(Member::node).toList(),
                 own.map(member -> member.membership().reason()).orElse(""),
-                lastLeave.map(LeaveRecords.DatedLeaveRecord::run).orElse(""),
+                lastLeave.map(DatedLeaveRecord::run).orElse(""),
                 lastLeave.map(leave -> Moments.text(leave.at())).orElse(""),
-                lastLeave.map(leave -> VxvmActs.undoing(leave.record())).orElse(List.of()));
+                lastLeave.map(leave -> RejoinPlan.undoing(leave.record())).orElse(List.of()));
     }
 
     private static String cvmGroup(Optional<Member> own, List<Member> others) {

@@ -17,6 +17,7 @@ import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.vxvm.LeaveSurvey;
 import io.quiesce.vxvm.Member;
 import io.quiesce.vxvm.Membership;
+import io.quiesce.vxvm.OpenVolumes;
 import io.quiesce.vxvm.Openness;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -86,7 +87,7 @@ final class SurveyMember implements PlanSurvey {
     private LeaveSurvey survey(Assignment assignment, Cluster cluster, String node) {
         Target target = new Target(cluster.name(), node);
         Map<String, Reading<Member>> looks = new TreeMap<>(members.lookAtAll(cluster.name(), assignment.runner()));
-        Reading<Openness> openness = members.openness(target, assignment.runner());
+        Reading<Openness> openness = Reading.readable(() -> new OpenVolumes(assignment.runner()).look(target));
         Set<String> running = new TreeSet<>();
         Map<String, String> unknown = new TreeMap<>();
         Applications applications = new Applications(assignment.runner());

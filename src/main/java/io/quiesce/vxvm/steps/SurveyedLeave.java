@@ -25,6 +25,6 @@ record SurveyedLeave(LeavePlan plan, List<Finding> findings) implements Surveyed
 
     @Override
     public List<PlannedAct> acts() {
-        return VxvmActs.of(plan);
+        return plan.acts();
     }
 }

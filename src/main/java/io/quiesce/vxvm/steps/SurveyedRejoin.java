@@ -24,6 +24,6 @@ record SurveyedRejoin(RejoinPlan plan, List<Finding> findings) implements Survey
 
     @Override
     public List<PlannedAct> acts() {
-        return VxvmActs.of(plan);
+        return plan.acts();
     }
 }

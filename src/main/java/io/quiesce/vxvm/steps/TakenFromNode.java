@@ -26,10 +26,9 @@ final class TakenFromNode {
         Lease lease = leases.ofRun(assignment.rootId());
         Target node = new Target(lease.cluster(), lease.setting("node"));
         if (!Originals.isOf(lease.runbook(), VxvmSupport.REJOIN)) {
-            return new NodeToRestore(
-                    node,
-                    plans.of(assignment.rootId(), SurveyedLeave.class).plan().host(),
-                    records.of(assignment.rootId()));
+            String host =
+                    plans.of(assignment.rootId(), SurveyedLeave.class).plan().host();
+            return new NodeToRestore(node, host, records.of(assignment.rootId()));
         }
         RejoinPlan plan = plans.of(assignment.rootId(), SurveyedRejoin.class).plan();
         return new NodeToRestore(

@@ -59,12 +59,12 @@ final class UnmountFileSystems implements Step {
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target());
-        Reading<Openness> openness = members.openness(round.node(), round.runner());
+        Reading<Openness> openness = round.readOpenness();
         if (openness instanceof NotRead<Openness> silent) {
             return round.unanswered(silent);
         }
         Optional<Reading<Vcs>> groups = plan.moves().stream().anyMatch(GroupMove::mounts)
-                ? Optional.of(members.groups(round.node(), round.runner()))
+                ? Optional.of(round.readServiceGroups())
                 : Optional.empty();
         if (groups.isPresent() && groups.get() instanceof NotRead<Vcs> silent) {
             return round.unanswered(silent);

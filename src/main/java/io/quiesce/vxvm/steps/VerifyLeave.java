@@ -82,7 +82,7 @@ final class VerifyLeave implements Step {
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(SKIPPING);
-        Reading<Member> member = members.lookAt(round.node(), round.runner());
+        Reading<Member> member = round.readMember();
         Map<String, Reading<Member>> survivors =
                 members.lookAtEach(plan.cluster(), plan.survivors(), assignment.runner());
         LeaveVerdict verdict = LeaveProof.of(plan, member, survivors);
@@ -104,7 +104,7 @@ final class VerifyLeave implements Step {
 
     /** Records the verdict as a sample, which is empty for a clean leave. Returns the samples so far. */
     private List<Sample> recordVerdict(Assignment assignment, LeavePlan plan, LeaveVerdict verdict) {
-        Optional<DrainRow> row = doubt(verdict).map(why -> LeaveSteps.reasonRow(why, plan.node(), "in doubt"));
+        Optional<DrainRow> row = doubt(verdict).map(why -> new DrainRow(why, plan.node(), "in doubt"));
         return drains.keep(assignment, "proof", "doubts", row.stream().toList());
     }
 

@@ -66,10 +66,10 @@ final class WaitForRecovery implements Step {
         List<DrainRow> rows = new ArrayList<>(RecoveryRows.of(Recovery.of(looks)));
         looks.forEach((name, reading) -> reading.asOptional().ifPresent(member -> {
             if (!member.membership().isQuiet()) {
-                rows.add(LeaveSteps.reasonRow("a reconfiguration", name, "is running"));
+                rows.add(new DrainRow("a reconfiguration", name, "is running"));
             }
             if (member.fencing()) {
-                rows.add(LeaveSteps.reasonRow("fencing", name, "is in progress"));
+                rows.add(new DrainRow("fencing", name, "is in progress"));
             }
         }));
         return rows;

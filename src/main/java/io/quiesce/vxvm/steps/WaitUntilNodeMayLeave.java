@@ -32,13 +32,11 @@ import org.springframework.stereotype.Component;
 final class WaitUntilNodeMayLeave implements Step {
 
     private final ApprovedPlan plans;
-    private final ClusterMembers members;
     private final LeaveLook look;
     private final LeaveSteps steps;
 
-    WaitUntilNodeMayLeave(ApprovedPlan plans, ClusterMembers members, LeaveLook look, LeaveSteps steps) {
+    WaitUntilNodeMayLeave(ApprovedPlan plans, LeaveLook look, LeaveSteps steps) {
         this.plans = plans;
-        this.members = members;
         this.look = look;
         this.steps = steps;
     }
@@ -47,11 +45,11 @@ final class WaitUntilNodeMayLeave implements Step {
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target());
-        Reading<Membership> membership = members.membership(round.node(), round.runner());
+        Reading<Membership> membership = round.readMembership();
         if (LeaveProof.isOut(membership).orElse(false)) {
             return Outcome.done();
         }
-        List<String> obstacles = LeaveObstacles.of(plan, look.before(assignment, plan, membership));
+        List<String> obstacles = LeaveObstacles.of(plan, look.before(round, plan, membership));
         if (obstacles.isEmpty()) {
             return Outcome.done();
         }

@@ -1,5 +1,6 @@
 package io.quiesce.vxvm.steps;
 
+import static io.quiesce.vxvm.steps.AgreedUse.uncoveredHolders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.steps.DrainRow;
@@ -15,32 +16,29 @@ class AgreedUseTest {
 
     @Test
     void holdsForWhatWasShownAndForNothingElse() {
-        assertThat(AgreedUse.uncoveredHolders(List.of(RMAN), List.of(RMAN))).isEmpty();
-        assertThat(AgreedUse.uncoveredHolders(List.of(RMAN), List.of(RMAN, OTHER)))
-                .containsExactly(OTHER);
+        assertThat(uncoveredHolders(1, List.of(RMAN), List.of(RMAN))).isEmpty();
+        assertThat(uncoveredHolders(1, List.of(RMAN), List.of(RMAN, OTHER))).containsExactly(OTHER);
     }
 
     @Test
-    void ofOneVolumeIsNoneOfAnother() {
+    void doesNotCoverTheSameProgramOnAnotherVolume() {
         DrainRow elsewhere = new DrainRow(RMAN.what(), "vx-3", "oradg/archvol", "process");
 
-        assertThat(AgreedUse.uncoveredHolders(List.of(RMAN), List.of(elsewhere)))
-                .containsExactly(elsewhere);
+        assertThat(uncoveredHolders(1, List.of(RMAN), List.of(elsewhere))).containsExactly(elsewhere);
+    }
+
+    /** A sample names at most 100 holders and only counts the rest. */
+    @Test
+    void coversUnnamedHoldersUpToTheirNumber() {
+        assertThat(uncoveredHolders(2, List.of(RMAN), List.of(RMAN, OTHER))).isEmpty();
+        assertThat(uncoveredHolders(2, List.of(RMAN), List.of(RMAN, OTHER, OTHER)))
+                .containsExactly(OTHER, OTHER);
+        assertThat(uncoveredHolders(2, List.of(RMAN), List.of(OTHER, OTHER))).containsExactly(OTHER, OTHER);
+        assertThat(uncoveredHolders(1, List.of(RMAN), List.of(OTHER))).containsExactly(OTHER);
     }
 
     @Test
-    void ofMoreThanWereNamedIsOneToTheirNumber() {
-        assertThat(AgreedUse.uncoveredHolders(2, List.of(RMAN), List.of(RMAN, OTHER)))
-                .isEmpty();
-        assertThat(AgreedUse.uncoveredHolders(2, List.of(RMAN), List.of(RMAN, OTHER, OTHER)))
-                .containsExactly(OTHER, OTHER);
-        assertThat(AgreedUse.uncoveredHolders(2, List.of(RMAN), List.of(OTHER, OTHER)))
-                .containsExactly(OTHER, OTHER);
-        assertThat(AgreedUse.uncoveredHolders(1, List.of(RMAN), List.of(OTHER))).containsExactly(OTHER);
-    }
-
-    @Test
-    void ofNobodyIsNone() {
-        assertThat(AgreedUse.uncoveredHolders(List.of(), List.of(RMAN))).containsExactly(RMAN);
+    void anEmptySampleCoversNobody() {
+        assertThat(uncoveredHolders(0, List.of(), List.of(RMAN))).containsExactly(RMAN);
     }
 }

@@ -21,28 +21,21 @@ class LeaveObstaclesTest {
     private static final Reading<Membership> QUIET = read(membership(MembershipState.MEMBER));
     private static final DrainRow ORACLE = new DrainRow("pid 4242 (oracle)", "vx3", "oradg/oravol", "process");
 
+    private static List<String> obstacles(BeforeLeave before) {
+        return LeaveObstacles.of(Leaving.plan(), before);
+    }
+
     private static List<String> obstacles(Reading<Membership> own, Reading<Membership> other) {
-        return LeaveObstacles.of(
-                Leaving.plan(),
-                new BeforeLeave(
-                        own,
-                        Map.of("vx1", QUIET, "vx2", other),
-                        Optional.empty(),
-                        read(Leaving.CLOSED),
-                        false,
-                        List.of()));
+        return obstacles(new BeforeLeave(
+                own, Map.of("vx1", QUIET, "vx2", other), Optional.empty(), read(Leaving.CLOSED), false, List.of()));
     }
 
     private static List<String> open(Reading<Openness> openness, boolean forced, DrainRow... notAgreed) {
-        return LeaveObstacles.of(
-                Leaving.plan(),
-                new BeforeLeave(QUIET, Map.of(), Optional.empty(), openness, forced, List.of(notAgreed)));
+        return obstacles(new BeforeLeave(QUIET, Map.of(), Optional.empty(), openness, forced, List.of(notAgreed)));
     }
 
     private static List<String> withGroups(Reading<Vcs> groups) {
-        return LeaveObstacles.of(
-                Leaving.plan(),
-                new BeforeLeave(QUIET, Map.of(), Optional.of(groups), read(Leaving.CLOSED), false, List.of()));
+        return obstacles(new BeforeLeave(QUIET, Map.of(), Optional.of(groups), read(Leaving.CLOSED), false, List.of()));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.vxvm.ClusterMount;
 import io.quiesce.vxvm.GroupMove;
+import io.quiesce.vxvm.steps.LeaveRecords.DatedLeaveRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -52,11 +53,9 @@ class LeaveRecordTest {
 
     @Test
     void ofARunThatHasAskedNothingYetIsNotPastReturn() {
-        assertThat(LeaveRecord.EMPTY
-                        .withNode("vx-3")
-                        .withApplication("collector")
-                        .isPastReturn())
-                .isFalse();
+        LeaveRecord record = LeaveRecord.EMPTY.withNode("vx-3").withApplication("collector");
+
+        assertThat(record.isPastReturn()).isFalse();
     }
 
     @ParameterizedTest
@@ -70,20 +69,16 @@ class LeaveRecordTest {
 
     @Test
     void isBeforeTheReturnAgainWhenTheNodeHasNotTakenTheRequest() {
-        assertThat(LeaveRecord.EMPTY
-                        .withLeave(LeaveProgress.ASKED)
-                        .withLeave(LeaveProgress.NOT_ASKED)
-                        .isPastReturn())
-                .isFalse();
+        LeaveRecord record = LeaveRecord.EMPTY.withLeave(LeaveProgress.ASKED).withLeave(LeaveProgress.NOT_ASKED);
+
+        assertThat(record.isPastReturn()).isFalse();
     }
 
     @Test
     void ofARejoinHasAskedNobodyToLeave() {
-        assertThat(LeaveRecord.EMPTY
-                        .withNode("vx-3")
-                        .withLeave(LeaveProgress.BACK)
-                        .isPastReturn())
-                .isFalse();
+        LeaveRecord record = LeaveRecord.EMPTY.withNode("vx-3").withLeave(LeaveProgress.BACK);
+
+        assertThat(record.isPastReturn()).isFalse();
     }
 
     @Test
@@ -125,11 +120,9 @@ class LeaveRecordTest {
     @Test
     void theLastWordOnANodeIsThatOfTheRunThatMovedItLast() {
         LeaveRecord ofNode = LeaveRecord.EMPTY.withNode("vx-1");
-        LeaveRecords.DatedLeaveRecord rejected = new LeaveRecords.DatedLeaveRecord("rejected", Instant.EPOCH, ofNode);
-        LeaveRecords.DatedLeaveRecord back =
-                new LeaveRecords.DatedLeaveRecord("back", Instant.EPOCH, ofNode.withLeave(LeaveProgress.BACK));
-        LeaveRecords.DatedLeaveRecord out =
-                new LeaveRecords.DatedLeaveRecord("out", Instant.EPOCH, ofNode.withLeave(LeaveProgress.OUT));
+        DatedLeaveRecord rejected = new DatedLeaveRecord("rejected", Instant.EPOCH, ofNode);
+        DatedLeaveRecord back = new DatedLeaveRecord("back", Instant.EPOCH, ofNode.withLeave(LeaveProgress.BACK));
+        DatedLeaveRecord out = new DatedLeaveRecord("out", Instant.EPOCH, ofNode.withLeave(LeaveProgress.OUT));
 
         assertThat(LeaveRecords.lastByNode(List.of(rejected, back, out))).containsOnly(Map.entry("vx-1", back));
     }

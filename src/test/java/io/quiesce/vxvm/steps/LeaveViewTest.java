@@ -2,8 +2,6 @@ package io.quiesce.vxvm.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.command.CommandResult.NotStarted;
-import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Reading;
 import io.quiesce.lease.Lease;
 import io.quiesce.plan.Finding;
@@ -164,10 +162,7 @@ class LeaveViewTest {
 
     @Test
     void ofANodeThatCouldNotBeReadNamesNoVolume() {
-        NotStarted unreachable = new NotStarted(Reason.UNREACHABLE, "no route");
-
-        assertThat(leave(MASTER, new Reading.NotRead<>("no route", unreachable)).volumes())
-                .isEmpty();
+        assertThat(leave(MASTER, Leaving.silent()).volumes()).isEmpty();
     }
 
     @Test

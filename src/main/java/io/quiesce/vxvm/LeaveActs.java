@@ -1,19 +1,14 @@
-package io.quiesce.vxvm.steps;
+package io.quiesce.vxvm;
 
 import io.quiesce.plan.PlannedAct;
-import io.quiesce.vxvm.Actor;
-import io.quiesce.vxvm.ClusterMount;
-import io.quiesce.vxvm.GroupMove;
-import io.quiesce.vxvm.LeavePlan;
-import io.quiesce.vxvm.PrimaryMove;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Describes the acts of a leave and of a rejoin for people, in the order in which they run. */
-final class VxvmActs {
+/** Describes the acts of a leave for people, in the order in which they run. */
+final class LeaveActs {
 
-    private VxvmActs() {}
+    private LeaveActs() {}
 
     static List<PlannedAct> of(LeavePlan plan) {
         String node = plan.node();
@@ -33,14 +28,6 @@ final class VxvmActs {
         String survivors = String.join(", ", plan.survivors());
         acts.add(new PlannedAct(survivors, "prove from here, and from the node, that it has left"));
         return List.copyOf(acts);
-    }
-
-    static List<PlannedAct> of(RejoinPlan plan) {
-        String how = plan.actor() == Actor.VCS ? ": VCS brings the group %s online".formatted(plan.cvmGroup()) : "";
-        Stream<String> joining = Stream.of("wait until no recovery is in progress", "join the cluster" + how);
-        return Stream.concat(joining, plan.back().stream())
-                .map(text -> new PlannedAct(plan.node(), text))
-                .toList();
     }
 
     private static Stream<String> halting(LeavePlan plan) {
@@ -67,23 +54,5 @@ final class VxvmActs {
                 .map(mount -> "unmount " + mount.point())
                 .forEach(texts::add);
         return texts;
-    }
-
-    /** These texts are part of the hash of a {@link RejoinPlan}. */
-    static List<String> undoing(LeaveRecord record) {
-        List<GroupMove> groups = LeaveRecord.lastFirst(record.groups());
-        List<String> texts = new ArrayList<>();
-        groups.stream().filter(GroupMove::mounts).forEach(move -> texts.add(bringingBack(move)));
-        LeaveRecord.lastFirst(record.mounts()).forEach(mount -> texts.add("mount " + mount.point()));
-        groups.stream().filter(move -> !move.mounts()).forEach(move -> texts.add(bringingBack(move)));
-        LeaveRecord.lastFirst(record.applications()).forEach(name -> texts.add("start " + name));
-        record.primaries().forEach(point -> texts.add("become CFS primary of " + point + " again"));
-        return texts;
-    }
-
-    private static String bringingBack(GroupMove move) {
-        return move.to().isEmpty()
-                ? "bring the service group %s online".formatted(move.group())
-                : "switch the service group %s back from %s".formatted(move.group(), move.to());
     }
 }
