@@ -30,11 +30,10 @@ final class OpenLines {
         this.identities = identities;
     }
 
-    /** A snapshot of a user's password hash and groups. */
     private record LoginSnapshot(String person, @Nullable String passwordHash, Set<String> groups) {}
 
     void watch(AsyncContext line, String person) {
-        lines.put(line, standing(person));
+        lines.put(line, snapshot(person));
     }
 
     @Scheduled(fixedDelay = 2000)
@@ -50,7 +49,7 @@ final class OpenLines {
         Map<String, LoginSnapshot> now = lines.values().stream()
                 .map(LoginSnapshot::person)
                 .distinct()
-                .collect(Collectors.toMap(person -> person, this::standing));
+                .collect(Collectors.toMap(person -> person, this::snapshot));
         lines.forEach((line, then) -> {
             if (isOver(line)) {
                 lines.remove(line);
@@ -70,7 +69,7 @@ final class OpenLines {
         }
     }
 
-    private LoginSnapshot standing(String person) {
+    private LoginSnapshot snapshot(String person) {
         User user = identities.createUserQuery().userId(person).singleResult();
         Set<String> groups = identities.createGroupQuery().groupMember(person).list().stream()
                 .map(Group::getId)

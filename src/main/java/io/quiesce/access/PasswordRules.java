@@ -95,9 +95,7 @@ final class PasswordRules extends AbstractProcessEnginePlugin {
                     // the next attempt waits instead
                 }
 
-                /**
-                 * Skips the length check when Quiesce itself saves a login, such as a lab's, with no user logged in.
-                 */
+                /** Skips the length check when Quiesce itself saves a login, such as a lab's, with no user logged in. */
                 @Override
                 public IdentityOperationResult saveUser(User user) {
                     boolean isNew = ((UserEntity) user).getRevision() == 0;

@@ -73,7 +73,7 @@ final class People {
         List<String> fromLab = labLogins();
         fromLab.forEach(this::shutOut);
         if (!fromLab.isEmpty()) {
-            judgeOthers(fromLab);
+            reportOtherLogins(fromLab);
         }
         boolean first = fromLab.contains(ADMIN) || !hasAdministrator();
         if (first || resetAdmin) {
@@ -89,7 +89,7 @@ final class People {
     }
 
     /** Prints the other logins. Locks them if the lab created {@code admin}, since they then stem from the lab too. */
-    private void judgeOthers(List<String> fromLab) {
+    private void reportOtherLogins(List<String> fromLab) {
         List<String> others = identities.createUserQuery().orderByUserId().asc().list().stream()
                 .map(User::getId)
                 .filter(id -> !fromLab.contains(id))

@@ -35,7 +35,7 @@ final class Rights {
         for (WorkGroup group : WorkGroup.values()) {
             establishGroup(group.id(), group.title());
             group.grants().forEach(grant -> establish(group, grant));
-            takeBackOthers(group);
+            revokeUnlistedRights(group);
         }
     }
 
@@ -90,7 +90,7 @@ final class Rights {
         return authorization;
     }
 
-    private void takeBackOthers(WorkGroup group) {
+    private void revokeUnlistedRights(WorkGroup group) {
         List<Authorization> general = authorizations
                 .createAuthorizationQuery()
                 .groupIdIn(group.id())
@@ -102,13 +102,13 @@ final class Rights {
                 .resourceType(Resources.APPLICATION)
                 .list();
         Stream.concat(general.stream(), applications.stream())
-                .filter(found -> group.grants().stream().noneMatch(grant -> isThatOf(found, grant)))
+                .filter(found -> group.grants().stream().noneMatch(grant -> matches(found, grant)))
                 .map(Authorization::getId)
                 .distinct()
                 .forEach(authorizations::deleteAuthorization);
     }
 
-    private static boolean isThatOf(Authorization found, Grant grant) {
+    private static boolean matches(Authorization found, Grant grant) {
         return found.getAuthorizationType() == AUTH_TYPE_GRANT
                 && found.getResourceType() == grant.resource().resourceType()
                 && found.getResourceId().equals(grant.id());

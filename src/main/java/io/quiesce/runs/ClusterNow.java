@@ -134,11 +134,11 @@ record ClusterNow(
 
     /** Counts the nodes that are on and not listed by name. */
     public long othersOn() {
-        return nodes.size() <= NAMED
-                ? 0
-                : nodes.stream()
-                        .filter(node -> node.presence() == NodePresence.UP)
-                        .count();
+        long on = nodes.stream()
+                .map(NodeSeen::presence)
+                .filter(NodePresence.UP::equals)
+                .count();
+        return nodes.size() <= NAMED ? 0 : on;
     }
 
     /** Counts the nodes that are off or unknown and not listed by name. */

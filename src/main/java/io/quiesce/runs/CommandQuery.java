@@ -11,13 +11,11 @@ import java.util.Map;
  * @param text searched for in the command line, the output and the outcome's detail, ignoring case
  * @param node the node's name
  * @param step the step's id
- * @param how the kind of outcome
  */
 record CommandQuery(String text, String node, String step, OutcomeFilter how) {
 
     static final CommandQuery ALL = new CommandQuery("", "", "", OutcomeFilter.any);
 
-    /** The kinds of outcome to filter by. */
     enum OutcomeFilter {
         any(""),
         fine(Evidence.FINE),

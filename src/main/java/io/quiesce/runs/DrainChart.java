@@ -7,8 +7,8 @@ import io.quiesce.plan.Remainder;
 import io.quiesce.plan.RemainingCount;
 import io.quiesce.plan.RemainingItem;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.StreamSupport;
 
 /**
  * The progress of a drain over time.
@@ -38,20 +38,16 @@ record DrainChart(
     }
 
     String progressSentence(Instant now) {
-        return new Remainder(
-                        unit,
-                        total,
-                        samples.stream()
-                                .map(sample -> new RemainingCount(Instant.ofEpochMilli(sample[0]), sample[1]))
-                                .toList(),
-                        StreamSupport.stream(rows.spliterator(), false)
-                                .map(DrainChart::thing)
-                                .toList())
-                .sentence(now);
+        List<RemainingCount> counts = samples.stream()
+                .map(sample -> new RemainingCount(Instant.ofEpochMilli(sample[0]), sample[1]))
+                .toList();
+        List<RemainingItem> items = new ArrayList<>();
+        rows.forEach(row -> items.add(item(row)));
+        return new Remainder(unit, total, counts, items).sentence(now);
     }
 
     /** Samples of earlier releases lack fields. */
-    private static RemainingItem thing(JsonNode row) {
+    private static RemainingItem item(JsonNode row) {
         return new RemainingItem(
                 row.path("what").asText(),
                 row.hasNonNull("disk") ? row.path("disk").asText() : null,

@@ -290,10 +290,10 @@ final class Evidence {
             AnsweredTask answer = answers.get(i);
             String before = i > 0 ? answers.get(i - 1).choice() : null;
             String next = i + 1 < answers.size() ? answers.get(i + 1).question() : null;
-            Optional<Treatment> way = Treatment.of(answer.question(), answer.choice(), before, next);
-            if (way.isPresent()) {
+            Optional<Treatment> treatment = Treatment.of(answer.question(), answer.choice(), before, next);
+            if (treatment.isPresent()) {
                 String amount = confirmedRemainder(rootId, answer).orElse("");
-                leftOut.add(new LeftOut(answer.instance(), answer.task(), way.get(), amount, answer.person()));
+                leftOut.add(new LeftOut(answer.instance(), answer.task(), treatment.get(), amount, answer.person()));
             }
         }
         return leftOut;

@@ -45,8 +45,6 @@ final class KeptCluster {
     }
 
     /**
-     * Gives the cluster back.
-     *
      * @param reason what was seen on the cluster, in the person's words
      * @throws RunRefused if the person may not, the reason is missing or too long, or nothing is kept for this run
      */

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that the pages show of a run at one moment. Its components are the fields of the JSON response. Times are
- * ISO-8601 in UTC, and null means that the event has not happened.
+ * ISO-8601 in UTC, and null means that the event has not happened. A count includes the entries that are not listed.
  *
  * @param answer the summary at the top of the page
  * @param nodes the last known state of the cluster's nodes; empty if a node was probed after the run
@@ -19,15 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param drain the drain that was asked for, or the latest one; null before the first sample
  * @param drains the names of all drains of the run, the earliest first
  * @param commands the last commands, the newest first
- * @param commandCount how many commands the run has in all
  * @param grid the command outcomes per node and step, ordered by their first command
  * @param spans the periods in which steps, tasks and called processes were active, ordered by start
  * @param leftOut the work that people decided to skip, force or accept as it is, the earliest first
  * @param decisions the latest decisions, the newest first
- * @param decisionCount how many decisions there are in all
  * @param reports the bug reports that can be fetched, the newest first
  * @param notes the latest notes, the newest first
- * @param noteCount how many notes there are in all
  */
 record LiveRun(
         RunFacts run,

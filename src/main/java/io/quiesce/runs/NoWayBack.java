@@ -7,6 +7,9 @@ import java.util.Optional;
 /** Explains in a sentence why an active run can no longer be aborted. Pure. */
 final class NoWayBack {
 
+    private static final String PAST_THE_POINT = "This run is past the point of no return: %s was asked to leave at %s;"
+            + " from then on there is no way back, and the run goes on to its end.";
+
     private NoWayBack() {}
 
     /**
@@ -14,14 +17,8 @@ final class NoWayBack {
      * @param asks whether a task of the run waits for a person
      */
     static String sentence(Optional<PointOfNoReturn> passed, boolean asks) {
-        return passed.map(NoWayBack::pastPointSentence)
-                        .orElse("The diagram of this run waits for no abort at this point. The run goes on to its end.")
-                + (asks ? " What its tasks ask can still be decided in Tasklist." : "");
-    }
-
-    private static String pastPointSentence(PointOfNoReturn passed) {
-        return ("This run is past the point of no return: %s was asked to leave at %s; from then on there is no way back,"
-                        + " and the run goes on to its end.")
-                .formatted(passed.node(), Moments.text(passed.since()));
+        String reason = passed.map(point -> PAST_THE_POINT.formatted(point.node(), Moments.text(point.since())))
+                .orElse("The diagram of this run waits for no abort at this point. The run goes on to its end.");
+        return reason + (asks ? " What its tasks ask can still be decided in Tasklist." : "");
     }
 }

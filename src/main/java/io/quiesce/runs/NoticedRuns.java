@@ -24,7 +24,7 @@ final class NoticedRuns implements RunWordings {
 
     @Override
     public Optional<RunWording> of(String run) {
-        return runs.find(run).map(NoticedRuns::knownRun);
+        return runs.find(run).map(NoticedRuns::wording);
     }
 
     @Override
@@ -38,7 +38,7 @@ final class NoticedRuns implements RunWordings {
         return steps.of(definition, activity);
     }
 
-    private static RunWording knownRun(RunFacts run) {
+    private static RunWording wording(RunFacts run) {
         return new RunWording(
                 run.cluster(), run.node(), run.runbook().name(), Objects.requireNonNullElse(run.ending(), ""));
     }

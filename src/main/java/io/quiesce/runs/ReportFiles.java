@@ -26,25 +26,25 @@ final class ReportFiles {
         this.reports = reports;
     }
 
-    static String name(int number, boolean masked, ReportFormat ending) {
-        return "bug-report-%d%s.%s".formatted(number, masked ? "-masked" : "", ending);
+    static String name(int number, boolean masked, ReportFormat format) {
+        return "bug-report-%d%s.%s".formatted(number, masked ? "-masked" : "", format);
     }
 
     /** A file; empty if the run has no report of this number. */
-    Optional<byte[]> file(String rootId, int number, boolean masked, ReportFormat ending) {
+    Optional<byte[]> file(String rootId, int number, boolean masked, ReportFormat format) {
         return reports.of(rootId).stream()
                 .filter(report -> report.number() == number)
                 .findFirst()
-                .map(report -> file(rootId, report, masked, ending));
+                .map(report -> file(rootId, report, masked, format));
     }
 
-    private byte[] file(String rootId, BugReportSummary report, boolean masked, ReportFormat ending) {
-        BugReportText form = reports.find(rootId, report.number(), masked)
+    private byte[] file(String rootId, BugReportSummary report, boolean masked, ReportFormat format) {
+        BugReportText text = reports.find(rootId, report.number(), masked)
                 .orElseThrow(() -> new IllegalStateException(
                         "the bug report %d of the run %s is not whole".formatted(report.number(), rootId)));
-        return ending == ReportFormat.zip
-                ? ReportArchive.of(form, report.at())
-                : form.markdown().getBytes(StandardCharsets.UTF_8);
+        return format == ReportFormat.zip
+                ? ReportArchive.of(text, report.at())
+                : text.markdown().getBytes(StandardCharsets.UTF_8);
     }
 
     /** Lists the files of a run's reports without their content, the newest report first. */
@@ -52,13 +52,13 @@ final class ReportFiles {
         List<ReportFile> files = new ArrayList<>();
         for (BugReportSummary report : reports.of(rootId)) {
             for (boolean masked : List.of(false, true)) {
-                for (ReportFormat ending : ReportFormat.values()) {
-                    byte[] bytes = file(rootId, report, masked, ending);
+                for (ReportFormat format : ReportFormat.values()) {
+                    byte[] bytes = file(rootId, report, masked, format);
                     files.add(new ReportFile(
                             report.number(),
                             masked,
-                            name(report.number(), masked, ending),
-                            "/runs/%s/reports/%d.%s?masked=%s".formatted(rootId, report.number(), ending, masked),
+                            name(report.number(), masked, format),
+                            "/runs/%s/reports/%d.%s?masked=%s".formatted(rootId, report.number(), format, masked),
                             bytes.length,
                             Sha256.of(bytes)));
                 }

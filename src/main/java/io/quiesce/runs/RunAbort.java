@@ -72,8 +72,6 @@ final class RunAbort {
     }
 
     /**
-     * Aborts a run.
-     *
      * @param reason why, in the person's words
      * @throws RunRefused if the person may not, the reason is missing or too long, there is no such run, or the run
      *     cannot be aborted any more

@@ -32,11 +32,7 @@ final class RunCsv {
     private final ZoneId zone;
     private final CSVPrinter printer;
 
-    /**
-     * Writes the header row.
-     *
-     * @param zone the time zone of the pages
-     */
+    /** Writes the header row. */
     RunCsv(Appendable out, ZoneId zone) throws IOException {
         this.zone = zone;
         this.printer =

@@ -62,20 +62,20 @@ final class RunDownloads {
     /** The record of a run as a page that needs no server. */
     @GetMapping("/runs/{rootId}/record.html")
     void recordAsPage(@PathVariable("rootId") String rootId, HttpServletResponse response) throws IOException {
-        RunExport record = record(rootId);
-        setDownloadHeaders(response, record, MediaType.TEXT_HTML);
-        writer.writePage(record, response.getWriter());
+        RunExport export = export(rootId);
+        setDownloadHeaders(response, export, MediaType.TEXT_HTML);
+        writer.writePage(export, response.getWriter());
     }
 
     /** The record of a run for programs. */
     @GetMapping("/runs/{rootId}/record.json")
     void recordAsJson(@PathVariable("rootId") String rootId, HttpServletResponse response) throws IOException {
-        RunExport record = record(rootId);
-        setDownloadHeaders(response, record, MediaType.APPLICATION_JSON);
-        writer.writeJson(record, response.getWriter());
+        RunExport export = export(rootId);
+        setDownloadHeaders(response, export, MediaType.APPLICATION_JSON);
+        writer.writeJson(export, response.getWriter());
     }
 
-    private RunExport record(String rootId) {
+    private RunExport export(String rootId) {
         return exports.read(rootId).orElseThrow(() -> RunRefused.unknown("run", rootId));
     }
 
@@ -107,12 +107,8 @@ final class RunDownloads {
             @PathVariable("rootId") String rootId,
             @PathVariable("number") int number,
             @RequestParam(name = "masked", defaultValue = "false") boolean masked) {
-        return file(
-                new MediaType(MediaType.TEXT_MARKDOWN, StandardCharsets.UTF_8),
-                rootId,
-                number,
-                masked,
-                ReportFormat.md);
+        MediaType markdown = new MediaType(MediaType.TEXT_MARKDOWN, StandardCharsets.UTF_8);
+        return file(markdown, rootId, number, masked, ReportFormat.md);
     }
 
     /** Returns a bug report together with its logs. */
@@ -125,19 +121,19 @@ final class RunDownloads {
     }
 
     private ResponseEntity<byte[]> file(
-            MediaType type, String rootId, int number, boolean masked, ReportFormat ending) {
-        byte[] bytes = reports.file(rootId, number, masked, ending)
+            MediaType type, String rootId, int number, boolean masked, ReportFormat format) {
+        byte[] bytes = reports.file(rootId, number, masked, format)
                 .orElseThrow(() -> RunRefused.unknown("bug report in this run", Integer.toString(number)));
         return asItIs(type)
-                .header(HttpHeaders.CONTENT_DISPOSITION, attachment(ReportFiles.name(number, masked, ending)))
+                .header(HttpHeaders.CONTENT_DISPOSITION, attachment(ReportFiles.name(number, masked, format)))
                 .body(bytes);
     }
 
-    private static void setDownloadHeaders(HttpServletResponse response, RunExport record, MediaType type) {
+    private static void setDownloadHeaders(HttpServletResponse response, RunExport export, MediaType type) {
         AS_IT_IS.forEach(response::setHeader);
         response.setContentType(type.toString());
         response.setCharacterEncoding(StandardCharsets.UTF_8.name());
-        RunFacts run = record.run().run();
+        RunFacts run = export.run().run();
         response.setHeader(
                 HttpHeaders.CONTENT_DISPOSITION,
                 attachment("%s-%s-%s.%s".formatted(run.runbook().key(), run.cluster(), run.id(), type.getSubtype())));

@@ -16,9 +16,9 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RepositoryService;
 import org.springframework.stereotype.Component;
@@ -85,7 +85,7 @@ final class RunExportReader {
                 evidence.path(rootId),
                 diagrams,
                 missingDiagrams(definitions, diagrams),
-                () -> new AllCommands(rootId, step -> names.getOrDefault(step, step)),
+                () -> allCommands(rootId, step -> names.getOrDefault(step, step)),
                 () -> evidence.inputs(rootId).iterator());
     }
 
@@ -130,38 +130,14 @@ final class RunExportReader {
         });
     }
 
-    /** All commands of a run, read in portions. */
-    private final class AllCommands implements Iterator<ListedCommand> {
-
-        private final String rootId;
-        private final UnaryOperator<String> names;
-        private Iterator<ListedCommand> portion = List.<ListedCommand>of().iterator();
-        private long last = -1;
-        private boolean over;
-
-        AllCommands(String rootId, UnaryOperator<String> names) {
-            this.rootId = rootId;
-            this.names = names;
-        }
-
-        @Override
-        public boolean hasNext() {
-            if (!portion.hasNext() && !over) {
-                List<ListedCommand> read = evidence.commandsInFull(rootId, last, AT_ONCE, names);
-                over = read.size() < AT_ONCE;
-                portion = read.iterator();
-            }
-            return portion.hasNext();
-        }
-
-        @Override
-        public ListedCommand next() {
-            if (!hasNext()) {
-                throw new NoSuchElementException("the run " + rootId + " has no further command");
-            }
-            ListedCommand command = portion.next();
-            last = command.no();
-            return command;
-        }
+    /** Reads each batch only when the iteration reaches it. */
+    private Iterator<ListedCommand> allCommands(String rootId, UnaryOperator<String> names) {
+        List<ListedCommand> first = evidence.commandsInFull(rootId, -1, AT_ONCE, names);
+        UnaryOperator<List<ListedCommand>> following = batch -> batch.size() < AT_ONCE
+                ? List.of()
+                : evidence.commandsInFull(rootId, batch.get(AT_ONCE - 1).no(), AT_ONCE, names);
+        return Stream.iterate(first, batch -> !batch.isEmpty(), following)
+                .flatMap(List::stream)
+                .iterator();
     }
 }

@@ -96,20 +96,15 @@ final class RunList {
 
     /** The run that a process instance belongs to, itself or as a called process. */
     Optional<String> rootOf(String instanceId) {
-        return Visitor.bypassingRights(
-                        identity,
-                        () -> Optional.ofNullable(history.createHistoricProcessInstanceQuery()
-                                .processInstanceId(instanceId)
-                                .singleResult()))
+        var query = history.createHistoricProcessInstanceQuery().processInstanceId(instanceId);
+        return Visitor.bypassingRights(identity, () -> Optional.ofNullable(query.singleResult()))
                 .map(HistoricProcessInstance::getRootProcessInstanceId);
     }
 
     /** An open or finished user task. */
     Optional<HistoricTaskInstance> task(String taskId) {
-        return Visitor.bypassingRights(
-                identity,
-                () -> Optional.ofNullable(
-                        history.createHistoricTaskInstanceQuery().taskId(taskId).singleResult()));
+        var query = history.createHistoricTaskInstanceQuery().taskId(taskId);
+        return Visitor.bypassingRights(identity, () -> Optional.ofNullable(query.singleResult()));
     }
 
     RunFacts facts(HistoricProcessInstance root) {
@@ -123,11 +118,10 @@ final class RunList {
         List<String> ids = roots.stream().map(HistoricProcessInstance::getId).toList();
         Map<String, Map<String, String>> startValues = startValues(ids);
         Map<String, HistoricEnd> ends = ends(ids);
-        aborted.of(ids)
-                .forEach((id, abort) -> ends.put(
-                        id,
-                        new HistoricEnd(
-                                UndrawnAbort.OUTCOME, "Aborted by %s: %s".formatted(abort.person(), abort.reason()))));
+        aborted.of(ids).forEach((id, abort) -> {
+            String name = "Aborted by %s: %s".formatted(abort.person(), abort.reason());
+            ends.put(id, new HistoricEnd(UndrawnAbort.OUTCOME, name));
+        });
         Map<String, List<Debt>> owed = debts.of(ids);
         return roots.stream()
                 .map(root -> facts(
@@ -141,12 +135,13 @@ final class RunList {
     private static RunFacts facts(
             HistoricProcessInstance root, Map<String, String> startValues, @Nullable HistoricEnd end, List<Debt> owed) {
         RunState state = state(root);
+        String businessKey = Objects.requireNonNullElse(root.getBusinessKey(), "");
         return new RunFacts(
                 root.getId(),
                 runbook(root),
-                startValues.getOrDefault("cluster", orEmpty(root.getBusinessKey())),
-                node(orEmpty(root.getBusinessKey())),
-                orEmpty(root.getStartUserId()),
+                startValues.getOrDefault("cluster", businessKey),
+                node(businessKey),
+                Objects.requireNonNullElse(root.getStartUserId(), ""),
                 startValues.getOrDefault("reason", ""),
                 root.getStartTime().toInstant(),
                 root.getEndTime() == null ? null : root.getEndTime().toInstant(),
@@ -256,9 +251,5 @@ final class RunList {
                     ends.put(row.getString(1), new HistoricEnd(row.getString(2), row.getString(3)));
                 });
         return ends;
-    }
-
-    private static String orEmpty(@Nullable String text) {
-        return text == null ? "" : text;
     }
 }

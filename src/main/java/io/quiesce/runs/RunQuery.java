@@ -90,7 +90,7 @@ record RunQuery(
                 number(given, "version", 0),
                 given.getOrDefault("person", ""),
                 given.getOrDefault("outcome", ""),
-                state(given),
+                Optional.ofNullable(given.get("state")).map(RunQuery::parseState),
                 moment(given, "from", zone, 0),
                 moment(given, "to", zone, 1),
                 order(sort),
@@ -167,17 +167,13 @@ record RunQuery(
         return Integer.parseInt(value);
     }
 
-    private static Optional<RunState> state(Map<String, String> given) {
-        String value = given.get("state");
-        if (value == null) {
-            return Optional.empty();
-        }
+    private static RunState parseState(String word) {
         for (RunState state : RunState.values()) {
-            if (state.name().equals(value)) {
-                return Optional.of(state);
+            if (state.name().equals(word)) {
+                return state;
             }
         }
-        throw RunRefused.wrong("'state' is '%s', expected running, ended or deleted.".formatted(value));
+        throw RunRefused.wrong("'state' is '%s', expected running, ended or deleted.".formatted(word));
     }
 
     private static Order order(String sort) {

@@ -51,8 +51,6 @@ final class RunReader {
     }
 
     /**
-     * Reads a run.
-     *
      * @param commands how many commands to show; clamped to the range from 0 to {@value #MOST_COMMANDS}
      * @param drain the drain to show; null for the latest
      * @return empty if there is no such run

@@ -64,7 +64,6 @@ final class RunSearch {
      *
      * @param count how many there are in all, {@value #COUNTED} at most
      * @param more whether there are more than that
-     * @param hasNext whether there is another page after this one
      */
     record PageOfRuns(List<RunFacts> runs, int count, boolean more, int page, boolean hasNext) {
 
@@ -83,7 +82,7 @@ final class RunSearch {
 
     PageOfRuns find(RunQuery query) {
         int from = (query.page() - 1) * PER_PAGE;
-        if (hasWords(query)) {
+        if (!wordRanges(query).isEmpty()) {
             List<String> all = all(query, Math.max(from + PER_PAGE, COUNTED) + 1);
             return page(query, all.stream().skip(from).toList(), all.size());
         }
@@ -106,11 +105,10 @@ final class RunSearch {
     /** Returns the ids of the matching runs, in the query's sort order. */
     List<String> all(RunQuery query, int atMost) {
         RunConditions conditions = new RunConditions(query, startable);
-        return hasWords(query)
-                ? byWord.having(wordRanges(query), ids(query, conditions, ""))
-                        .limit(atMost)
-                        .toList()
-                : ids(query, conditions, " fetch first " + atMost + " rows only");
+        List<WordRange> words = wordRanges(query);
+        return words.isEmpty()
+                ? ids(query, conditions, " fetch first " + atMost + " rows only")
+                : byWord.having(words, ids(query, conditions, "")).limit(atMost).toList();
     }
 
     /** Returns the ids of the most recently ended runs, the latest first. */
@@ -145,10 +143,6 @@ final class RunSearch {
             }
         });
         return last;
-    }
-
-    private static boolean hasWords(RunQuery query) {
-        return !wordRanges(query).isEmpty();
     }
 
     /** Includes the node filter, because a run's nodes are indexed among its words. */

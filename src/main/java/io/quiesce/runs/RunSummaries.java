@@ -29,7 +29,7 @@ final class RunSummaries {
 
     RunSummary of(RunProgress progress) {
         RunFacts run = progress.run();
-        RunSummary answer = RunSummary.of(
+        RunSummary summary = RunSummary.of(
                 run,
                 progress.tasks(),
                 progress.hasIncident(),
@@ -38,17 +38,18 @@ final class RunSummaries {
                 startable.ends(),
                 now());
         if (run.goesOn()) {
-            return work.waitsForTurn(run.id()) ? answer.waitingForTurn() : answer;
+            return work.waitsForTurn(run.id()) ? summary.waitingForTurn() : summary;
         }
-        return withOffer(runs.keptOnlineReason(run.id()).map(answer::withReason).orElse(answer), run);
+        return withOffer(
+                runs.keptOnlineReason(run.id()).map(summary::withReason).orElse(summary), run);
     }
 
-    private RunSummary withOffer(RunSummary answer, RunFacts run) {
+    private RunSummary withOffer(RunSummary summary, RunFacts run) {
         Optional<NextRunbook> repetition = again.of(run);
         if (repetition.isPresent() && again.isLast(run)) {
-            return answer.followedBy(repetition.get());
+            return summary.followedBy(repetition.get());
         }
-        return answer.next() == null || lastRuns.determinesState(run) ? answer : answer.superseded();
+        return summary.next() == null || lastRuns.determinesState(run) ? summary : summary.superseded();
     }
 
     /** Rounds down to ten seconds, because every change in a sentence sends onlookers a new event. */

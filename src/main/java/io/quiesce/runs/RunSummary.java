@@ -29,11 +29,8 @@ record RunSummary(Tone tone, String word, String sentence, String todo, @Nullabl
     /**
      * Summarizes a run at one moment.
      *
-     * @param tasks the questions that wait for a person
      * @param broken whether the run has an incident
      * @param drain the latest drain; null before the first
-     * @param spans the timeline of the run
-     * @param ends the end events of all runbooks
      */
     static RunSummary of(
             RunFacts run,

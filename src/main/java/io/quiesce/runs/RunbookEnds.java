@@ -20,7 +20,7 @@ record RunbookEnds(List<StartableRunbook> runbooks) {
         return of(run).flatMap(this::next);
     }
 
-    Optional<NextRunbook> next(RunbookEnd end) {
+    private Optional<NextRunbook> next(RunbookEnd end) {
         return runbooks.stream()
                 .filter(runbook -> end.next().equals(Optional.of(runbook.key())))
                 .map(runbook ->

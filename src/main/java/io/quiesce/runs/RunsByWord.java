@@ -86,7 +86,6 @@ final class RunsByWord {
         Map<String, Object> values = new HashMap<>(Map.of("runs", runs));
         for (WordRange word : words) {
             int number = values.size();
-
             sql.append(" and ").append(HAS_WORD.formatted(number));
             values.put("from" + number, word.from());
             values.put("to" + number, word.to());

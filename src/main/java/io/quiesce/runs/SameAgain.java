@@ -53,8 +53,7 @@ final class SameAgain {
                         """
                         select choice from decision
                         where root_id = :run and task = 'Task_ApprovePlan'
-                            and not exists (select 1 from power_failure_run f where f.root_id = :run and
-                            f.begun_by_it)""")
+                            and not exists (select 1 from power_failure_run f where f.root_id = :run and f.begun_by_it)""")
                 .param("run", rootId)
                 .query(String.class)
                 .list();

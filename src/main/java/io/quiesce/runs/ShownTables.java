@@ -33,36 +33,35 @@ final class ShownTables {
         shown.remove(TABLES)
                 .forEach(table -> columns.computeIfAbsent(table.path("rows").asText(), rows -> new ArrayList<>())
                         .add(table.path("columns")));
-        columns.forEach((place, choices) -> {
+        columns.forEach((place, candidates) -> {
             int dot = place.lastIndexOf('.');
             JsonNode parent =
                     dot < 0 ? shown : shown.at("/" + place.substring(0, dot).replace('.', '/'));
             String name = place.substring(dot + 1);
             if (parent instanceof ObjectNode holder && holder.get(name) instanceof ArrayNode rows) {
-                holder.set(name, rows(rows, columns(rows, choices)));
+                holder.set(name, rows(rows, columns(rows, candidates)));
             }
         });
         return shown;
     }
 
     /** If a form has several tables for the same rows, picks the first whose columns all have values. */
-    private static JsonNode columns(ArrayNode rows, List<JsonNode> choices) {
-        return choices.stream()
+    private static JsonNode columns(ArrayNode rows, List<JsonNode> candidates) {
+        return candidates.stream()
                 .filter(columns -> elements(columns).allMatch(column -> elements(rows)
                         .anyMatch(row -> row.hasNonNull(column.path("key").asText()))))
                 .findFirst()
-                .orElse(choices.get(0));
+                .orElse(candidates.get(0));
     }
 
     private static ArrayNode rows(ArrayNode rows, JsonNode columns) {
         ArrayNode shown = JsonNodeFactory.instance.arrayNode();
         for (JsonNode row : rows) {
             ObjectNode cells = shown.addObject();
-            elements(columns)
-                    .forEach(column -> cells.set(
-                            column.path("label").asText(),
-                            Objects.requireNonNullElse(
-                                    row.get(column.path("key").asText()), NullNode.instance)));
+            for (JsonNode column : columns) {
+                JsonNode cell = row.get(column.path("key").asText());
+                cells.set(column.path("label").asText(), Objects.requireNonNullElse(cell, NullNode.instance));
+            }
         }
         return shown;
     }

@@ -1,6 +1,5 @@
 package io.quiesce.runs;
 
-import java.util.Optional;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.impl.RepositoryServiceImpl;
@@ -32,11 +31,9 @@ final class StepNames {
         try {
             ReadOnlyProcessDefinition diagram = Visitor.bypassingRights(
                     identity, () -> ((RepositoryServiceImpl) repository).getDeployedProcessDefinition(definition));
-            return Optional.<PvmActivity>ofNullable(diagram.findActivity(activity.replace("#multiInstanceBody", "")))
-                    .map(found -> found.getProperty("name"))
-                    .map(Object::toString)
-                    .filter(name -> !name.isBlank())
-                    .orElse(activity);
+            PvmActivity step = diagram.findActivity(activity.replace("#multiInstanceBody", ""));
+            Object name = step == null ? null : step.getProperty("name");
+            return name == null || name.toString().isBlank() ? activity : name.toString();
         } catch (RuntimeException unreadable) {
             log.warn("the diagram {} cannot be read: {}", definition, unreadable.toString());
             return activity;

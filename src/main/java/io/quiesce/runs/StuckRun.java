@@ -40,11 +40,7 @@ final class StuckRun {
         this.transcript = transcript;
     }
 
-    /**
-     * Tries again all that is stuck.
-     *
-     * @throws RunRefused if the person may not, there is no such run, or nothing of it is stuck
-     */
+    /** @throws RunRefused if the person may not, there is no such run, or nothing of it is stuck */
     void retry(String rootId, Visitor visitor) {
         if (!visitor.mayAbort()) {
             throw RunRefused.notAllowed("Only operators and administrators may try again what is stuck.");

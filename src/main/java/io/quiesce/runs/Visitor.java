@@ -21,7 +21,6 @@ record Visitor(String person, Set<String> groups) {
             Set.of("operator", "approver", "auditor", "administrator", Groups.CAMUNDA_ADMIN);
     private static final Set<String> DEPLOY = Set.of("editor", "administrator", Groups.CAMUNDA_ADMIN);
     private static final Set<String> OPERATE = Set.of("operator", "administrator", Groups.CAMUNDA_ADMIN);
-
     private static final Set<String> ADMINISTER = Set.of("administrator", Groups.CAMUNDA_ADMIN);
 
     Visitor {
@@ -36,7 +35,6 @@ record Visitor(String person, Set<String> groups) {
                 : new Visitor(now.getUserId(), Set.copyOf(Objects.requireNonNullElse(now.getGroupIds(), List.of())));
     }
 
-    /** Whether the person may look at runs. */
     public boolean mayLook() {
         return isOneOf(LOOK);
     }

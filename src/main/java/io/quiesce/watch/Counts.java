@@ -9,7 +9,6 @@ import java.util.List;
  * @param runs the runs in progress
  * @param workingSteps steps that an engine works on
  * @param stuckSteps steps that continue only with a person's help
- * @param questions the questions that wait for a person
  * @param drains the remaining work of the drains in progress
  */
 record Counts(

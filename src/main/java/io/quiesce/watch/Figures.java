@@ -9,6 +9,7 @@ import io.quiesce.inventory.Inventory;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -99,20 +100,17 @@ final class Figures implements MultiCollector {
 
     private GaugeSnapshot oldestQuestions(List<QuestionCount> questions) {
         Instant now = clock.instant();
+        Map<Labels, Long> seconds = questions.stream()
+                .collect(Collectors.toMap(
+                        Figures::group, asked -> Math.max(0, asked.oldest().until(now, ChronoUnit.SECONDS))));
         return gauges(
-                "quiesce_oldest_question_seconds",
-                "How long the oldest question of this group has waited.",
-                questions.stream()
-                        .collect(Collectors.toMap(
-                                Figures::group,
-                                asked -> Math.max(
-                                        0, Duration.between(asked.oldest(), now).toSeconds()))));
+                "quiesce_oldest_question_seconds", "How long the oldest question of this group has waited.", seconds);
     }
 
     private GaugeSnapshot drains(List<DrainCount> drains) {
         Map<Labels, Long> numbers = drains.stream()
                 .collect(Collectors.groupingBy(
-                        left -> Labels.of("cluster", clusterLabel(left.cluster()), "unit", left.unit()),
+                        drain -> Labels.of("cluster", clusterLabel(drain.cluster()), "unit", drain.unit()),
                         Collectors.summingLong(DrainCount::number)));
         return gauges("quiesce_drain_left", "What is left of the drains in progress.", numbers);
     }

@@ -5,53 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.camunda.bpm.engine.RepositoryService;
-import org.camunda.bpm.engine.RuntimeService;
-import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.engine.task.IdentityLink;
 import org.camunda.bpm.engine.task.Task;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** An approver, who may answer the task, tries to do anything else with it and its run. */
-@InAccess
-class ChangeDoorsIT {
-
-    @LocalServerPort
-    int port;
-
-    @Autowired
-    RepositoryService repository;
-
-    @Autowired
-    RuntimeService runtime;
-
-    @Autowired
-    TaskService tasks;
+class ChangeDoorsIT extends WithDecideRunbook {
 
     private String run;
     private Task task;
 
     @BeforeEach
     void aRunThatWaits() {
-        repository
-                .createDeployment()
-                .name("decide")
-                .addClasspathResource("access/decide.bpmn20.xml")
-                .deploy();
         run = runtime.startProcessInstanceByKey("decide", Map.of("plan", "true"))
                 .getId();
         task = tasks.createTaskQuery().singleResult();
-    }
-
-    @AfterEach
-    void nothingIsLeft() {
-        repository.createDeploymentQuery().list().forEach(it -> repository.deleteDeployment(it.getId(), true));
     }
 
     @Test
@@ -71,9 +42,9 @@ class ChangeDoorsIT {
     @ParameterizedTest
     @MethodSource("doors")
     void noneLetsAPersonChangeMoreThanTheAnswer(ChangeDoor door) {
-        tries(door, Browser.basic(port, "approver", "lab"), "/engine-rest");
+        tries(door, as("approver"), REST);
 
-        isAsBefore();
+        assertUnchanged();
     }
 
     @ParameterizedTest
@@ -85,7 +56,7 @@ class ChangeDoorsIT {
 
         tries(door, browser, "/camunda/api/engine/engine/default");
 
-        isAsBefore();
+        assertUnchanged();
     }
 
     private void tries(ChangeDoor door, Browser person, String root) {
@@ -105,7 +76,7 @@ class ChangeDoorsIT {
         assertThat(answer.statusCode()).as(answer.body()).isNotEqualTo(401);
     }
 
-    private void isAsBefore() {
+    private void assertUnchanged() {
         Task now = tasks.createTaskQuery().singleResult();
         assertThat(now).isNotNull();
         assertThat(now.getTaskDefinitionKey()).isEqualTo("Task_Decide");

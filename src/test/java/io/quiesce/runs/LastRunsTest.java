@@ -49,29 +49,29 @@ class LastRunsTest {
                 RunState.ended);
     }
 
-    private static Optional<RunFacts> telling(RunFacts... latestFirst) {
+    private static Optional<RunFacts> decisive(RunFacts... latestFirst) {
         return LastRuns.decisive(List.of(latestFirst), ENDS);
     }
 
     @Test
     void whatARunHasLeftStaysWhenALaterOneWasBrokenOff() {
-        assertThat(telling(CHECK_BROKEN_OFF, OFF)).contains(OFF);
+        assertThat(decisive(CHECK_BROKEN_OFF, OFF)).contains(OFF);
     }
 
     @Test
     void whatALaterRunHasBroughtBackIsLeftNoMore() {
-        assertThat(telling(BACK, OFF)).contains(BACK);
-        assertThat(telling(CHECK_BROKEN_OFF, BACK, OFF)).contains(CHECK_BROKEN_OFF);
+        assertThat(decisive(BACK, OFF)).contains(BACK);
+        assertThat(decisive(CHECK_BROKEN_OFF, BACK, OFF)).contains(CHECK_BROKEN_OFF);
     }
 
     @Test
     void theReturnOfOneNodeSaysNothingOfAnother() {
-        assertThat(telling(run("join", "n2", "End_Joined"), LEFT)).contains(LEFT);
-        assertThat(telling(run("join", "n1", "End_Joined"), LEFT)).isNotEqualTo(Optional.of(LEFT));
+        assertThat(decisive(run("join", "n2", "End_Joined"), LEFT)).contains(LEFT);
+        assertThat(decisive(run("join", "n1", "End_Joined"), LEFT)).isNotEqualTo(Optional.of(LEFT));
     }
 
     @Test
     void beforeTheFirstRunNothingIsKnown() {
-        assertThat(telling()).isEmpty();
+        assertThat(decisive()).isEmpty();
     }
 }
