@@ -1,7 +1,7 @@
 """Lays out a pretended cluster: seed.py <cluster directory> <definition.json>.
 
-Everything of the cluster is made anew (state, effects, faults, file trees, programs; every node is on) but each node's ports and
-whatever else lies there and is not ours. Running it twice gives the same. The other stacks are seeded by
+Recreates state, effects, faults, file trees and programs, and switches every node on. Keeps each node's ports and any
+foreign files. A second run gives the same result. The other stacks are seeded by
 seed_vxvm.py, seed_ceph.py and seed_hosts.py; the rest below is Open vStorage's.
 """
 import hashlib
@@ -110,7 +110,7 @@ def launcher(cluster_dir):
 
 
 def pretended(cluster_dir, name):
-    """Python at once, without a shell before it, wherever the kernel takes its path for an interpreter's."""
+    """Returns the script that starts a stand-in. It skips the shell if Python's path fits into a #! line."""
     python, cache, standins = python_line(cluster_dir)
     if len(python) > MOST_OF_AN_INTERPRETER or len(python.split()) != 1:
         return '#!/bin/sh\nexec %s %s "$@"\n' % (launcher(cluster_dir), name)
@@ -118,7 +118,7 @@ def pretended(cluster_dir, name):
 
 
 def under_its_name(name, real):
-    """For a program that starts no other: the machine's own PATH, for this one program only."""
+    """Returns a line that runs the real program by name. It exposes the machine's PATH, so the program must start no other."""
     return 'PATH=%s exec %s "$@"\n' % (os.path.dirname(real), name)
 
 
@@ -127,7 +127,7 @@ MAY_START_OTHERS = ("awk", "find", "gawk", "mawk", "sed", "sort", "tar", "gzip",
 
 
 def mapped(launch, name, real):
-    """Without an absolute path or a way up among its arguments it is the machine's own at once; else the stand-in looks at each."""
+    """Returns a script that runs the real program directly, or through the stand-in if a path may leave the node."""
     at_once = 'exec %s "$@"\n' % quote(real) if name in MAY_START_OTHERS else under_its_name(name, real)
     return (
         '#!/bin/sh\ncase $PWD in "$LAB_NODE_DIR"*) ;; *) exec %s %s "$@" ;; esac\n'
@@ -198,7 +198,7 @@ def refusing():
 
 
 def make_programs(node_dir, cluster_dir, appended, names, specials):
-    """`names` are pretended; `specials` are whole programs."""
+    """Fills a node's bin directory. Each of `names` gets a stand-in, and `specials` supplies complete scripts."""
     directory = os.path.join(node_dir, "bin")
     launch = launcher(cluster_dir)
     programs = {}
@@ -352,7 +352,7 @@ def make_framework_tree(root, node, definition):
 
 
 def make_config_files(config, node, definition):
-    """Era A keeps its configuration in files of each node."""
+    """Writes the configuration of era A, which lies in files on each node."""
     os.makedirs(config + "/storagedriver/storagedriver")
     core = {"setupcompleted": True, "nodetype": node["role"].upper(), "ovsdb": "ovsdb", "versions": {"ovs": 5}}
     write_json(config + "/ovs.json", {"core": core, "webapps": {"main_secret": "*"}, "support": {"enabled": True, "cid": "lab", "nid": node["machineId"]}})
@@ -386,7 +386,7 @@ def storagedriver_config(name, node):
 
 
 def config_store(definition):
-    """Era B keeps it in Arakoon, under keys (field notes 0 and 3.1)."""
+    """Builds the configuration of era B, which lies under keys in Arakoon (field notes 0 and 3.1)."""
     keys = {}
     for database in databases(definition):
         if database != "config":
@@ -404,7 +404,7 @@ def config_store(definition):
 
 
 def make_vpools(state, definition):
-    """The files of each vPool, which its nodes share; a volume's file has a MiB for each GiB of the volume."""
+    """Creates the files of each vPool, which its nodes share. A volume's file has one MiB for each GiB of the volume."""
     shutil.rmtree(os.path.join(state, "vpools"), ignore_errors=True)
     for vpool in definition["vpools"]:
         directory = os.path.join(state, "vpools", vpool["name"])

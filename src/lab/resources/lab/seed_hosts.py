@@ -13,7 +13,7 @@ def pretended_names(definition):
 
 
 def make_tree(node_dir, node, definition, more=()):
-    """`more` are directories that the stack needs."""
+    """Creates a host's file tree, with the stack's own directories from `more`."""
     root = os.path.join(node_dir, "root")
     shutil.rmtree(root, ignore_errors=True)
     home = os.path.join(node_dir, "home")

@@ -1,7 +1,7 @@
 """Applies and saves all events that are due: settle.py <cluster directory>.
 
-Services that started or stopped, virtual machines that went off since somebody looked, uploads that progressed, guests of a host that
-is off, and on clusters of all other stacks whatever is due: state and effects are up to date afterwards. Takes the pace from LAB_PACE.
+Updates the state and effects of any stack. For Open vStorage that covers services, uploads and virtual machines,
+including the guests of a host that is off. Takes the pace from LAB_PACE.
 """
 import os
 import sys

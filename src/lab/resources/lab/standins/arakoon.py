@@ -58,7 +58,7 @@ def state(member, database):
 
 
 def described(config):
-    """The description of an Arakoon cluster."""
+    """Reads the configuration of an Arakoon cluster from a file or from the configuration store."""
     if config.startswith(store.PREFIX):
         if services.arakoon_master("config") is None:
             raise store.NoMaster(store.NO_MASTER)

@@ -2,7 +2,8 @@
 
 A broker that stops, or whose node loses its power, remembers which members still ran, as far as it knew. When it boots it waits
 for one of them, and gives up after its time: 30 s once on upstart nodes (3.2.4), ten times 30 s on systemd nodes (3.10). It
-boots at once when it was the last, when any member runs, or when all whom it and they wait for are booting too.
+boots at once when it was the last, when any member runs, or when every broker that it awaits, directly or not,
+is booting too.
 
 The entry `rabbitmq-server` of services.json holds `app` (running, booting, waiting, stopped), `remembers`, `forced` and the times.
 """
@@ -29,7 +30,7 @@ def rabbit(node):
 
 
 def members(node):
-    """An extra's broker stands alone: the package is installed, and is no member of the cluster (field notes 1.6)."""
+    """Returns the members of a node's RabbitMQ cluster. The broker of an extra node stands alone (field notes 1.6)."""
     masters = node_state.nodes("master")
     return masters if node in masters else [node]
 
@@ -48,7 +49,7 @@ def old_nodedown():
 
 
 class Brokers:
-    """The rules, over the graph that holds the entries."""
+    """Applies RabbitMQ's rules to the services of the graph."""
 
     def __init__(self, graph):
         self.graph = graph
@@ -66,17 +67,17 @@ class Brokers:
         return self.app(node) == RUNNING
 
     def is_cut_off(self, node):
-        """The fault partition; a restart of the broker that lost sight of the others heals it (field notes 5.3)."""
+        """Whether the fault partition isolates this broker. A restart of the broker heals that (field notes 5.3)."""
         fault = self.graph.fault(node, "partition")
         return fault is not None and self.runs(node) and self.entry(node).get("appSince", 0) <= fault["since"]
 
     def unnoticed(self, node, moment):
-        """Whether the others still believe in a broker whose node lost its power."""
+        """Whether this broker has lost its power and the others have not noticed yet."""
         died = self.entry(node).get("diedAt")
         return died is not None and moment < died + node_state.imposed(TICK_SECONDS)
 
     def seen_by(self, node, moment):
-        """The members that this one believes to run beside itself, and those of them that are dead."""
+        """Returns two lists of the other members that this broker believes to run: the living and the dead."""
         running, dead = [], []
         for other in members(node):
             if other == node or self.is_cut_off(other) != self.is_cut_off(node) or (self.is_cut_off(node) and self.runs(other)):

@@ -43,7 +43,7 @@ def span(seconds):
 
 
 def set_flags(now):
-    """The flags that people set, in the order in which Ceph says them."""
+    """Returns the flags that an operator has set, in Ceph's order."""
     return [FLAGS[name] or name for name in FLAGS if name in now.saved["flags"]]
 
 
@@ -52,7 +52,7 @@ def host_of(number):
 
 
 def down(now):
-    """OSDs that are missed: one that was marked out is not."""
+    """Returns the OSDs that are down but not marked out."""
     return [number for number in ceph_cluster.osds() if not now.osd(number)["up"] and now.osd(number)["in"]]
 
 
@@ -63,13 +63,13 @@ def hosts_down(now):
 
 
 def copies(groups):
-    """(objects that lack a copy, all copies)"""
+    """Returns (objects that lack a copy, all copies)."""
     missing = sum(ceph_cluster.Ceph.objects(name) * (3 - len(has)) for name, (state, has) in groups.items() if "degraded" in state)
     return missing, 3 * sum(node_state.cluster()["objects"].values())
 
 
 def checks(now):
-    """Each check with its text, a number, and its details; in Ceph's order, which is that of the names."""
+    """Returns each health check with its text, a number and its details. Like Ceph, sorts them by name."""
     found = {}
     agreed, mons = now.quorum(), ceph_cluster.hosts("mon")
     missing = [name for name in mons if name not in agreed]
@@ -360,7 +360,7 @@ def pg_stat(now, words):
 
 
 def osd_ok_to_stop(now, words):
-    """Trap: an OSD that does not exist may always stop."""
+    """Answers `osd ok-to-stop`. Like Ceph, it always approves an OSD that does not exist."""
     if "--max" in words:
         del words[words.index("--max"):words.index("--max") + 2]
     try:
@@ -435,7 +435,7 @@ def command(words):
 
 
 def options(arguments):
-    """(words, format, seconds to wait for the monitors, whether it is the client that gives up)"""
+    """Returns (words, format, seconds to wait for the monitors, whether the client gives up)."""
     words, form, seconds, client = [], "", None, False
     rest = list(arguments)
     while rest:

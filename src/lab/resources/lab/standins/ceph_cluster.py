@@ -148,7 +148,7 @@ class Ceph(plain.Hosts):
         return False
 
     def _begins(self, entry, osd, agreed):
-        """An OSD that has just been started looks for the monitors."""
+        """Lets a starting OSD join the monitors, or give up if they have no quorum. Returns whether anything changed."""
         if agreed is None:
             if not self.reached(entry["since"], GIVES_UP_SECONDS):
                 return False
@@ -177,7 +177,7 @@ class Ceph(plain.Hosts):
         return placed, copying
 
     def _incomplete(self):
-        """The OSD that a fault keeps a group from, by the group."""
+        """Maps each group with the fault degraded-group to the OSD that lacks its copy."""
         found = {}
         placements = node_state.cluster()["placementGroups"]
         for host in set(osds().values()):
@@ -251,7 +251,7 @@ class Ceph(plain.Hosts):
 
 
 def pool_of(image):
-    """The number of its pool."""
+    """Returns the number of an image's pool."""
     return next(number for number, name in node_state.cluster()["pools"].items() if name == image.partition("/")[0])
 
 

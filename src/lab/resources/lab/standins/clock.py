@@ -8,7 +8,7 @@ import node_state
 import plain_json
 import units
 from node_state import RUNNING, STOPPED, WAITING
-from units import NEVER
+from timeline import NEVER, replay
 
 # Seconds from power-on until a service is started by the init system; the first prefix that fits.
 BOOT_SECONDS = (
@@ -50,16 +50,8 @@ class Clock(units.Units):
             if seen[node][1] != self.saved["seen"].get(node, [None, None])[1]:
                 moment = min(max(self.at, node_state.changed_at(node, "faults.json", now)), now)
                 events.append((moment, lambda node=node: self._faults_changed(node)))
-        events.sort(key=lambda event: event[0])
         self.saved["seen"] = seen
-        while True:
-            due = min(self._settle(), events[0][0] if events else NEVER)
-            if due > now:
-                break
-            self.at = max(self.at, due)
-            while events and events[0][0] <= self.at:
-                events.pop(0)[1]()
-        self.at = now
+        due = replay(self, self._settle, events, now)
         self.saved["next"] = None if due == NEVER else due
 
     def _remember(self):
@@ -131,7 +123,7 @@ class Clock(units.Units):
     # A node's power
 
     def _stop_node(self, node, moment):
-        """An orderly shutdown has begun."""
+        """Stops a node's services and guests at the start of an orderly shutdown."""
         known = self.saved["nodes"][node]
         known["last"] = moment
         if not known["up"]:

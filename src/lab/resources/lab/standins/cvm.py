@@ -1,7 +1,7 @@
 """The state of a VxVM cluster: members, master and open volumes (reference vxvm.md, sections 1 to 5).
 
-state/vxvm.json holds all of it and when the next thing is due. Nothing runs in the background: a look that finds that something has
-happened or is due has cvm_clock.py bring the file up to now, under the cluster's lock. A leave that waits, a stop of an
+state/vxvm.json holds all of it and when the next thing is due. Nothing runs in the background: when a reader finds new or due events,
+cvm_clock.py updates the file under the cluster's lock. A leave that waits, a stop of an
 application, a group that goes offline are in the file and not in a process: they go on after the caller has gone.
 
 Effects, in the effects.jsonl of the node they happen to, with their objects:
@@ -70,7 +70,7 @@ def group(name):
 
 
 def resource(name):
-    """(group, resource) of a resource's name; (None, None) for one that is not there."""
+    """Returns (group, resource) for a resource's name, or (None, None) if it is unknown."""
     for each in node_state.cluster().get("groups", []):
         for found in each["resources"]:
             if found["name"] == name:
@@ -127,7 +127,7 @@ class Cvm:
         return self.node(node)["up"]
 
     def members(self):
-        """The members as the cluster sees them, by their number in CVM: one that leaves or has just crashed still is one."""
+        """Returns the members, ordered by CVM node id. Includes nodes that are leaving or have just crashed."""
         return sorted(self.saved["members"], key=lambda name: self.node(name)["nid"])
 
     def free_number(self):

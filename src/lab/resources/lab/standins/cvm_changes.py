@@ -100,8 +100,7 @@ class Changes(cvm.Cvm):
     # Processes
 
     def add_process(self, node, command, user, files, volume, of, odm=None):
-        """`volume` is one whose raw device it has open; `files` lie on file systems; on `odm`, a mount point, lie files that Oracle
-        Disk Manager has open for it."""
+        """Adds a process that holds `files` and the raw device of `volume` open. `odm` is a mount point that it uses through Oracle Disk Manager."""
         pid = self.saved["nextPid"]
         self.saved["nextPid"] += 7
         self.saved["processes"].append({"pid": pid, "node": node, "command": command, "user": user, "files": list(files), "volume": volume, "of": of, "odm": odm})
@@ -121,7 +120,7 @@ class Changes(cvm.Cvm):
         return [each for each in self.processes(node) if each["of"] == of]
 
     def resource_gone(self, name, node):
-        """A resource went off and VCS did not take it there."""
+        """Marks a resource that went offline outside VCS. A running engine flags it as faulted."""
         found = self.resource(name, node)
         if found["state"] == cvm.ONLINE:
             found["state"] = cvm.OFFLINE
@@ -192,7 +191,7 @@ class Changes(cvm.Cvm):
         return None
 
     def elect(self):
-        """The master that the members agree on when there is none: the highest preference, then the lowest number."""
+        """Elects a master if there is none. The highest preference wins, then the lowest node id."""
         living = [name for name in self.members() if self.is_up(name) and self.node(name)["cvm"] == MEMBER]
         before = self.saved["master"]
         if before in living:

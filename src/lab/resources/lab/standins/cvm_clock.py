@@ -1,7 +1,7 @@
 """Replays the events of a VxVM cluster since the last look, in order: changes of power.json and faults.json, timers,
 and their consequences (reference vxvm.md, sections 1.1 to 1.4 and 5).
 
-There is one reconfiguration at a time. A leave that waits for volumes to be closed is none: others go on meanwhile.
+There is one reconfiguration at a time. A leave that waits for volumes to close does not block the others.
 """
 import cvm
 import cvm_faults
@@ -9,8 +9,8 @@ import node_state
 import vcs
 from cvm import ABORTING, JOINING, MEMBER, OUT
 from cvm_changes import JOIN_SECONDS, MOVE_SECONDS, RECONFIGURATION_SECONDS, RECOVERY_IN_PROGRESS
+from timeline import NEVER, replay
 
-NEVER = float("inf")
 # From power-on until VCS is started, where it is.
 ENGINE_SECONDS = 8
 
@@ -50,15 +50,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
             if seen[node][1] != self.saved["seen"].get(node, [None, None])[1]:
                 moment = min(max(self.at, node_state.changed_at(node, "faults.json", now)), now)
                 events.append((moment, lambda node=node: self.faults_changed(node)))
-        events.sort(key=lambda event: event[0])
-        while True:
-            due = min(self.settle(), events[0][0] if events else NEVER)
-            if due > now:
-                break
-            self.at = max(self.at, due)
-            while events and events[0][0] <= self.at:
-                events.pop(0)[1]()
-        self.at = now
+        due = replay(self, self.settle, events, now)
         self.saved["seen"] = seen
         self.saved["next"] = None if due == NEVER else due
 
@@ -77,7 +69,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
         power = node_state.power(node)
         changed = node_state.changed_at(node, "power.json", now)
         times = [(power.get("offAt"), self.cut), (power.get("bootedAt"), self._boot)]
-        found = sorted(((moment, act) for moment, act in times if isinstance(moment, (int, float)) and moment > known["last"]), key=lambda each: each[0])
+        found = sorted(((moment, change) for moment, change in times if isinstance(moment, (int, float)) and moment > known["last"]), key=lambda each: each[0])
         is_on = power.get("power") == "on"
         runs = found[-1][1] == self._boot if found else known["up"]
         if is_on and not known["up"] and known.get("crashed") and not found:
@@ -86,7 +78,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
         if is_on != runs:
             # Somebody wrote the file without saying when.
             found.append((max(changed, known["last"]), self._boot if is_on else self.cut))
-        return [(max(moment, self.at), lambda moment=moment, act=act: act(node, moment)) for moment, act in found]
+        return [(max(moment, self.at), lambda moment=moment, change=change: change(node, moment)) for moment, change in found]
 
     # A node's power
 
@@ -121,7 +113,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
         self.saved["queue"] = [each for each in self.saved["queue"] if each["node"] != node or each["kind"] == "crash"]
 
     def _remove_at_once(self, kind, node, lost):
-        """The others take out a node that is gone: before anything else, even if a reconfiguration runs for it."""
+        """Queues the removal of a lost node ahead of everything else. Cancels its running join or leave."""
         self._forget_waiting(node)
         for name in lost:
             self.needs_resync(name, node)
@@ -173,7 +165,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
         self.tell("join refused", node, node)
 
     def move_master(self, to):
-        """False when something else is going on."""
+        """Begins to move the master. Returns False if the cluster is busy."""
         if self.reconfiguration() is not None or any(each["kind"] != "leave" for each in self.saved["queue"]) or self.is_busy():
             return False
         self._begin({"kind": "move", "node": to}, MOVE_SECONDS)

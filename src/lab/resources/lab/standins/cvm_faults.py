@@ -71,7 +71,7 @@ class Faults(Changes):
             self._takes_hold(node, name, given)
 
     def _takes_hold(self, node, name, given):
-        """The faults that use a mount or a volume of a node; where it is not there, they do nothing."""
+        """Applies a fault that holds a mount or a volume open. Does nothing if the node lacks that mount or volume."""
         if name == "process-holder":
             target = given["target"]
             if target.startswith("/"):
@@ -180,7 +180,7 @@ class Faults(Changes):
             self.tell("volume opened", name, node)
 
     def reopened_by_leave(self, node):
-        """A backup begins in the moment in which a node begins to leave."""
+        """Applies the fault that starts a backup just as the node begins to leave."""
         fault = self.fault(node, "volume-reopened")
         if fault is not None and not fault.get("over") and fault["parameters"].get("when") == "leave":
             self._reopen(node)
@@ -206,7 +206,7 @@ class Faults(Changes):
                 self.needs_resync(fault["parameters"]["volume"], None)
 
     def is_busy(self):
-        """A transaction keeps the master from being moved."""
+        """Whether a transaction keeps the master from being moved."""
         for _, fault in self.anywhere("setmaster-busy"):
             seconds = float(fault["parameters"]["seconds"])
             if not seconds or self.at < fault["since"] + node_state.imposed(seconds):

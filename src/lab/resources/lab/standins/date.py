@@ -1,4 +1,4 @@
-"""date on a node whose clock is wrong (fault clock-skew), or of a file of the node; otherwise the machine's own runs at once."""
+"""date, for a node with the fault clock-skew or for a file of the node. Other calls go directly to the real date."""
 import os
 import sys
 

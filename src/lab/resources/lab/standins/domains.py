@@ -93,7 +93,7 @@ class Domains:
         return None
 
     def ordered(self):
-        """By id, then those without one by name."""
+        """Returns the machines in order of id, followed by those without an id in order of name."""
         return sorted((d for d in self.all if d["id"] is not None), key=lambda d: d["id"]) + sorted(
             (d for d in self.all if d["id"] is None), key=lambda d: d["name"])
 

@@ -48,7 +48,7 @@ class Mapping:
         return real
 
     def operands(self, text):
-        """The shell found nothing for a pattern, because it looked at the machine's own tree: look at the node's."""
+        """Maps a path, and expands a pattern in the node's tree. The shell could not, since it searched the machine's tree."""
         real = self.path(text)
         if real != text and any(mark in text for mark in "*?[") and not os.path.lexists(real):
             import glob

@@ -1,8 +1,8 @@
 """The services of all nodes, and the gates between them (field notes 1.6, 1.7, 3.3, 5.3, 7).
 
 <node>/services.json holds each service with its state; state/graph.json the rest, and when the next thing is due. Nothing runs in
-the background: a look that finds that something has happened or is due since the last one has clock.py bring the files up to now,
-under the cluster's lock. Most looks only compare a few times.
+the background: when a reader finds new or due events, clock.py updates the files under the cluster's lock.
+Most reads only compare a few timestamps.
 """
 import os
 
@@ -70,7 +70,7 @@ class Graph:
         return self.state(node, name) == RUNNING
 
     def fault(self, node, name):
-        """A fault that is switched on: since when, and with which parameters."""
+        """Returns the start time and parameters of a fault, or None if it is off."""
         return self.saved["faults"].get(node, {}).get(name)
 
     def parameters(self, node, name):
@@ -84,7 +84,7 @@ class Graph:
         return [member for member in self.arakoon_nodes(database) if self.is_running(member, "ovs-arakoon-" + database)]
 
     def arakoon_master(self, database):
-        """The node that leads this database, which takes strictly more than half of its nodes and some seconds; else None."""
+        """Returns the node that leads this database, or None. An election needs a strict majority and some seconds."""
         return self.saved["arakoon"].get(database, {}).get("master")
 
     def member_state(self, node, database):
@@ -105,11 +105,11 @@ class Graph:
         return sum(found) / len(found) if found else 1.0
 
     def backend_answers(self):
-        """A volume starts only while at least half of the backend runs."""
+        """Whether at least half of the backend runs. No volume starts with less."""
         return self.backend_share() >= 0.5
 
     def is_mounted(self, node, vpool):
-        """Whether a vPool's file system is there; a stale one still is, though nothing answers behind it."""
+        """Whether a vPool is mounted. A stale mount counts, though it does not answer."""
         broken = self.parameters(node, "vpool-not-mounted")
         if broken is not None and node_state.matches(broken.get("vpool"), vpool):
             return False

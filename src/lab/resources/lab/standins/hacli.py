@@ -1,7 +1,7 @@
 """The clients of VCS's engine but for hagrp: hastatus, hares, hasys, haclus, hastop, hastart (reference vxvm.md 2.9).
 
-What hastop does when it prompts is known in one point only, that it hangs a session without a terminal: it waits for an answer on
-standard input, and an end of input is none.
+Only one fact is known about the prompt of hastop: it hangs a session without a terminal. So this one waits for an answer
+on standard input, and ignores the end of input.
 """
 import sys
 import time

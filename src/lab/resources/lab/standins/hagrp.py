@@ -129,7 +129,7 @@ def answer(refusal):
 
 
 def targets(found, words, given, systems, online):
-    """The systems that -sys or -any means."""
+    """Returns the systems that -sys or -any selects."""
     if systems or "-any" not in given:
         return systems
     if online:

@@ -33,7 +33,7 @@ def opened(process):
 
 
 def file_system(found, name):
-    """The mount point that a name stands for: one itself, or the block device that is mounted there; else None."""
+    """Returns the mount point for a mount point or a mounted block device; None for any other name."""
     import vx_files
 
     for source, _, where, _ in vx_files.mounts(found, node_state.NODE):
@@ -146,7 +146,7 @@ def show(rows, fields, terse):
 
 
 def fuser(arguments):
-    """PIDs on standard output, everything else on standard error."""
+    """Prints PIDs on standard output and everything else on standard error."""
     verbose, whole, kills, names = fuser_options(arguments)
     if not names:
         sys.stderr.write("No process specification given\n")

@@ -7,9 +7,9 @@ Effects (node_state.effect):
     service started, service stopped                             the unit, when somebody asked for it
 """
 import node_state
+from timeline import NEVER, replay
 
 RUNNING, STOPPING, STOPPED, FAILED = "running", "stopping", "stopped", "failed"
-NEVER = float("inf")
 UP_SECONDS = 86400
 # Shown processes have numbers that no process of the machine can have: a shell's own `kill` must not meet a stranger.
 FIRST_PID = 4200000
@@ -85,7 +85,7 @@ class Hosts:
     # The clock
 
     def is_due(self, moment):
-        """Whether a moment has come; else it is looked at again then."""
+        """Whether a moment has come. A future moment is remembered as a timer."""
         if moment > self.at:
             self.dues.append(moment)
         return moment <= self.at
@@ -102,15 +102,7 @@ class Hosts:
             if seen[node][1] != self.saved["seen"].get(node, [None, None])[1]:
                 switched = min(max(self.at, node_state.changed_at(node, "faults.json", now)), now)
                 events.append((switched, lambda node=node: self.saved["faults"].update({node: node_state.faults(node)})))
-        events.sort(key=lambda event: event[0])
-        while True:
-            due = min(self.settle(), events[0][0] if events else NEVER)
-            if due > now:
-                break
-            self.at = max(self.at, due)
-            while events and events[0][0] <= self.at:
-                events.pop(0)[1]()
-        self.at = now
+        due = replay(self, self.settle, events, now)
         self.saved.update({"seen": seen, "at": now, "next": due})
 
     def settle(self):
@@ -121,7 +113,7 @@ class Hosts:
         return min(self.dues, default=NEVER)
 
     def step(self):
-        """Whether something has happened at this moment."""
+        """Applies one change that is due. Returns whether there was one."""
         return any(self._unit_step(node, name, entry) for node, units in self.saved["units"].items() for name, entry in units.items())
 
     # Power
@@ -160,7 +152,7 @@ class Hosts:
         return self.unit(node, name)["state"] == RUNNING
 
     def start(self, node, name):
-        """Whether it runs then."""
+        """Starts a unit. Returns whether it runs afterwards."""
         entry = self.unit(node, name)
         entry.pop("startsAt", None)
         if entry["state"] == RUNNING:
@@ -194,7 +186,7 @@ class Hosts:
         return "root", ["/usr/bin/" + name]
 
     def is_broken(self, node, name):
-        """Whether a fault keeps it from starting."""
+        """Whether a fault keeps the unit from starting."""
         return False
 
     def _unit_step(self, node, name, entry):

@@ -18,7 +18,6 @@ VIRSH_OLD_CONNECT = "error: failed to connect to the hypervisor\nerror: no valid
 VIRSH_OLD_NO_DOMAIN = "error: failed to get domain '%s'\nerror: Domain not found: no domain with matching name '%s'\n"
 # The `domstate --reason` of a machine whose saved memory was restored, from libvirt's own list of reasons.
 VIRSH_RESTORED = "restored"
-VIRSH_OLD_MARKED = "Domain %s %smarked as autostarted\n\n"
 
 # Field notes 5.4 names some of the options.
 VPOOL_MOUNT_OPTIONS = "rw,nosuid,nodev,relatime,user_id=0,group_id=0,default_permissions,allow_other"

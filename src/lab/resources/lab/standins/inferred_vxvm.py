@@ -32,7 +32,6 @@ SETMASTER_WAITS = False
 VXDG_HEADER = "NAME         STATE           ID"
 NO_SUCH_GROUP = "VxVM %s ERROR V-5-1-582 Disk group %s: No such disk group\n"
 NO_SUCH_VOLUME = "VxVM vxprint ERROR V-5-1-924 Record %s not found\n"
-IN_USE = "VxVM vxdg ERROR V-5-1-584 Disk group %s: Some volumes in the disk group are in use\n"
 NOT_ACCESSIBLE = "VxVM %s ERROR V-5-1-684 IPC failure: Configuration daemon is not accessible\n"
 # Section 2.4: "no cluster information at all is printed"; that the mode itself is, is inferred.
 VXCONFIGD_DISABLED = "mode: disabled"

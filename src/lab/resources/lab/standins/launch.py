@@ -58,7 +58,7 @@ def main(program, arguments):
 
 
 def run(program, arguments):
-    """Does not return."""
+    """Runs the stand-in and exits with its code."""
     code = main(program, arguments)
     try:
         sys.stdout.flush()

@@ -33,7 +33,7 @@ def now():
 
 
 def imposed(seconds):
-    """A wait that the lab imposes, at this lab's pace."""
+    """Converts lab seconds to real seconds at this lab's pace."""
     return seconds * pace()
 
 
@@ -163,7 +163,7 @@ def signatures():
 
 
 def fault(name, node=None):
-    """The fault's parameters when it is switched on, else None; an empty set of parameters is not None."""
+    """Returns the parameters of a fault, which may be empty, or None if it is off."""
     found = faults(node).get(name)
     if found is None or found is False:
         return None
@@ -208,5 +208,5 @@ def effect(what, thing, node=None, at=None):
 
 
 def matches(wanted, *names):
-    """Whether a fault's optional parameter means one of these names; absent, empty and "all" mean everything."""
+    """Whether a fault's optional parameter selects one of these names. Absent, empty and "all" select every name."""
     return wanted in (None, "", "all") or wanted in names

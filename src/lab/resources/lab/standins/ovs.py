@@ -58,7 +58,7 @@ def loop():
 
 
 def states():
-    """The two lists, in the shape that the field was seen to print (fw#2199)."""
+    """Formats the two lists of services as real hosts print them (fw#2199)."""
     import systemctl
     import upstart
 
@@ -77,7 +77,7 @@ def states():
 
 
 def config(words):
-    """A missing key prints nothing, exit 0; a store without a master blocks and then fails."""
+    """Answers `ovs config`. A missing key prints nothing and exits with 0. A store without a master blocks, then fails."""
     if words[:1] not in (["get"], ["list"]) or (words[0] == "get" and len(words) < 2):
         sys.stdout.write(inferred.OVS_HELP)
         return 0

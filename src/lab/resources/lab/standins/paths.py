@@ -32,7 +32,7 @@ def _belongs_to_node(pid):
 
 
 def locate(path):
-    """The real path for a path as a program on the node would name it."""
+    """Maps a path of the node to its path on the machine."""
     if path.startswith("/"):
         plain = os.path.normpath("/" + path.lstrip("/"))
         if plain in DEVICES or plain.startswith("/dev/fd/"):

@@ -42,7 +42,7 @@ class Process:
 
 
 def node_processes():
-    """This node's processes; those that end while we look are left out."""
+    """Returns this node's processes, except those that end during the scan."""
     marker = ("\0LAB_NODE_DIR=" + node_state.NODE_DIR + "\0").encode()
     found = []
     for entry in os.listdir("/proc"):
@@ -182,7 +182,7 @@ def pidof(arguments):
 
 
 def kill(arguments):
-    """Only processes, and groups of processes, that are this node's."""
+    """Signals processes and process groups, but only those of this node."""
     number = 15
     rest = list(arguments)
     while rest and rest[0].startswith("-"):

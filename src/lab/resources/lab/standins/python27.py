@@ -120,7 +120,7 @@ NODE_JSON, NODE_OS, NODE_IO = NodeJson(), NodeOs(), NodeIo()
 
 
 def is_the_labs_own(name):
-    """A stand-in's module, which no node has."""
+    """Whether a module belongs to the stand-ins, so that a real node would lack it."""
     has = any(os.path.exists(os.path.join(folder, name)) for folder in sys.path if folder in (MODULES, FRAMEWORK))
     return not has and os.path.exists(os.path.join(STANDINS, name + ".py"))
 
@@ -156,7 +156,7 @@ def node_open(file, *arguments, **named):
 
 
 def script_builtins():
-    """The names that the script sees; the stand-ins' own modules keep the real ones."""
+    """Returns the builtins for the script. The stand-ins' own modules keep the real ones."""
     names = dict(vars(builtins))
     names.update({"unicode": Unicode, "xrange": range, "long": int, "basestring": str, "raw_input": input, "open": node_open, "file": node_open, "__import__": node_import})
     return names
@@ -176,7 +176,7 @@ def compiled(text, name):
 
 
 def tell(kind, value, trace):
-    """A traceback as 2.7 writes it: without our own frames, exceptions by their short module name."""
+    """Prints a traceback as 2.7 does, with short module names. Omits the lab's frames."""
     lines = ["Traceback (most recent call last):\n"]
     while trace is not None:
         code = trace.tb_frame.f_code

@@ -23,7 +23,7 @@ def node_open(file, *arguments, **named):
 
 
 def tell(kind, value, trace):
-    """The traceback without our own frames."""
+    """Prints the traceback without the lab's frames."""
     import traceback
 
     while trace is not None and trace.tb_frame.f_code.co_filename == __file__:
@@ -32,7 +32,7 @@ def tell(kind, value, trace):
 
 
 def script(arguments):
-    """(text, its name, its arguments)"""
+    """Returns the script's text, name and arguments."""
     if arguments[:1] == ["-c"] and len(arguments) > 1:
         return arguments[1], "<string>", ["-c"] + arguments[2:]
     if not arguments or arguments[0] == "-":

@@ -49,7 +49,7 @@ def wait_for(dead):
 
 
 def old_list(names, indent):
-    """Erlang's pretty printer: names that do not fit go below the first."""
+    """Formats a list as Erlang does: names that do not fit go below the first."""
     lines = [""]
     for number, name in enumerate(names):
         piece = brokers.atom(rabbit(name)) + ("," if number < len(names) - 1 else "")
@@ -140,7 +140,7 @@ def old_done(quiet):
 
 
 def old_usage():
-    """Also for --formatter, which came with 3.7 (field notes 6.1)."""
+    """Prints the usage of 3.2.4. It also answers --formatter, which came with 3.7 (field notes 6.1)."""
     sys.stderr.write("Error: could not recognise command\nUsage:\nrabbitmqctl [-n <node>] [-q] <command> [<command options>]\n")
     return 1
 
@@ -282,7 +282,7 @@ def not_running(command, arguments):
 
 
 def is_registered(state):
-    """Whether there is a process that answers, with its broker or without: one that has just been started has none yet."""
+    """Whether the Erlang node answers, even with its broker stopped. Just after a start it does not."""
     return state in (brokers.RUNNING, brokers.WAITING) or services.is_running(brokers.NAME)
 
 

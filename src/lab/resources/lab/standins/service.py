@@ -57,7 +57,7 @@ def sysv(name, action):
 
 
 def stopped_code(name):
-    """3, or 1 for one that was killed and left its pid file; memcached's own script removes that file while it looks (real-hosts)."""
+    """Returns 3, or 1 if a killed service left its pid file. The status script of memcached removes that file (real-hosts)."""
     if not services.declared()[name].get("pidFileLeft"):
         return 3
     if name == "memcached":

@@ -88,7 +88,7 @@ def pid(name, node=None):
 
 
 def wait_while(condition):
-    """Looks again and again until something is no longer so."""
+    """Polls until the condition is false."""
     forget()
     while condition():
         time.sleep(min(0.5, max(0.02, node_state.imposed(0.5))))

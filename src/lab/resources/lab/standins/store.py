@@ -19,7 +19,7 @@ class NoMaster(Exception):
 
 
 class NoFile(Exception):
-    """The file that leads to the store is not there."""
+    """The file with the store's address is missing."""
 
 
 def await_master(database):

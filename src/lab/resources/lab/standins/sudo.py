@@ -1,4 +1,4 @@
-"""sudo: the login user of a pretended node may do everything without a password, so it runs the rest."""
+"""sudo: runs its arguments as a command. The login user of a lab node may do everything without a password."""
 import os
 import sys
 

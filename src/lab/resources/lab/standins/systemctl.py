@@ -1,7 +1,7 @@
 """systemctl, version 252: status, is-active, show, list-unit-files, start, stop, restart, reset-failed.
 
 Copies the recorded outputs sysd-*: exit codes 0, 3 and 4, `is-active` with several units, `show -p`, the head of `status`.
-A pattern stands for those units that systemd has loaded, which a unit that is inactive is not (recorded on hosts of Ceph).
+A pattern matches only loaded units, so it misses inactive ones (recorded on hosts of Ceph).
 """
 import fnmatch
 import os

@@ -8,6 +8,7 @@ import inferred
 import logs
 import node_state
 from node_state import FAILED, RUNNING, STOPPED, WAITING
+from timeline import NEVER
 
 LIBVIRT = ("libvirt-bin", "libvirtd")
 # Field notes 5.3, fw#1709: these stay inactive when the watcher has bounced.
@@ -21,7 +22,6 @@ FOLLOWING_SECONDS = 3
 
 # When something will happen to a service by itself.
 DUE = ("startsAt", "opensAt", "lapsesAt", "bootsAt", "retriesAt", "givesUpAt")
-NEVER = float("inf")
 
 
 class Units(graph.Graph):

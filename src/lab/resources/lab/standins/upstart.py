@@ -75,7 +75,7 @@ def stop(name, program="stop"):
 
 
 def restart(name):
-    """Of a stopped job it fails, as stop does (field notes 6.4)."""
+    """Restarts a job. Like stop, it fails if the job is stopped (field notes 6.4)."""
     code = stop(name, "restart")
     return code or start(name)
 

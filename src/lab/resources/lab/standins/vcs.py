@@ -1,7 +1,7 @@
 """The VCS engine. It takes groups online and offline, one resource after the other (reference vxvm.md, sections 2.9 and 3).
 
 An operation takes one group to one state on one node. It is in state/vxvm.json, so that it goes on without its caller.
-A resource that does not go offline keeps it for ever, as VCS has no way on; flushing the group ends it.
+A resource that does not go offline blocks the operation for ever; flushing the group ends it.
 """
 import cvm
 import inferred_vxvm
@@ -194,7 +194,7 @@ class Vcs(Changes):
         self.tell("engine stopped", node, node)
 
     def engine_lost(self, node):
-        """The node has lost its power."""
+        """Faults the engine of a node that has lost its power, and remembers its groups for the failover."""
         known = self.node(node)
         if not cvm.has_vcs():
             return
@@ -364,7 +364,7 @@ class Vcs(Changes):
         return False
 
     def cluster_left(self, node, expected):
-        """The node is no member any more; VCS did it, or finds it so."""
+        """Updates the resources of a node that has left CVM. `expected` says whether VCS asked for the leave."""
         if not cvm.has_vcs() or not self.is_up(node):
             return
         for each in cvm.resources_of_type("CFSfsckd"):
@@ -394,7 +394,7 @@ class Vcs(Changes):
                 self.tell("resource faulted", each["name"], node)
 
     def check_mounts(self, node):
-        """A mount that VCS manages has gone without it."""
+        """Faults each mount resource whose file system was unmounted outside VCS."""
         for each in cvm.resources_of_type("CFSMount"):
             if self.mount_at(node, each["mountPoint"]) is None and self.engine(node) == RUNNING:
                 self.resource_gone(each["name"], node)
@@ -405,7 +405,7 @@ class Vcs(Changes):
         return self.mount_at(operation["node"], cvm.resource(operation["doing"])[1]["mountPoint"])
 
     def _bring_offline(self, operation):
-        """False when it does not go."""
+        """Takes the operation's current resource offline. Returns whether that succeeded."""
         node, resource = operation["node"], cvm.resource(operation["doing"])[1]
         if resource["type"] == "Application":
             for process in self.processes_of(node, resource["name"]):

@@ -17,7 +17,7 @@ CATCHUP_SECONDS = 8
 
 
 class Volumes:
-    """One look at the volumes, under the cluster's lock: `with Volumes() as volumes`."""
+    """Gives access to the volumes under the cluster's lock: `with Volumes() as volumes`."""
 
     def __enter__(self):
         self.lock = node_state.Lock()
@@ -188,7 +188,7 @@ class Volumes:
         return bool(volume.get("stopped")) or (fault is not None and self._is_struck(name, fault))
 
     def _is_struck(self, name, fault):
-        """Whether a fault is about this volume, and the volume has not been started since."""
+        """Whether a fault has hit this volume since its last start."""
         return self.volumes[name].get("restartedAt", 0) <= fault["since"] and self._is_chosen(name, fault["parameters"].get("volume"))
 
     def _is_chosen(self, name, wanted):
@@ -225,7 +225,7 @@ class Volumes:
         node_state.effect("snapshot made", volume["devicename"].lstrip("/") + "/" + snapshot_name, volume["owner"])
 
     def schedule_sync(self, name):
-        """Closes the TLog and has it uploaded; its name tells later whether that is done (5.5 and later)."""
+        """Closes the TLog and schedules its upload. The caller can poll for the end with the TLog's name (5.5 and later)."""
         volume = self.volumes[name]
         tlog = "tlog_" + new_uuid()
         self.uploads[volume["owner"]]["jobs"].append({"volume": name, "snapshot": tlog, "leftBytes": volume["pendingBytes"] + EMPTY_TLOG_BYTES, "since": self.now})

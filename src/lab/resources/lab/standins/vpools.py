@@ -19,20 +19,20 @@ BELOW = ("rm", "gzip", "find")
 
 
 class Watch:
-    """The paths behind mount points that one program was given, and whether they were there before it ran."""
+    """Remembers which of a program's paths on vPools existed before it ran."""
 
     def __init__(self):
         self.before = {}
 
     def note(self, path, real):
-        """A path as the program names it, and where it lies."""
+        """Remembers whether a path on a vPool exists. `real` is its path on the machine."""
         plain = os.path.normpath(path) if path.startswith("/") else ""
         vpool = mounts.behind(plain)
         if vpool is not None and plain != "/mnt/" + vpool and plain not in self.before:
             self.before[plain] = (vpool, real.rstrip("/"), os.path.lexists(real.rstrip("/")), mounts.is_mounted(vpool))
 
     def note_all(self, program, pairs):
-        """All paths of a command line: the files below a directory, or in it those that are brought there."""
+        """Notes the paths of a command line, and the files that the program may change in those directories."""
         for path, real in pairs:
             self.note(path, real)
             if not os.path.isdir(real):
@@ -45,7 +45,7 @@ class Watch:
                 self.note(path.rstrip("/") + "/" + name, os.path.join(real, name))
 
     def refused(self):
-        """The new volume that the volumedriver cannot make, because the registry or the backend is not there."""
+        """Finds a new volume that the volumedriver cannot create, because the registry or the backend is down."""
         now = services.look()
         for path, (vpool, _, existed, mounted) in self.before.items():
             if path.endswith(".raw") and mounted and not existed and (now.arakoon_master("voldrv") is None or not now.backend_answers()):

@@ -77,7 +77,7 @@ def suspended(found):
 
 
 def worded(text):
-    """In the words of this node's release."""
+    """Returns a message in the wording of this node's release."""
     wording = node_state.fault("wording")
     if wording is not None and wording.get("style", "primary") == "primary":
         import inferred_vxvm
@@ -88,6 +88,6 @@ def worded(text):
 
 
 def wait_while(condition):
-    """Looks again and again until something is no longer so."""
+    """Polls the cluster until the condition is false."""
     while condition(here()):
         time.sleep(min(0.2, max(0.01, node_state.imposed(0.2))))

@@ -73,7 +73,7 @@ def read_options(arguments):
 
 
 def seen_members(found):
-    """The members as this node sees them; it may be wrong about those that have left (fault survivor-disagrees)."""
+    """Returns the members as this node sees them. With the fault survivor-disagrees, they include nodes that have left."""
     members = found.members()
     if found.fault(node_state.NODE, "survivor-disagrees") is not None:
         members = sorted(set(members) | set(node_state.nodes()), key=lambda name: found.node(name)["nid"])

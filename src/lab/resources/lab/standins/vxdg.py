@@ -36,7 +36,7 @@ def main(program, arguments):
 
 
 def imported(found):
-    """A vxconfigd that is disabled knows of none."""
+    """Returns the imported disk groups; none if vxconfigd is disabled."""
     return [] if found is None else vx_files.visible_groups(found, node_state.NODE)
 
 

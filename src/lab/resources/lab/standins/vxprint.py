@@ -94,7 +94,7 @@ def show(found, groups, names, letters):
 
 
 def all_volumes(group):
-    """With the log volumes of DCOs, which are volumes like others."""
+    """Returns all volumes, including the log volumes of DCOs."""
     found = []
     for each in group["volumes"]:
         found.append(each)

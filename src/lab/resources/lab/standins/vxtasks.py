@@ -22,7 +22,7 @@ MOVING = "VxVM vxvol ERROR V-5-1-0 Node processing a master-switch request. Retr
 
 
 def progress(record, now):
-    """0 to 1."""
+    """Returns the progress of a resynchronisation, from 0 to 1."""
     if record["state"] != "SYNC":
         return 0.0
     return min(1.0, max(0.0, (now - record["since"]) / max(0.001, record["endsAt"] - record["since"])))
@@ -98,7 +98,7 @@ def print_statistics(group, names, node, recovery, interval, count):
 
 
 def row(found, name, node, recovery, before):
-    """Counters: the first time since boot, then since the time before (section 2.6)."""
+    """Prints a volume's counters. The first row counts from the boot, each later one from the previous row (section 2.6)."""
     short = name.partition("/")[2]
     if recovery:
         record = found.recovering().get(name)

@@ -51,7 +51,9 @@ public class LabWeb {
                 .GET(CLUSTER, request -> json(LabView.details(settledCluster(lab, request))))
                 .GET(CLUSTER + "/effects", request -> json(LabView.effects(settledCluster(lab, request))))
                 .POST(CLUSTER + "/reset", request -> reset(cluster(lab, request)))
-                .GET(NODE + "/journal", request -> journal(node(lab, request)))
+                .GET(
+                        NODE + "/journal",
+                        request -> json(node(lab, request).journal().entries()))
                 .GET(
                         NODE + "/controller",
                         request -> json(node(lab, request).controllerJournal().entries()))
@@ -82,10 +84,6 @@ public class LabWeb {
     private static ServerResponse reset(LabCluster cluster) throws Exception {
         cluster.reset();
         return json(LabView.cluster(cluster));
-    }
-
-    private static ServerResponse journal(LabNode node) throws Exception {
-        return json(node.journal().entries());
     }
 
     private static ServerResponse clusters(Lab lab) throws Exception {

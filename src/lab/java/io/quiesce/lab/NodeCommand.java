@@ -55,7 +55,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
     private long id;
     private long entry;
     private int streaming;
-    private ProcessEnding ending;
+    private @Nullable ProcessEnding ending;
 
     NodeCommand(LabNode node, String line, CommandChannel channel, Launcher launcher, Executor threads) {
         this.node = node;

@@ -49,7 +49,7 @@ record ActLaunch(Command command, boolean sudo) {
                 || (status instanceof LaunchReply.ActLaunched && startIsSuccess)) {
             return new Exited(0, Output.EMPTY, Output.EMPTY);
         }
-        if (reply.ending() instanceof Exec.ExecEnding.ChannelBroken broken) {
+        if (reply.ending() instanceof ExecEnding.ChannelBroken broken) {
             return unknownEffect(reply, "the line broke %s (%s)".formatted(momentOfBreak(status), broken.why()));
         }
         if (reply.isRunning() || status instanceof LaunchReply.ActLaunched) {
@@ -68,7 +68,7 @@ record ActLaunch(Command command, boolean sudo) {
 
     private CommandResult resultWithoutStatus(ExecReply reply) {
         Output err = reply.err();
-        int code = reply.ending() instanceof Exec.ExecEnding.ExitReceived answered ? answered.code() : -1;
+        int code = reply.ending() instanceof ExecEnding.ExitReceived answered ? answered.code() : -1;
         if (sudo && code == 1 && err.text().startsWith("sudo: ")) {
             return reply.sudoRefusal(err.text().strip());
         }

@@ -22,12 +22,12 @@ final class Connections implements AutoCloseable {
     private final SshSettings settings;
     private final Consumer<Endpoint> beforeIdleClose;
     private final Runnable atSweep;
-    private final ConcurrentHashMap<Endpoint, EndpointPool> lines = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Endpoint, EndpointPool> pools = new ConcurrentHashMap<>();
     private final ExecutorService background = Executors.newCachedThreadPool(DaemonThreads.named("quiesce-ssh"));
     private final ScheduledExecutorService watch =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("quiesce-ssh-watch"));
     private final Connector connector;
-    private final OutputBudget room = OutputBudget.ofTheHeap();
+    private final OutputBudget budget = OutputBudget.ofTheHeap();
 
     /**
      * Opens no connection yet.
@@ -39,7 +39,7 @@ final class Connections implements AutoCloseable {
         this.settings = settings;
         this.beforeIdleClose = beforeIdleClose;
         this.atSweep = atSweep;
-        this.connector = new Connector(settings, this::line, background, watch);
+        this.connector = new Connector(settings, this::pool, background, watch);
         long sweep = Math.max(50, Math.min(10_000, settings.idleClose().toMillis() / 3));
         watch.scheduleWithFixedDelay(this::sweep, sweep, sweep, TimeUnit.MILLISECONDS);
         watch.scheduleWithFixedDelay(this::cutSilent, 1, 1, TimeUnit.SECONDS);
@@ -66,49 +66,48 @@ final class Connections implements AutoCloseable {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        EndpointPool line = line(endpoint);
-        Session session = line.open(patience);
+        EndpointPool pool = pool(endpoint);
+        Session session = pool.open(patience);
         if (!may.getAsBoolean()) {
-            Exec.giveBack(line, session, background);
+            Exec.giveBack(pool, session, background);
             throw new NotConnected(new NotStarted(
                     Reason.BROKEN,
                     "%s: not sent, since another engine may be at it by now: this one stood still or cannot reach the database"
                             .formatted(endpoint)));
         }
-        return new Exec(line, session, request, room, background);
+        return new Exec(pool, session, request, budget, background);
     }
 
     <T> Future<T> inBackground(Callable<T> work) {
         return background.submit(work);
     }
 
-    private EndpointPool line(Endpoint endpoint) {
-        return lines.computeIfAbsent(
-                endpoint, e -> new EndpointPool(e, connector, SshSettings.CHANNELS_PER_CONNECTION));
+    private EndpointPool pool(Endpoint endpoint) {
+        return pools.computeIfAbsent(endpoint, e -> new EndpointPool(e, connector));
     }
 
     private void cutSilent() {
-        lines.values().forEach(line -> line.cutIfSilent(settings.untilMissed()));
+        pools.values().forEach(pool -> pool.cutIfSilent(settings.untilMissed()));
     }
 
     private void sweep() {
         atSweep.run();
-        List<EndpointPool> idle = lines.values().stream()
-                .filter(l -> l.isIdle(settings.idleClose()))
+        List<EndpointPool> idle = pools.values().stream()
+                .filter(pool -> pool.isIdle(settings.idleClose()))
                 .toList();
-        for (EndpointPool line : idle) {
+        for (EndpointPool pool : idle) {
             background.execute(() -> {
-                if (line.isOpen()) {
-                    beforeIdleClose.accept(line.endpoint());
+                if (pool.isOpen()) {
+                    beforeIdleClose.accept(pool.endpoint());
                 }
-                line.closeIfIdle(settings.idleClose());
+                pool.closeIfIdle(settings.idleClose());
             });
         }
     }
 
     @Override
     public void close() {
-        lines.values().forEach(EndpointPool::close);
+        pools.values().forEach(EndpointPool::close);
         background.shutdown();
         try {
             if (!background.awaitTermination(SshSettings.CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -39,7 +39,7 @@ final class Connector {
     private static final Duration LONGEST_PERMIT = Duration.ofMillis(500);
 
     private final SshSettings settings;
-    private final Function<Endpoint, EndpointPool> lines;
+    private final Function<Endpoint, EndpointPool> pools;
     private final Executor background;
     private final ScheduledExecutorService watch;
     // shared by all connections: building a config costs more time and memory than a connection does
@@ -50,11 +50,11 @@ final class Connector {
 
     Connector(
             SshSettings settings,
-            Function<Endpoint, EndpointPool> lines,
+            Function<Endpoint, EndpointPool> pools,
             Executor background,
             ScheduledExecutorService watch) {
         this.settings = settings;
-        this.lines = lines;
+        this.pools = pools;
         this.background = background;
         this.watch = watch;
         this.connects = new Semaphore(settings.connectsAtOnce(), true);
@@ -228,7 +228,7 @@ final class Connector {
     }
 
     private Tunnel tunnel(Endpoint endpoint, Endpoint via) throws NotConnected, InterruptedException {
-        EndpointPool jump = lines.apply(via);
+        EndpointPool jump = pools.apply(via);
         DirectConnection channel = jump.tunnel(endpoint.host(), endpoint.port());
         return new Tunnel(jump, channel);
     }

@@ -32,24 +32,20 @@ final class EndpointPool {
 
     private final Endpoint endpoint;
     private final Connector connector;
-    private final Semaphore channels;
-    private final int channelCount;
+    private final Semaphore channels = new Semaphore(SshSettings.CHANNELS_PER_CONNECTION);
     private final ReentrantLock opening = new ReentrantLock();
-    private final List<PooledConnection> lanes = new CopyOnWriteArrayList<>();
+    private final List<PooledConnection> connections = new CopyOnWriteArrayList<>();
     private final Map<Session, PooledConnection> inUse = new ConcurrentHashMap<>();
     // the server's limit of commands per connection, as learned from its refusals
-    private volatile int channelsPerLane;
+    private volatile int channelsPerConnection = SshSettings.CHANNELS_PER_CONNECTION;
     private volatile long lastUsed = System.nanoTime();
     private final AtomicInteger failures = new AtomicInteger();
     private @Nullable NotConnected lastFailure;
     private int tunnels;
 
-    EndpointPool(Endpoint endpoint, Connector connector, int channelCount) {
+    EndpointPool(Endpoint endpoint, Connector connector) {
         this.endpoint = endpoint;
         this.connector = connector;
-        this.channels = new Semaphore(channelCount);
-        this.channelCount = channelCount;
-        this.channelsPerLane = channelCount;
     }
 
     Endpoint endpoint() {
@@ -63,7 +59,9 @@ final class EndpointPool {
      */
     Session open(Duration patience) throws NotConnected, InterruptedException {
         if (!channels.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw broken("all %d channels stayed in use for %s".formatted(channelCount, patience), null);
+            throw broken(
+                    "all %d channels stayed in use for %s".formatted(SshSettings.CHANNELS_PER_CONNECTION, patience),
+                    null);
         }
         boolean opened = false;
         try {
@@ -79,23 +77,23 @@ final class EndpointPool {
     }
 
     private Session session() throws NotConnected, InterruptedException {
-        List<PooledConnection> before = List.copyOf(lanes);
+        List<PooledConnection> before = List.copyOf(connections);
         List<PooledConnection> avoided = List.of();
         while (true) {
-            PooledConnection lane = take(avoided);
+            PooledConnection pooled = take(avoided);
             try {
-                Session session = lane.open();
-                inUse.put(session, lane);
+                Session session = pooled.open();
+                inUse.put(session, pooled);
                 return session;
             } catch (OpenFailException e) {
-                learnFromRefusal(lane, e);
+                learnFromRefusal(pooled, e);
             } catch (SSHException e) {
-                lane.giveBack();
+                pooled.giveBack();
                 ConnectFailures.throwIfInterrupt(e);
-                if (!before.contains(lane)) {
+                if (!before.contains(pooled)) {
                     throw broken("the connection broke before the command was sent", e);
                 }
-                drop(lane);
+                drop(pooled);
                 // the other existing connections may be dead too
                 avoided = before;
             }
@@ -105,39 +103,39 @@ final class EndpointPool {
     /** Reserves a channel on an open connection, or opens another connection if all are full. */
     private PooledConnection take(List<PooledConnection> avoided) throws NotConnected, InterruptedException {
         int failuresSeen = failures.get();
-        Optional<PooledConnection> vacant = takeVacantLane(avoided);
+        Optional<PooledConnection> vacant = takeVacantConnection(avoided);
         if (vacant.isPresent()) {
             return vacant.get();
         }
         opening.lockInterruptibly();
         try {
-            vacant = takeVacantLane(avoided);
+            vacant = takeVacantConnection(avoided);
             if (vacant.isPresent()) {
                 return vacant.get();
             }
-            PooledConnection lane = newLane(failuresSeen);
-            lane.take(channelsPerLane);
-            lanes.add(lane);
-            return lane;
+            PooledConnection pooled = newConnection(failuresSeen);
+            pooled.take(channelsPerConnection);
+            connections.add(pooled);
+            return pooled;
         } finally {
             opening.unlock();
         }
     }
 
-    private Optional<PooledConnection> takeVacantLane(List<PooledConnection> avoided) {
-        return lanes.stream()
-                .filter(lane -> !avoided.contains(lane) && lane.isRunning() && lane.take(channelsPerLane))
+    private Optional<PooledConnection> takeVacantConnection(List<PooledConnection> avoided) {
+        return connections.stream()
+                .filter(pooled -> !avoided.contains(pooled) && pooled.isRunning() && pooled.take(channelsPerConnection))
                 .findFirst();
     }
 
     /** Lowers the limit of commands per connection. Drops a connection that is full although no channel is in use. */
-    private void learnFromRefusal(PooledConnection lane, OpenFailException e) throws NotConnected {
-        int others = lane.giveBack();
+    private void learnFromRefusal(PooledConnection pooled, OpenFailException e) throws NotConnected {
+        int others = pooled.giveBack();
         if (others > 0) {
-            channelsPerLane = Math.min(channelsPerLane, others);
-        } else if (lane.retire()) {
-            drop(lane);
-            if (!lane.isProven()) {
+            channelsPerConnection = Math.min(channelsPerConnection, others);
+        } else if (pooled.retire()) {
+            drop(pooled);
+            if (!pooled.isProven()) {
                 throw broken("it lets nobody run a command: see MaxSessions in its sshd_config", e);
             }
         }
@@ -145,9 +143,9 @@ final class EndpointPool {
 
     /** Gives back a channel that {@link #open} gave. */
     void release(Session session) {
-        PooledConnection lane = inUse.remove(session);
-        if (lane != null) {
-            lane.giveBack();
+        PooledConnection pooled = inUse.remove(session);
+        if (pooled != null) {
+            pooled.giveBack();
         }
         lastUsed = System.nanoTime();
         channels.release();
@@ -185,7 +183,7 @@ final class EndpointPool {
     /** Connects to this jump host. Its own closed port or silence says nothing about the host behind it. */
     private Connection jumpConnection(String host, int port) throws NotConnected, InterruptedException {
         try {
-            return laneForTunnel().connection();
+            return connectionForTunnel().connection();
         } catch (NotConnected e) {
             if (e.reason() != Reason.REFUSED && e.reason() != Reason.UNREACHABLE && e.reason() != Reason.SILENT) {
                 throw e;
@@ -225,7 +223,7 @@ final class EndpointPool {
             return;
         }
         try {
-            boolean unused = channels.availablePermits() == channelCount && tunnels == 0;
+            boolean unused = channels.availablePermits() == SshSettings.CHANNELS_PER_CONNECTION && tunnels == 0;
             if (unused && System.nanoTime() - lastUsed > idle.toNanos()) {
                 close();
             }
@@ -236,57 +234,57 @@ final class EndpointPool {
 
     /** Whether {@link #closeIfIdle} would close a connection. */
     boolean isIdle(Duration idle) {
-        return !lanes.isEmpty()
-                && channels.availablePermits() == channelCount
+        return !connections.isEmpty()
+                && channels.availablePermits() == SshSettings.CHANNELS_PER_CONNECTION
                 && System.nanoTime() - lastUsed > idle.toNanos();
     }
 
     boolean isOpen() {
-        return runningLane().isPresent();
+        return runningConnection().isPresent();
     }
 
     /** Cuts each connection that has received nothing for longer than {@code longest}. */
     void cutIfSilent(Duration longest) {
-        lanes.forEach(lane -> connector.cutIfSilent(lane.connection(), longest));
+        connections.forEach(pooled -> connector.cutIfSilent(pooled.connection(), longest));
     }
 
     void close() {
-        lanes.forEach(this::drop);
-        channelsPerLane = channelCount;
+        connections.forEach(this::drop);
+        channelsPerConnection = SshSettings.CHANNELS_PER_CONNECTION;
     }
 
-    private Optional<PooledConnection> runningLane() {
-        return lanes.stream().filter(PooledConnection::isRunning).findFirst();
+    private Optional<PooledConnection> runningConnection() {
+        return connections.stream().filter(PooledConnection::isRunning).findFirst();
     }
 
     /** Returns a connection for a tunnel. Reserves no channel, because servers do not count tunnels as sessions. */
-    private PooledConnection laneForTunnel() throws NotConnected, InterruptedException {
+    private PooledConnection connectionForTunnel() throws NotConnected, InterruptedException {
         int failuresSeen = failures.get();
-        Optional<PooledConnection> running = runningLane();
+        Optional<PooledConnection> running = runningConnection();
         if (running.isPresent()) {
             return running.get();
         }
         opening.lockInterruptibly();
         try {
-            running = runningLane();
+            running = runningConnection();
             if (running.isPresent()) {
                 return running.get();
             }
-            PooledConnection lane = newLane(failuresSeen);
-            lanes.add(lane);
-            return lane;
+            PooledConnection pooled = newConnection(failuresSeen);
+            connections.add(pooled);
+            return pooled;
         } finally {
             opening.unlock();
         }
     }
 
     /** Opens a connection; the caller holds the lock. */
-    private PooledConnection newLane(int failuresSeen) throws NotConnected, InterruptedException {
+    private PooledConnection newConnection(int failuresSeen) throws NotConnected, InterruptedException {
         if (lastFailure != null && failures.get() > failuresSeen) {
             // threads that waited for a failed attempt share its failure, instead of each trying and failing in turn
             throw lastFailure;
         }
-        lanes.stream().filter(lane -> !lane.isRunning()).forEach(this::drop);
+        connections.stream().filter(pooled -> !pooled.isRunning()).forEach(this::drop);
         return new PooledConnection(connect());
     }
 
@@ -313,9 +311,9 @@ final class EndpointPool {
         }
     }
 
-    private void drop(PooledConnection lane) {
-        if (lanes.remove(lane)) {
-            connector.close(lane.connection());
+    private void drop(PooledConnection pooled) {
+        if (connections.remove(pooled)) {
+            connector.close(pooled.connection());
         }
     }
 

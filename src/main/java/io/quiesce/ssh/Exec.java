@@ -21,22 +21,13 @@ import org.slf4j.LoggerFactory;
  */
 final class Exec implements AutoCloseable {
 
-    /** The state of the command when {@link Exec#await} returns. */
-    sealed interface ExecEnding {
-        record Running() implements ExecEnding {}
-
-        record ExitReceived(int code) implements ExecEnding {}
-
-        record ChannelBroken(String why) implements ExecEnding {}
-    }
-
     private static final Logger log = LoggerFactory.getLogger(Exec.class);
     private static final long LOOK_MILLIS = 20;
     // After the exit status, streams that stay open count as fully read once they have been silent for this long. At 64
     // KiB/s a single packet takes half a second.
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final EndpointPool line;
+    private final EndpointPool pool;
     private final Session session;
     private final Executor background;
     private final Object progress = new Object();
@@ -47,8 +38,8 @@ final class Exec implements AutoCloseable {
     private boolean interrupted;
     private boolean closed;
 
-    Exec(EndpointPool line, Session session, ExecRequest request, OutputBudget room, Executor background) {
-        this.line = line;
+    Exec(EndpointPool pool, Session session, ExecRequest request, OutputBudget budget, Executor background) {
+        this.pool = pool;
         this.session = session;
         this.background = background;
         Session.@Nullable Command sent = null;
@@ -65,8 +56,10 @@ final class Exec implements AutoCloseable {
             out = null;
             err = null;
         } else {
-            out = new StreamTally(sent.getInputStream(), request.cap(), room, request.startMarker(), this::progressed);
-            err = new StreamTally(sent.getErrorStream(), request.cap(), room, request.startMarker(), this::progressed);
+            out = new StreamTally(
+                    sent.getInputStream(), request.cap(), budget, request.startMarker(), this::progressed);
+            err = new StreamTally(
+                    sent.getErrorStream(), request.cap(), budget, request.startMarker(), this::progressed);
             background.execute(out);
             background.execute(err);
             feed(sent.getOutputStream(), request.input().getBytes(StandardCharsets.UTF_8));
@@ -212,13 +205,13 @@ final class Exec implements AutoCloseable {
             out.release();
             err.release();
         }
-        giveBack(line, session, background);
+        giveBack(pool, session, background);
     }
 
     /** Closes a channel that is not needed any more. */
-    static void giveBack(EndpointPool line, Session session, Executor background) {
+    static void giveBack(EndpointPool pool, Session session, Executor background) {
         if (!session.isOpen()) {
-            line.release(session);
+            pool.release(session);
             return;
         }
         background.execute(() -> {
@@ -227,7 +220,7 @@ final class Exec implements AutoCloseable {
             } catch (IOException e) {
                 log.debug("closing a channel: {}", ConnectFailures.message(e));
             } finally {
-                line.release(session);
+                pool.release(session);
             }
         });
     }

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param interrupted whether an interrupt ended the wait; the command then counts as running
  */
-record ExecReply(Endpoint endpoint, Exec exec, Exec.ExecEnding ending, Duration waited, boolean interrupted) {
+record ExecReply(Endpoint endpoint, Exec exec, ExecEnding ending, Duration waited, boolean interrupted) {
 
     static ExecReply await(Endpoint endpoint, Exec exec, Duration wait) {
         long begin = System.nanoTime();
-        Exec.ExecEnding ending = new Exec.ExecEnding.Running();
+        ExecEnding ending = new ExecEnding.Running();
         boolean interrupted = false;
         try {
             ending = exec.await(begin + wait.toNanos());
@@ -31,7 +31,7 @@ record ExecReply(Endpoint endpoint, Exec exec, Exec.ExecEnding ending, Duration 
     }
 
     boolean isRunning() {
-        return ending instanceof Exec.ExecEnding.Running;
+        return ending instanceof ExecEnding.Running;
     }
 
     Output out() {
@@ -51,10 +51,10 @@ record ExecReply(Endpoint endpoint, Exec exec, Exec.ExecEnding ending, Duration 
     }
 
     CommandResult result() {
-        if (ending instanceof Exec.ExecEnding.ExitReceived answered) {
+        if (ending instanceof ExecEnding.ExitReceived answered) {
             return new Exited(answered.code(), out(), err());
         }
-        String why = ending instanceof Exec.ExecEnding.ChannelBroken broken ? broken.why() : "it still runs";
+        String why = ending instanceof ExecEnding.ChannelBroken broken ? broken.why() : "it still runs";
         return new ConnectionLost(
                 "%s: the line broke after the command was sent (%s)".formatted(endpoint, why), out(), err());
     }
@@ -63,7 +63,7 @@ record ExecReply(Endpoint endpoint, Exec exec, Exec.ExecEnding ending, Duration 
     Optional<CommandResult> loginRefusal(boolean sudo) {
         StreamTally out = exec.out();
         StreamTally err = exec.err();
-        if (!(ending instanceof Exec.ExecEnding.ExitReceived answered) || out == null || err == null) {
+        if (!(ending instanceof ExecEnding.ExitReceived answered) || out == null || err == null) {
             return Optional.empty();
         }
         Optional<String> greeting = out.textWithoutMarker();

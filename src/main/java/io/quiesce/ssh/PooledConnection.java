@@ -3,7 +3,7 @@ package io.quiesce.ssh;
 import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.connection.channel.direct.Session;
 
-/** One connection of a {@link EndpointPool}, with the count of its channels in use. Thread-safe. */
+/** One connection of an {@link EndpointPool}, with the count of its channels in use. Thread-safe. */
 final class PooledConnection {
 
     private final Connection connection;
@@ -46,7 +46,7 @@ final class PooledConnection {
         return channels;
     }
 
-    /** Closes the lane to new channels, unless a channel is in use. Returns whether the lane is retired. */
+    /** Closes the connection to new channels, unless a channel is in use. Returns whether it is retired. */
     synchronized boolean retire() {
         retired = retired || channels == 0;
         return retired;

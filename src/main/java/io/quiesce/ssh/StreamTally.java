@@ -19,7 +19,7 @@ final class StreamTally implements Runnable {
     static final int OWN_BYTES = SshSettings.ACT_OUTPUT_CAP_BYTES + LaunchReply.ROOM;
 
     private final InputStream stream;
-    private final OutputBudget room;
+    private final OutputBudget budget;
     private final Runnable changed;
     private final MessageDigest digest = Sha256.newDigest();
     private int cap;
@@ -32,14 +32,14 @@ final class StreamTally implements Runnable {
 
     /**
      * @param cap how many bytes to keep at most
-     * @param room the shared budget for any bytes beyond the first {@value #OWN_BYTES}
+     * @param budget the shared budget for any bytes beyond the first {@value #OWN_BYTES}
      * @param startMarker the marker that precedes the command's output; null if all bytes are output
      * @param changed called after each read and at the end
      */
-    StreamTally(InputStream stream, int cap, OutputBudget room, @Nullable String startMarker, Runnable changed) {
+    StreamTally(InputStream stream, int cap, OutputBudget budget, @Nullable String startMarker, Runnable changed) {
         this.stream = stream;
-        this.cap = (int) Math.min(cap, OWN_BYTES + room.bytesOfOneAnswer());
-        this.room = room;
+        this.cap = (int) Math.min(cap, OWN_BYTES + budget.bytesOfOneAnswer());
+        this.budget = budget;
         this.changed = changed;
         this.preamble = startMarker == null ? null : new Preamble(startMarker);
     }
@@ -87,7 +87,7 @@ final class StreamTally implements Runnable {
         if (wanted <= 0 || shared <= 0) {
             return wanted;
         }
-        int given = room.take(shared);
+        int given = budget.take(shared);
         taken += given;
         int granted = wanted - shared + given;
         if (given < shared) {
@@ -98,7 +98,7 @@ final class StreamTally implements Runnable {
 
     /** Gives the reserved bytes back to the {@link OutputBudget}. Later output is not kept. */
     synchronized void release() {
-        room.giveBack(taken);
+        budget.giveBack(taken);
         taken = 0;
         cap = Math.min(cap, kept.length());
     }

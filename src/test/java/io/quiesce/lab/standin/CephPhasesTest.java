@@ -17,7 +17,6 @@ import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaInputOutput;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,12 +30,7 @@ class CephPhasesTest {
     @TempDir
     static Path directory;
 
-    private PretendedCluster lab;
-
-    @BeforeEach
-    void seed() {
-        lab = PretendedCluster.cephLab(directory.resolve("cephPhases"));
-    }
+    private final PretendedCluster lab = PretendedCluster.cephLab(directory.resolve("cephPhases"));
 
     private static FlowNode element(String phase, String id) {
         return Bpmn.readModelFromFile(Path.of("processes", phase + ".bpmn").toFile())

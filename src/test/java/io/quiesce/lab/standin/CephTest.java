@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,12 +28,7 @@ class CephTest {
     @TempDir
     static Path directory;
 
-    private PretendedCluster lab;
-
-    @BeforeEach
-    void seed() {
-        lab = PretendedCluster.cephLab(directory.resolve("cephLab"));
-    }
+    private final PretendedCluster lab = PretendedCluster.cephLab(directory.resolve("cephLab"));
 
     /** The machine may be busy. */
     private static void awaitUntil(Callable<Boolean> condition) {

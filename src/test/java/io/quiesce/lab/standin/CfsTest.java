@@ -10,7 +10,6 @@ import io.quiesce.vxvm.MemberLook;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,12 +19,7 @@ class CfsTest {
     @TempDir
     static Path directory;
 
-    private PretendedCluster lab;
-
-    @BeforeEach
-    void seed() {
-        lab = PretendedCluster.vxLab(directory.resolve("vxLab"));
-    }
+    private final PretendedCluster lab = PretendedCluster.vxLab(directory.resolve("vxLab"));
 
     @Test
     void showsTheClusterInEitherLayout() {

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.quiesce.lab.WhenTheLabChanges;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,12 +17,7 @@ class CvmTest {
     @TempDir
     static Path directory;
 
-    private PretendedCluster lab;
-
-    @BeforeEach
-    void seed() {
-        lab = PretendedCluster.vxLab(directory.resolve("vxLab"));
-    }
+    private final PretendedCluster lab = PretendedCluster.vxLab(directory.resolve("vxLab"));
 
     @Test
     void showsAMemberInTheLayoutOfItsRelease() {

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,12 +23,7 @@ class DangerousProgramsTest {
     @TempDir
     static Path directory;
 
-    private PretendedCluster lab;
-
-    @BeforeEach
-    void seed() {
-        lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
-    }
+    private final PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
 
     @Test
     void eachResolvesInsideTheNodesOwnDirectory() {

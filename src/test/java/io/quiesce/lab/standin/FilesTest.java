@@ -7,7 +7,6 @@ import io.quiesce.lab.WhenTheLabChanges;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,12 +18,7 @@ class FilesTest {
     @TempDir
     static Path directory;
 
-    private PretendedCluster lab;
-
-    @BeforeEach
-    void seed() {
-        lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
-    }
+    private final PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
 
     @Test
     void readsAndWritesTheNodesTree() {

@@ -81,7 +81,11 @@ final class PretendedCluster {
     }
 
     void seed(Path definition) {
-        Answer answer = run(directory, python("/lab/seed.py", directory.toString(), definition.toString()), null, "");
+        runToSuccess(python("/lab/seed.py", directory.toString(), definition.toString()));
+    }
+
+    private void runToSuccess(List<String> command) {
+        Answer answer = run(directory, command, null, "");
         if (answer.code() != 0) {
             throw new IllegalStateException(answer.err());
         }
@@ -201,18 +205,8 @@ final class PretendedCluster {
 
     /** Advances the clock of a VxVM cluster by this many lab seconds. */
     void letPass(double seconds) {
-        Answer answer = run(
-                directory,
-                python(
-                        "/lab/let_pass.py",
-                        resource("/lab/standins").toString(),
-                        directory.toString(),
-                        Double.toString(seconds)),
-                null,
-                "");
-        if (answer.code() != 0) {
-            throw new IllegalStateException(answer.err());
-        }
+        String standIns = resource("/lab/standins").toString();
+        runToSuccess(python("/lab/let_pass.py", standIns, directory.toString(), Double.toString(seconds)));
     }
 
     /** Starts a command line on a node in the background. */

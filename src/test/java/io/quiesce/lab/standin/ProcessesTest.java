@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.lab.WhenTheLabChanges;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,12 +15,7 @@ class ProcessesTest {
     @TempDir
     static Path directory;
 
-    private PretendedCluster lab;
-
-    @BeforeEach
-    void seed() {
-        lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
-    }
+    private final PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
 
     @Test
     void findsAMarkedCommandByItsEnvironmentAndEndsItsGroup() {

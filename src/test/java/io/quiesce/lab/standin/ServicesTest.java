@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.lab.WhenTheLabChanges;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,12 +26,7 @@ class ServicesTest {
     @Nested
     class OnRecordedHosts {
 
-        private PretendedCluster hosts;
-
-        @BeforeEach
-        void seed() {
-            hosts = PretendedCluster.recordedHosts(directory.resolve("recordedHosts"));
-        }
+        private final PretendedCluster hosts = PretendedCluster.recordedHosts(directory.resolve("recordedHosts"));
 
         @Test
         void systemctlAnswersAsRecorded() {
@@ -95,12 +89,7 @@ class ServicesTest {
     @Nested
     class OnTheLab {
 
-        private PretendedCluster lab;
-
-        @BeforeEach
-        void seed() {
-            lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
-        }
+        private final PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
 
         @Test
         void upstartSaysZeroForAStoppedJob() {

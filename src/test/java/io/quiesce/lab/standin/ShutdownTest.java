@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.lab.WhenTheLabChanges;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,12 +18,7 @@ class ShutdownTest {
     @TempDir
     static Path directory;
 
-    private PretendedCluster lab;
-
-    @BeforeEach
-    void seed() {
-        lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
-    }
+    private final PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
 
     private JsonNode power(String node) throws IOException {
         return new ObjectMapper().readTree(lab.text(node + "/power.json"));

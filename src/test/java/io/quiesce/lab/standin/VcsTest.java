@@ -7,7 +7,6 @@ import io.quiesce.lab.WhenTheLabChanges;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,12 +18,7 @@ class VcsTest {
     @TempDir
     static Path directory;
 
-    private PretendedCluster lab;
-
-    @BeforeEach
-    void seed() {
-        lab = PretendedCluster.vxLab(directory.resolve("vxLab"));
-    }
+    private final PretendedCluster lab = PretendedCluster.vxLab(directory.resolve("vxLab"));
 
     @Test
     void showsSystemsAndGroups() {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.lab.WhenTheLabChanges;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,12 +21,7 @@ class VpoolTest {
     @TempDir
     static Path directory;
 
-    private PretendedCluster lab;
-
-    @BeforeEach
-    void seed() {
-        lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
-    }
+    private final PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
 
     @Test
     void isOneTreeForAllItsNodesInWhichARawFileIsAVolume() {

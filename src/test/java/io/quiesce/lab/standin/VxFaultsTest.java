@@ -13,7 +13,6 @@ import io.quiesce.vxvm.OpenVolumes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,12 +24,7 @@ class VxFaultsTest {
     @TempDir
     static Path directory;
 
-    private PretendedCluster lab;
-
-    @BeforeEach
-    void seed() {
-        lab = PretendedCluster.vxLab(directory.resolve("vxLab"));
-    }
+    private final PretendedCluster lab = PretendedCluster.vxLab(directory.resolve("vxLab"));
 
     @Test
     void aHolderLetsGoAfterAWhileOrWhenItIsSwitchedOff() {
