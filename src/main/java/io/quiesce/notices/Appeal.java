@@ -27,7 +27,7 @@ public final class Appeal {
 
     /** Whether the group has an address. */
     public boolean reaches(String group) {
-        return !receivers.ways(List.of(group)).isEmpty();
+        return !receivers.routes(List.of(group)).isEmpty();
     }
 
     /**
@@ -39,7 +39,7 @@ public final class Appeal {
      */
     public void ask(String subject, String group, String cluster, String question, String detail, String page) {
         Instant now = Instant.now(clock);
-        Matter matter = rows.appeal(subject, now);
+        Matter matter = rows.recordAppeal(subject, now);
         Notice notice = new Notice(
                 NoticeKind.QUESTION,
                 NoticeStage.FIRST,

@@ -41,12 +41,10 @@ final class Bulletin implements Messenger {
         Notice notice = notice(message, Instant.now(clock));
         transaction.executeWithoutResult(
                 status -> matters.recordOnce(NoticeKind.MESSAGE, message.id(), message.run(), notice.at())
-                        .ifPresent(matter -> tell(matter, message.groups(), notice)));
-    }
-
-    private void tell(Matter matter, List<String> groups, Notice notice) {
-        outbox.queue(matter, groups, notice);
-        outbox.noteUntold(matter, groups, notice);
+                        .ifPresent(matter -> {
+                            outbox.queue(matter, message.groups(), notice);
+                            outbox.noteUntold(matter, message.groups(), notice);
+                        }));
     }
 
     private Notice notice(RunbookMessage message, Instant now) {

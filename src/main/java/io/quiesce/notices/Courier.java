@@ -22,14 +22,14 @@ final class Courier {
      *
      * @return the mail addresses in brackets, for the transcript; empty for a webhook, whose address is secret
      */
-    String send(NoticeRoute way, Notice notice, String id) throws NotDelivered {
-        if (way.means() == NoticeChannel.WEBHOOK) {
+    String send(NoticeRoute route, Notice notice, String id) throws NotDelivered {
+        if (route.channel() == NoticeChannel.WEBHOOK) {
             Webhook webhook =
-                    receivers.webhook(way).orElseThrow(() -> new NotDelivered("no webhook is set for them any more"));
+                    receivers.webhook(route).orElseThrow(() -> new NotDelivered("no webhook is set for them any more"));
             webhook.post(webhook.form().body(notice), settings.answerWithin());
             return "";
         }
-        List<String> addresses = receivers.mail(way.groups());
+        List<String> addresses = receivers.mail(route.groups());
         List<String> refused = mails.send(notice, addresses, id);
         String taken = String.join(
                 ", ", addresses.stream().filter(each -> !refused.contains(each)).toList());

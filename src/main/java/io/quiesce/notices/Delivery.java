@@ -89,10 +89,10 @@ final class Delivery implements DisposableBean {
             rows.takeOver();
             Map<Optional<Webhook>, List<QueuedNotice>> due = rows.due(Instant.now(clock)).stream()
                     .collect(Collectors.groupingBy(
-                            notice -> receivers.webhook(notice.way()), LinkedHashMap::new, Collectors.toList()));
+                            notice -> receivers.webhook(notice.route()), LinkedHashMap::new, Collectors.toList()));
             due.forEach(this::begin);
         } catch (RuntimeException e) {
-            // the package work already logs a database outage, once
+            // work.Chores already logs a database outage, once
             if (DatabaseTrouble.of(e).isEmpty()) {
                 log.warn("looking after notices failed and is tried again: {}", e.toString());
             }

@@ -63,12 +63,12 @@ final class DeliveryTries {
         String sentence = Wording.withFullStop(Wording.sentence(queued.notice()));
         try {
             String to = courier.send(
-                    queued.way(),
+                    queued.route(),
                     queued.notice(),
                     "notice-%d-%s".formatted(queued.no(), queued.notice().subject()));
             transaction.executeWithoutResult(status -> {
                 if (rows.markSent(queued, engine)) {
-                    note(queued, "Told %s%s: %s".formatted(queued.way(), to, sentence));
+                    note(queued, "Told %s%s: %s".formatted(queued.route(), to, sentence));
                 }
             });
             return true;
@@ -81,14 +81,14 @@ final class DeliveryTries {
     private void recordFailure(QueuedNotice queued, String sentence, String why) {
         int tries = queued.tries() + 1;
         Duration pause = pauseAfter(tries);
-        log.warn("run {}: {} could not be told: {}", queued.notice().run(), queued.way(), why);
+        log.warn("run {}: {} could not be told: {}", queued.notice().run(), queued.route(), why);
         transaction.executeWithoutResult(status -> {
             if (tries >= MOST_TRIES) {
                 rows.giveUp(queued, engine);
             } else if (!rows.putOff(queued, engine, Instant.now(clock).plus(pause))) {
                 return;
             }
-            note(queued, "Could not tell %s: %s Try %d failed: %s.".formatted(queued.way(), sentence, tries, why));
+            note(queued, "Could not tell %s: %s Try %d failed: %s.".formatted(queued.route(), sentence, tries, why));
         });
     }
 

@@ -6,6 +6,7 @@ import jakarta.mail.internet.MimeMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -90,7 +91,7 @@ final class Mails {
                     && partly.getValidSentAddresses() != null
                     && partly.getValidSentAddresses().length > 0) {
                 return Stream.of(partly.getInvalidAddresses(), partly.getValidUnsentAddresses())
-                        .filter(addresses -> addresses != null)
+                        .filter(Objects::nonNull)
                         .flatMap(Arrays::stream)
                         .map(Object::toString)
                         .toList();

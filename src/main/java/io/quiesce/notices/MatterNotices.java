@@ -42,7 +42,7 @@ final class MatterNotices {
         }
         return switch (matter.kind()) {
             case QUESTION -> rows.question(matter.subject()).map(question -> question(matter, run, question, now));
-            case STUCK -> rows.trouble(matter.subject()).map(trouble -> stuck(matter, run, trouble, now));
+            case STUCK -> rows.stuckCause(matter.subject()).map(cause -> stuck(matter, run, cause, now));
             case END -> Optional.of(end(matter, run, now));
             case ALARM, MESSAGE, TEST -> Optional.empty();
         };
@@ -58,11 +58,11 @@ final class MatterNotices {
         return new Addressed(notice, withDeputies(matter, groups.isEmpty() ? List.of(OPERATOR) : groups));
     }
 
-    private Addressed stuck(Matter matter, RunWording run, StuckCause trouble, Instant now) {
-        String step = trouble.diagram()
-                .map(diagram -> runs.step(diagram, trouble.activity()))
-                .orElse(trouble.activity());
-        Notice notice = notice(matter, run, step, "", trouble.problem(), List.of(OPERATOR), "", now);
+    private Addressed stuck(Matter matter, RunWording run, StuckCause cause, Instant now) {
+        String step = cause.diagram()
+                .map(diagram -> runs.step(diagram, cause.activity()))
+                .orElse(cause.activity());
+        Notice notice = notice(matter, run, step, "", cause.problem(), List.of(OPERATOR), "", now);
         return new Addressed(notice, withDeputies(matter, List.of(OPERATOR)));
     }
 

@@ -76,7 +76,7 @@ final class MatterRows {
     }
 
     /** Records a question that belongs to no run. The caller queues the notices and later closes the matter. */
-    Matter appeal(String subject, Instant now) {
+    Matter recordAppeal(String subject, Instant now) {
         insert(NoticeKind.QUESTION, "", subject, now, null, null);
         return of(subject).orElseThrow();
     }
@@ -198,7 +198,7 @@ final class MatterRows {
      */
     record StuckCause(Optional<String> diagram, String activity, String problem) {}
 
-    Optional<StuckCause> trouble(String subject) {
+    Optional<StuckCause> stuckCause(String subject) {
         String sql =
                 """
                 select I.PROC_DEF_ID_, coalesce(I.FAILED_ACTIVITY_ID_, I.ACTIVITY_ID_, ''), coalesce(I.INCIDENT_MSG_, '')

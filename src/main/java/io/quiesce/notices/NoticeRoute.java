@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.TreeSet;
 
 /** One mail or one webhook call, and the names of the groups that it reaches. */
-record NoticeRoute(NoticeChannel means, List<String> groups) {
+record NoticeRoute(NoticeChannel channel, List<String> groups) {
 
-    static NoticeRoute of(NoticeChannel means, Collection<String> groups) {
-        return new NoticeRoute(means, List.copyOf(new TreeSet<>(groups)));
+    static NoticeRoute of(NoticeChannel channel, Collection<String> groups) {
+        return new NoticeRoute(channel, List.copyOf(new TreeSet<>(groups)));
     }
 
     NoticeRoute {
@@ -16,7 +16,7 @@ record NoticeRoute(NoticeChannel means, List<String> groups) {
     }
 
     String word() {
-        return means == NoticeChannel.MAIL ? "mail" : "webhook";
+        return channel == NoticeChannel.MAIL ? "mail" : "webhook";
     }
 
     @Override

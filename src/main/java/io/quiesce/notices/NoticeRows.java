@@ -31,15 +31,15 @@ final class NoticeRows {
     }
 
     /** A message that waits to be sent. */
-    record QueuedNotice(long no, long matter, NoticeRoute way, Notice notice, int tries) {}
+    record QueuedNotice(long no, NoticeRoute route, Notice notice, int tries) {}
 
-    void insert(Matter matter, NoticeRoute way, Notice notice) {
+    void insert(Matter matter, NoticeRoute route, Notice notice) {
         String sql =
                 """
                 insert into notice (root_id, matter_no, way, to_groups, stage, body, state, tries, due_at)
                 values (?, ?, ?, ?, ?, ?, 'WAITING', 0, ?)""";
         jdbc.sql(sql)
-                .params(matter.run(), matter.no(), way.means().name(), String.join(",", way.groups()))
+                .params(matter.run(), matter.no(), route.channel().name(), String.join(",", route.groups()))
                 // PostgreSQL cannot store a zero byte in a text column, but JSON escapes that byte
                 .params(notice.stage().name(), Json.write(notice), notice.at().atOffset(ZoneOffset.UTC))
                 .update();
@@ -53,7 +53,7 @@ final class NoticeRows {
                 where state = 'WAITING' and due_at <= ? order by tries, no fetch first 1000 rows only""";
         return jdbc.sql(sql)
                 .param(now.atOffset(ZoneOffset.UTC))
-                .query(this::waiting)
+                .query(this::queued)
                 .list();
     }
 
@@ -151,10 +151,9 @@ final class NoticeRows {
                 .map(this::read);
     }
 
-    private QueuedNotice waiting(ResultSet row, int index) throws SQLException {
+    private QueuedNotice queued(ResultSet row, int index) throws SQLException {
         return new QueuedNotice(
                 row.getLong("no"),
-                row.getLong("matter_no"),
                 NoticeRoute.of(
                         NoticeChannel.valueOf(row.getString("way")),
                         List.of(row.getString("to_groups").split(","))),

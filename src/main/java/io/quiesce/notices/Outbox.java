@@ -22,16 +22,16 @@ final class Outbox {
     }
 
     void queue(Matter matter, Collection<String> groups, Notice notice) {
-        receivers.ways(groups).forEach(way -> rows.insert(matter, way, notice));
+        receivers.routes(groups).forEach(route -> rows.insert(matter, route, notice));
     }
 
     /** Tells the webhooks that were called about a matter that it is over. Sends no mail. */
     void queueAllClear(Matter matter, String how, Instant now) {
         Set<String> called = rows.calledGroups(matter);
         Optional<Notice> last = rows.last(matter);
-        for (NoticeRoute way : receivers.ways(called)) {
-            if (last.isPresent() && way.means() == NoticeChannel.WEBHOOK) {
-                rows.insert(matter, way, last.get().allClear(how, now));
+        for (NoticeRoute route : receivers.routes(called)) {
+            if (last.isPresent() && route.channel() == NoticeChannel.WEBHOOK) {
+                rows.insert(matter, route, last.get().allClear(how, now));
             }
         }
     }

@@ -103,12 +103,12 @@ final class Receivers {
         return settingsOf(List.of(group)).anyMatch(GroupAddresses::hasWebhook);
     }
 
-    /** Returns the ways to reach these groups: one mail to all of them, and one call to each distinct webhook. */
-    List<NoticeRoute> ways(Collection<String> names) {
-        List<NoticeRoute> ways = new ArrayList<>();
+    /** Returns the routes to these groups: one mail to all of them, and one call to each distinct webhook. */
+    List<NoticeRoute> routes(Collection<String> names) {
+        List<NoticeRoute> routes = new ArrayList<>();
         List<String> byMail = names.stream().filter(this::hasMail).toList();
         if (!byMail.isEmpty()) {
-            ways.add(NoticeRoute.of(NoticeChannel.MAIL, byMail));
+            routes.add(NoticeRoute.of(NoticeChannel.MAIL, byMail));
         }
         Map<String, Set<String>> byAddress = new LinkedHashMap<>();
         for (String name : new TreeSet<>(names)) {
@@ -119,8 +119,8 @@ final class Receivers {
                         .add(name);
             }
         }
-        byAddress.values().forEach(sharing -> ways.add(NoticeRoute.of(NoticeChannel.WEBHOOK, sharing)));
-        return ways;
+        byAddress.values().forEach(sharing -> routes.add(NoticeRoute.of(NoticeChannel.WEBHOOK, sharing)));
+        return routes;
     }
 
     /** Returns the given groups that have neither a mail address nor a webhook. */
@@ -145,11 +145,11 @@ final class Receivers {
     }
 
     /** Returns the groups' shared webhook; empty for a mail, or if the webhook was removed from the settings. */
-    Optional<Webhook> webhook(NoticeRoute way) {
-        if (way.means() == NoticeChannel.MAIL) {
+    Optional<Webhook> webhook(NoticeRoute route) {
+        if (route.channel() == NoticeChannel.MAIL) {
             return Optional.empty();
         }
-        return settingsOf(way.groups())
+        return settingsOf(route.groups())
                 .filter(GroupAddresses::hasWebhook)
                 .findFirst()
                 .map(group ->

@@ -54,20 +54,20 @@ public final class TestNotice {
     public List<Result> send(String person) {
         Notice notice = Notice.test(person, Instant.now(clock), home.ofFrontPage());
         List<CompletableFuture<Result>> results = receivers
-                .ways(settings.groups().keySet())
+                .routes(settings.groups().keySet())
                 .stream()
-                .map(way -> CompletableFuture.supplyAsync(() -> result(way, notice), delivery::execute))
+                .map(route -> CompletableFuture.supplyAsync(() -> result(route, notice), delivery::execute))
                 .toList();
         return results.stream().map(CompletableFuture::join).toList();
     }
 
-    private Result result(NoticeRoute way, Notice notice) {
+    private Result result(NoticeRoute route, Notice notice) {
         String problem = "";
         try {
-            courier.send(way, notice, "test-" + notice.subject());
+            courier.send(route, notice, "test-" + notice.subject());
         } catch (NotDelivered e) {
             problem = e.reason();
         }
-        return new Result(way.groups(), way.word(), problem);
+        return new Result(route.groups(), route.word(), problem);
     }
 }

@@ -3,9 +3,8 @@ package io.quiesce.transcript;
 import java.util.Map;
 
 /**
- * One form of a report.
+ * A bug report, either as it is or masked.
  *
- * @param markdown the report
  * @param logs the texts that go with it, by the path of the file in the archive
  */
 public record BugReportText(String title, String markdown, Map<String, String> logs) {

@@ -53,11 +53,8 @@ public final class BugReports {
                     .query(Integer.class)
                     .single();
             if (stored == 0) {
-                int number = of(rootId).stream()
-                                .mapToInt(BugReportSummary::number)
-                                .max()
-                                .orElse(0)
-                        + 1;
+                List<BugReportSummary> newestFirst = of(rootId);
+                int number = newestFirst.isEmpty() ? 1 : newestFirst.get(0).number() + 1;
                 insert(rootId, number, false, begun, asItIs);
                 insert(rootId, number, true, begun, masked);
                 transcript.note(rootId, note.apply(number));

@@ -84,7 +84,7 @@ final class CommandWords implements SmartLifecycle {
             List<QueuedCommand> batch = jdbc.sql(
                             """
                             select no, command_no from unread_command
-                            order by no fetch first %d rows only
+                            order by no fetch first %s rows only
                             for update skip locked"""
                                     .formatted(AT_ONCE))
                     .query((row, index) -> new QueuedCommand(row.getLong(1), row.getLong(2)))

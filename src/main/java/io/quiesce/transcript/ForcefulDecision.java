@@ -1,7 +1,7 @@
 package io.quiesce.transcript;
 
 /**
- * A forceful decision.
+ * A decision to use force, which waits for a second person to confirm it.
  *
  * @param person who decided
  * @param text the text shown to the second person, as JSON; empty if an earlier release stored none

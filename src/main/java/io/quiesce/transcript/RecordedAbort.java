@@ -1,3 +1,4 @@
 package io.quiesce.transcript;
 
+/** Who aborted a run, and why. */
 public record RecordedAbort(String person, String reason) {}

@@ -2,5 +2,5 @@ package io.quiesce.transcript;
 
 import java.time.Instant;
 
-/** One decision, without what was shown. */
+/** A person's answer to a question, without the data that the form showed. */
 public record RecordedDecision(Instant at, String task, String person, String choice, String comment) {}

@@ -51,10 +51,8 @@ public final class RefusedAttempts {
 
     /** Returns the latest attempts that belong to no run, the newest first. */
     public List<RefusedAttempt> latest(int atMost) {
-        return jdbc.sql(
-                        """
-                        select refused_at, person, text from refused_attempt order by no desc fetch first %s rows only"""
-                                .formatted(atMost))
+        String sql = "select refused_at, person, text from refused_attempt order by no desc fetch first %s rows only";
+        return jdbc.sql(sql.formatted(atMost))
                 .query((row, index) -> new RefusedAttempt(
                         row.getObject("refused_at", OffsetDateTime.class).toInstant(),
                         row.getString("person"),

@@ -69,11 +69,7 @@ public final class RunMemos {
         }
     }
 
-    /**
-     * The text of one run.
-     *
-     * @param madeAt when it was first written
-     */
+    /** A run's memo, and when it was first written. */
     public record DatedMemo(String rootId, Instant madeAt, String body) {}
 
     /** Returns the clusters that have memos of this kind. */

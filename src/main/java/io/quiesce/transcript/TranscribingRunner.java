@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * The runner of one piece of work. Gives each command its full id and a transcript line before sending it.
  *
  * <p>Callers pass short ids. A repeated read or power request gets a numeric suffix. An act keeps its id, so the node
- * runs it only once until the piece of work is {@link #forgetActs}.
+ * runs it only once until {@link #forgetActs} is called.
  */
 public final class TranscribingRunner implements CommandRunner {
 

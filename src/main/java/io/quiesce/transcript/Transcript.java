@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -122,7 +123,7 @@ public final class Transcript {
      * no longer send. The caller must not send the command then, nor if this method throws.
      */
     OptionalLong recordSending(Origin origin, Target target, Command command, String kind, BooleanSupplier maySend) {
-        return atOnce(() -> {
+        OptionalLong line = atOnce.execute(status -> {
             if (!maySend.getAsBoolean()) {
                 return OptionalLong.empty();
             }
@@ -130,6 +131,7 @@ public final class Transcript {
             CommandWords.queue(jdbc, number);
             return OptionalLong.of(number);
         });
+        return Objects.requireNonNull(line, "a transcript line was not written");
     }
 
     private long insertLine(Origin origin, Target target, Command command, String kind) {
@@ -150,11 +152,7 @@ public final class Transcript {
         return number.longValue();
     }
 
-    /**
-     * A command line that a step has sent.
-     *
-     * @param task the id of its task
-     */
+    /** A command line that a step has sent, and the id of its task. */
     public record ActLine(String task, String line) {}
 
     /** Returns the distinct command lines of a run's acts that may have reached a node. */
@@ -218,15 +216,16 @@ public final class Transcript {
     /** Records that the nodes no longer keep files of these acts. */
     public void markRemoved(Collection<String> ids) {
         if (!ids.isEmpty()) {
-            atOnce(() -> jdbc.sql("update command set kept = false where kept = true and command_id in (:ids)")
-                    .param("ids", ids)
-                    .update());
+            atOnce.executeWithoutResult(
+                    status -> jdbc.sql("update command set kept = false where kept = true and command_id in (:ids)")
+                            .param("ids", ids)
+                            .update());
         }
     }
 
     /** Records that a node no longer keeps files of any act of this run. */
     void markRemoved(String rootId, Target target) {
-        atOnce(() -> jdbc.sql(
+        atOnce.executeWithoutResult(status -> jdbc.sql(
                         """
                         update command set kept = false
                         where kept = true and root_id = ? and cluster = ? and node = ?""")
@@ -236,7 +235,7 @@ public final class Transcript {
 
     void recordEnd(Origin origin, Target target, Command command, long number, CommandResult result) {
         CommandOutputRows printed = new CommandOutputRows(jdbc, answers, origin.rootId(), target, command, number);
-        atOnce(() -> {
+        atOnce.executeWithoutResult(status -> {
             if (result instanceof Exited exited) {
                 end(number, "exited", exited.code(), "");
                 printed.keep(exited.out(), exited.err());
@@ -249,7 +248,6 @@ public final class Transcript {
                 end(number, "connection lost", null, lost.why());
                 printed.keep(lost.out(), lost.err());
             }
-            return number;
         });
         printed.remember();
     }
@@ -480,14 +478,6 @@ public final class Transcript {
 
     private static Target target(ResultSet row, int index) throws SQLException {
         return new Target(row.getString("cluster"), row.getString("node"));
-    }
-
-    private <T> T atOnce(Supplier<T> write) {
-        T result = atOnce.execute(status -> write.get());
-        if (result == null) {
-            throw new IllegalStateException("a transcript line was not written");
-        }
-        return result;
     }
 
     private OffsetDateTime now() {

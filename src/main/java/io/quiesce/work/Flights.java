@@ -63,7 +63,7 @@ final class Flights {
      */
     private boolean mustWait(String id) {
         return rows.find(id)
-                .filter(item -> isBlockedHere(item) || rows.isElsewhere(item, settings.takeOver()))
+                .filter(item -> isBlockedHere(item) || rows.isBlockedElsewhere(item, settings.takeOver()))
                 .isPresent();
     }
 

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -62,13 +63,11 @@ public final class Presence implements DisposableBean {
         this.guard = address.getJdbcUrl().startsWith("jdbc:postgresql:")
                 ? new NameGuard(
                         new DriverManagerDataSource(
-                                address.getJdbcUrl(), orEmpty(address.getUsername()), orEmpty(address.getPassword())),
+                                address.getJdbcUrl(),
+                                Objects.toString(address.getUsername(), ""),
+                                Objects.toString(address.getPassword(), "")),
                         name)
                 : null;
-    }
-
-    private static String orEmpty(@Nullable String text) {
-        return text == null ? "" : text;
     }
 
     /**

@@ -27,8 +27,8 @@ public interface Step {
     }
 
     /**
-     * Whether this step itself stops the acts that cancelled steps left running on hosts. If false, {@link Work} stops
-     * them before it runs the step.
+     * Whether this step itself stops the acts that cancelled steps left running on hosts. If false, {@link StepRunner}
+     * stops them before it runs the step.
      */
     default boolean endsOvertaken() {
         return false;

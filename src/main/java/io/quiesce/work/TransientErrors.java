@@ -26,10 +26,10 @@ public final class TransientErrors {
 
     public static boolean isTransient(Throwable problem) {
         return DatabaseTrouble.of(problem).isPresent()
-                || DatabaseTrouble.withCauses(problem).stream().anyMatch(TransientErrors::passes);
+                || DatabaseTrouble.withCauses(problem).stream().anyMatch(TransientErrors::isTransientItself);
     }
 
-    private static boolean passes(Throwable cause) {
+    private static boolean isTransientItself(Throwable cause) {
         return cause instanceof OptimisticLockingException
                 || cause instanceof TransientDataAccessException
                 || cause instanceof RecoverableDataAccessException
@@ -40,7 +40,7 @@ public final class TransientErrors {
                 || cause instanceof SQLTransientException
                 || cause instanceof SQLRecoverableException
                 || cause instanceof SQLNonTransientConnectionException
-                || cause instanceof SQLException sql && (isPassingState(sql.getSQLState()) || isClosed(sql));
+                || cause instanceof SQLException sql && (isTransientState(sql.getSQLState()) || isClosed(sql));
     }
 
     /**
@@ -65,7 +65,7 @@ public final class TransientErrors {
     }
 
     /** SQLSTATE 08 and 57P: the connection or server is gone. 40: rolled back in favour of another transaction. */
-    private static boolean isPassingState(@Nullable String state) {
+    private static boolean isTransientState(@Nullable String state) {
         return state != null && (state.startsWith("08") || state.startsWith("40") || state.startsWith("57P"));
     }
 }

@@ -26,7 +26,6 @@ final class VisitedRuns {
         return tried.computeIfAbsent(rootId, run -> ConcurrentHashMap.newKeySet());
     }
 
-    /** The runs that are known now. */
     Set<String> rootIds() {
         return Set.copyOf(tried.keySet());
     }

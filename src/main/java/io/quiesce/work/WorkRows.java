@@ -236,12 +236,12 @@ final class WorkRows {
     }
 
     /** Requeues work that this engine has stopped running. Returns false if the row has changed meanwhile. */
-    boolean takeBack(WorkRound turn) {
+    boolean takeBack(WorkRound running) {
         String sql =
                 """
                 update work set state = 'QUEUED', owner = null, due_at = ?
                 where id = ? and round = ? and owner = ? and state = 'RUNNING'""";
-        return unlessReplaced(sql, now(), turn.id(), turn.round(), owner).update() == 1;
+        return unlessReplaced(sql, now(), running.id(), running.round(), owner).update() == 1;
     }
 
     /** Requeues the running work of other engines that have been silent for longer than the given time. */
@@ -258,7 +258,7 @@ final class WorkRows {
      * Whether another live engine still holds cancelled work of the run. That engine calls {@link #leave} once it
      * notices. For an item outside the diagram, running work counts too.
      */
-    boolean isElsewhere(WorkItem item, Duration silence) {
+    boolean isBlockedElsewhere(WorkItem item, Duration silence) {
         String states = item.movesToken() ? "('CANCELLED')" : "('RUNNING', 'CANCELLED')";
         String sql =
                 """

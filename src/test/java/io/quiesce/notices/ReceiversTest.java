@@ -41,7 +41,7 @@ class ReceiversTest {
                 "quiesce.notices.groups.approver.mail", "omar@example.org",
                 "quiesce.notices.groups.managers.webhook", "https://other.example.org/"));
 
-        assertThat(receivers.ways(List.of("operator", "approver", "managers", "unknown")))
+        assertThat(receivers.routes(List.of("operator", "approver", "managers", "unknown")))
                 .containsExactly(
                         new NoticeRoute(NoticeChannel.MAIL, List.of("approver", "operator")),
                         new NoticeRoute(NoticeChannel.WEBHOOK, List.of("approver", "operator")),

@@ -98,7 +98,7 @@ class EvidenceIT {
 
         for (int turn = 0; turn < 2; turn++) {
             runner.run(NODE, Command.read("read", "look", Duration.ofSeconds(5)));
-            runner.run(NODE, Command.act("act", "act", Duration.ofSeconds(5)));
+            runner.run(NODE, act("act"));
         }
 
         assertThat(lines("ids"))
@@ -111,33 +111,33 @@ class EvidenceIT {
         nodes.when("look").prints("").when("act").prints("").when("lost").losesTheLine();
         TranscribingRunner runner = runner("kept");
         runner.run(NODE, Command.read("read", "look", Duration.ofSeconds(5)));
-        runner.run(NODE, Command.act("act", "act", Duration.ofSeconds(5)));
-        runner.run(NODE, Command.act("lost", "lost", Duration.ofSeconds(5)));
-        assertThat(kept("kept")).as("while the step is not over").isEmpty();
+        runner.run(NODE, act("act"));
+        runner.run(NODE, act("lost"));
+        assertThat(forgettableActs("kept")).as("while the step is not over").isEmpty();
 
-        over("kept", "CLOSED");
+        endWork("kept", "CLOSED");
 
-        assertThat(kept("kept"))
+        assertThat(forgettableActs("kept"))
                 .extracting(act -> act.id().replaceFirst(".*\\.n1\\.", ""))
                 .containsExactlyInAnyOrder("act", "lost");
         assertThat(transcript.forgettableActs(Instant.now().minusSeconds(60)))
                 .as("what was over a minute ago")
-                .noneMatch(act -> kept("kept").contains(act));
+                .noneMatch(act -> forgettableActs("kept").contains(act));
         transcript.markRemoved(
-                kept("kept").stream().map(Transcript.ActOnNode::id).toList());
-        assertThat(kept("kept")).isEmpty();
+                forgettableActs("kept").stream().map(Transcript.ActOnNode::id).toList());
+        assertThat(forgettableActs("kept")).isEmpty();
     }
 
     @Test
     void anActThatMayGoOnAfterItsStepWasCancelledIsNotForgotten() {
         nodes.when("act").prints("").when("lost").losesTheLine();
         TranscribingRunner runner = runner("cancelled");
-        runner.run(NODE, Command.act("act", "act", Duration.ofSeconds(5)));
-        runner.run(NODE, Command.act("lost", "lost", Duration.ofSeconds(5)));
+        runner.run(NODE, act("act"));
+        runner.run(NODE, act("lost"));
 
-        over("cancelled", "CANCELLED");
+        endWork("cancelled", "CANCELLED");
 
-        assertThat(kept("cancelled")).singleElement().satisfies(act -> assertThat(act.id())
+        assertThat(forgettableActs("cancelled")).singleElement().satisfies(act -> assertThat(act.id())
                 .endsWith(".n1.act"));
     }
 
@@ -145,23 +145,23 @@ class EvidenceIT {
     void whatWasEndedWithItsRunIsNotKept() {
         nodes.when("act").prints("");
         TranscribingRunner runner = runner("stopped");
-        runner.run(NODE, Command.act("act", "act", Duration.ofSeconds(5)));
-        over("stopped", "CLOSED");
+        runner.run(NODE, act("act"));
+        endWork("stopped", "CLOSED");
         nodes.leavesAfterStop(1);
         runner.stop(NODE, Origin.runPrefix("stopped"));
-        assertThat(kept("stopped")).hasSize(1);
+        assertThat(forgettableActs("stopped")).hasSize(1);
         nodes.leavesAfterStop(0);
 
         runner.stop(NODE, Origin.runPrefix("stopped"));
 
-        assertThat(kept("stopped")).isEmpty();
+        assertThat(forgettableActs("stopped")).isEmpty();
     }
 
     @Test
     void anActWithAnUnknownEndMayGoOnUntilAStopLeavesNothing() {
         nodes.when("lost").losesTheLine();
         TranscribingRunner runner = runner("goes on");
-        runner.run(NODE, Command.act("lost", "lost", Duration.ofSeconds(5)));
+        runner.run(NODE, act("lost"));
         String id = lines("goes on").get(0).get("COMMAND_ID").toString();
         runner.stop(NODE, id + ".of-another");
         runner.stop(new Target("test-ovs", "n2"), id);
@@ -174,7 +174,7 @@ class EvidenceIT {
         runner.stop(NODE, id);
 
         assertThat(transcript.nodesWithOpenActs("goes on")).isEmpty();
-        runner.run(NODE, Command.act("lost", "lost", Duration.ofSeconds(5)));
+        runner.run(NODE, act("lost"));
         assertThat(transcript.nodesWithOpenActs("goes on"))
                 .as("begun once more")
                 .containsExactly(NODE);
@@ -190,13 +190,13 @@ class EvidenceIT {
                         new ConnectionLost("cut", Output.EMPTY, Output.EMPTY),
                         new Exited(0, Output.EMPTY, Output.EMPTY));
         TranscribingRunner runner = runner("anew");
-        Command again = Command.act("again", "again", Duration.ofSeconds(5));
+        Command again = act("again");
         runner.run(NODE, again);
         runner.forget(NODE, "again");
         assertThat(transcript.nodesWithOpenActs("anew")).isEmpty();
 
         runner.run(NODE, again);
-        over("anew", "CANCELLED");
+        endWork("anew", "CANCELLED");
 
         assertThat(transcript.nodesWithOpenActs("anew")).containsExactly(NODE);
         assertThat(transcript.overtakenActs("anew")).hasSize(1);
@@ -205,13 +205,13 @@ class EvidenceIT {
         assertThat(transcript.overtakenActs("anew")).isEmpty();
     }
 
-    private List<Transcript.ActOnNode> kept(String root) {
+    private List<Transcript.ActOnNode> forgettableActs(String root) {
         return transcript.forgettableActs(Instant.now().plusSeconds(60)).stream()
                 .filter(act -> act.id().startsWith(Origin.runPrefix(root)))
                 .toList();
     }
 
-    private void over(String root, String state) {
+    private void endWork(String root, String state) {
         jdbc.sql(
                         "insert into work (id, root_id, instance_id, runbook, step, bean, person, inputs, state, due_at, round,"
                                 + " created_at, ended_at) select distinct work_id, root_id, root_id, 'x', step, 'x', person, '{}',"
@@ -256,17 +256,18 @@ class EvidenceIT {
     @Test
     void aCancelledRunnerSendsNothing() {
         nodes.when("hostname").prints("n1\n");
-        TranscribingRunner runner = runner("cancelled");
+        TranscribingRunner runner = runner("sends nothing");
         runner.cancel();
 
         runner.run(NODE, look());
 
         assertThat(nodes.asked()).isEmpty();
-        assertThat(lines("cancelled")).isEmpty();
+        assertThat(lines("sends nothing")).isEmpty();
     }
 
+    /** A host may print binary output, and PostgreSQL refuses a zero byte in a text. */
     @Test
-    void aZeroByteThatNoDatabaseMustKeepDoesNotCostTheLine() {
+    void aZeroByteIsReplacedSoThatTheLineIsStored() {
         nodes.when("hostname").by((target, command) -> new ConnectionLost("it said \0", Output.EMPTY, Output.EMPTY));
 
         runner("zero").run(NODE, look());
@@ -332,6 +333,10 @@ class EvidenceIT {
         assertThat(transcript.lastRequest("asking", "Task_Other", begun)).isEmpty();
         assertThat(transcript.lastRequest("asking", "Task_Step", second.plusSeconds(3600)))
                 .isEmpty();
+    }
+
+    private static Command act(String idAndLine) {
+        return Command.act(idAndLine, idAndLine, Duration.ofSeconds(5));
     }
 
     private static Command look() {

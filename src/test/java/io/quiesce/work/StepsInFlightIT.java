@@ -48,7 +48,7 @@ class StepsInFlightIT {
     ToldSteps steps;
 
     @Autowired
-    VisitedRuns known;
+    VisitedRuns visited;
 
     @Autowired
     WorkRows rows;
@@ -128,7 +128,7 @@ class StepsInFlightIT {
 
     @Test
     void anOutcomeFindsItsTokenAfterAParallelBranchEnded() {
-        Hang hang = steps.hanging(Outcome.failed(new Failure("s", "n1", "c", "o", "It did not work.", "", List.of())));
+        Hang hang = steps.hanging(Outcome.failed(Failure.of("s", "It did not work.")));
         steps.tell("branch ends", hang);
         BpmnModelInstance diagram = step(
                         Bpmn.createExecutableProcess("branchEnds")
@@ -227,7 +227,7 @@ class StepsInFlightIT {
         String isCleanedUpAfter = runs.start(diagram, "remembered");
         String isOver = runs.start(diagram, "remembered");
         List.of(waits, isCleanedUpAfter, isOver).forEach(run -> runs.awaitTask(run, "Task_After"));
-        assertThat(known.rootIds()).contains(waits, isCleanedUpAfter, isOver);
+        assertThat(visited.rootIds()).contains(waits, isCleanedUpAfter, isOver);
         tasks.complete(runs.awaitTask(isOver, "Task_After").getId());
         tasks.complete(runs.awaitTask(isCleanedUpAfter, "Task_After").getId());
         Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
@@ -237,7 +237,7 @@ class StepsInFlightIT {
         try {
             runs.awaitTask(runs.start(diagram, "remembered"), "Task_After");
 
-            assertThat(known.rootIds()).contains(waits, isCleanedUpAfter).doesNotContain(isOver);
+            assertThat(visited.rootIds()).contains(waits, isCleanedUpAfter).doesNotContain(isOver);
         } finally {
             rows.cancel(cleaning.id());
         }

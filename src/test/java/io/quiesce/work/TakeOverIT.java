@@ -81,7 +81,7 @@ class TakeOverIT {
     Transcript transcript;
 
     @Autowired
-    RunMemos records;
+    RunMemos memos;
 
     @Autowired
     BugReports reports;
@@ -111,12 +111,11 @@ class TakeOverIT {
         nodes.when("touch taken-over").prints("").when("cat taken-over").prints("");
         Hang hang = steps.hanging(Outcome.done());
         AtomicInteger times = new AtomicInteger();
-        steps.tell("taken over", assignment -> {
+        String run = start("taken over", assignment -> {
             assignment.runner().run(NODE, Command.read("look", "cat taken-over", Duration.ofSeconds(5)));
             assignment.runner().run(NODE, Command.act("touch", "touch taken-over", Duration.ofSeconds(5)));
             return times.incrementAndGet() == 1 ? hang.run(assignment) : Outcome.done();
         });
-        String run = runs.start(Diagrams.oneStep(), "taken over");
         hang.awaitBegun(1);
 
         set(run, OF_DEAD_ENGINE);
@@ -134,8 +133,7 @@ class TakeOverIT {
     @Test
     void whatAnotherLivingEngineIsAtIsLeftAlone() {
         Hang hang = steps.hanging(Outcome.done());
-        steps.tell("alive", hang);
-        String run = runs.start(Diagrams.oneStep(), "alive");
+        String run = start("alive", hang);
         hang.awaitBegun(1);
 
         set(run, OF_LIVING_ENGINE);
@@ -152,8 +150,8 @@ class TakeOverIT {
     void whatThisEngineLeftBeforeItsRestartIsDoneAgainAtOnce() {
         Hang hang = steps.hanging(Outcome.done());
         AtomicInteger times = new AtomicInteger();
-        steps.tell("restarted", assignment -> times.incrementAndGet() == 1 ? hang.run(assignment) : Outcome.done());
-        String run = runs.start(Diagrams.oneStep(), "restarted");
+        String run =
+                start("restarted", assignment -> times.incrementAndGet() == 1 ? hang.run(assignment) : Outcome.done());
         hang.awaitBegun(1);
         set(run, OF_LIVING_ENGINE);
         hang.awaitInterrupted();
@@ -225,12 +223,11 @@ class TakeOverIT {
     @Test
     void whatIsAnotherEnginesByNowSendsNothingAnyMore() {
         nodes.when("touch too late").prints("");
-        steps.tell("too late", assignment -> {
+        String run = start("too late", assignment -> {
             set(assignment.rootId(), OF_LIVING_ENGINE);
             assignment.runner().run(NODE, Command.act("touch", "touch too late", Duration.ofSeconds(5)));
             return Outcome.done();
         });
-        String run = runs.start(Diagrams.oneStep(), "too late");
         await().atMost(PATIENCE).until(() -> steps.asked("too late").size() == 1);
 
         set(run, "state = 'QUEUED', owner = null, due_at = current_timestamp + interval '1' hour");
@@ -247,22 +244,20 @@ class TakeOverIT {
                 entry("note", () -> transcript.note(stale, "what a stale engine believes")),
                 entry("sample", () -> transcript.recordSample(stale, "flush", new Sample(NOW, 1, 2, "volumes", ""))),
                 entry("point_of_no_return", () -> transcript.passesPointOfNoReturn(stale, "n1")),
-                entry("shutdown_record", () -> records.change(MemoKind.SHUTDOWN, stale, "test-ovs", "{}", all -> all)),
+                entry("shutdown_record", () -> memos.change(MemoKind.SHUTDOWN, stale, "test-ovs", "{}", all -> all)),
                 entry("bug_report", () -> reports.keep(stale, NOW, REPORT, REPORT, number -> "report " + number)),
                 entry("debt", () -> debts.keep(stale, DebtKind.NODES_OFF, List.of("n1"))),
                 entry("plan", () -> plans.keep(stale, "test-ovs", "hash", "{}", "survey")),
                 entry("machine", () -> machines.keep(stale, "test-ovs", List.of(new NodeMachine("n1", "id", "name")))),
                 entry("power_before", () -> controllers.keepBefore(stale, Map.of("n1", "ON"))));
         Map<String, String> refused = new ConcurrentHashMap<>();
-        steps.tell("writes too late", assignment -> {
+        String run = start("writes too late", assignment -> {
             stale = assignment.rootId();
             set(stale, OF_LIVING_ENGINE);
             writes.forEach((table, write) -> refused.put(table, outcome(write)));
             transcript.note(stale, "the end of the step");
             return Outcome.done();
         });
-
-        String run = runs.start(Diagrams.oneStep(), "writes too late");
         await().atMost(PATIENCE).until(() -> refused.size() == writes.size());
 
         assertThat(refused).allSatisfy((table, outcome) -> assertThat(outcome).isEqualTo("superseded"));
@@ -279,8 +274,8 @@ class TakeOverIT {
         AtomicReference<String> outcome = new AtomicReference<>("");
         steps.tell("stands still", assignment -> {
             String run = assignment.rootId();
-            records.change(MemoKind.SHUTDOWN, run, "test-ovs", "", before -> "what was true");
-            outcome.set(outcome(() -> records.change(MemoKind.SHUTDOWN, run, "test-ovs", "", before -> {
+            memos.change(MemoKind.SHUTDOWN, run, "test-ovs", "", before -> "what was true");
+            outcome.set(outcome(() -> memos.change(MemoKind.SHUTDOWN, run, "test-ovs", "", before -> {
                 // another thread, since this one is within the transaction of the write
                 CompletableFuture.runAsync(() -> set(run, OF_LIVING_ENGINE)).join();
                 return "what a stale engine believes";
@@ -292,9 +287,9 @@ class TakeOverIT {
         await().atMost(PATIENCE).until(() -> !outcome.get().isEmpty());
 
         assertThat(outcome).hasValue("superseded");
-        assertThat(records.of(MemoKind.SHUTDOWN, run)).contains("what was true");
+        assertThat(memos.of(MemoKind.SHUTDOWN, run)).contains("what was true");
         runtime.deleteProcessInstance(run, "the test is over");
-        // the clean-up reads the records of all runs
+        // the clean-up reads the memos of all runs
         jdbc.sql("delete from shutdown_record where root_id = ?").param(run).update();
     }
 
@@ -336,14 +331,13 @@ class TakeOverIT {
     @Test
     void whatWasCancelledMayStillSayWhatItHasDone() {
         Hang hang = steps.hanging(Outcome.done());
-        steps.tell("says so", assignment -> {
+        String run = start("says so", assignment -> {
             Outcome outcome = hang.run(assignment);
             // an interrupted thread gets no connection
             Thread.interrupted();
             transcript.note(assignment.rootId(), "this was done before it was cancelled");
             return outcome;
         });
-        String run = runs.start(Diagrams.oneStep(), "says so");
         hang.awaitBegun(1);
 
         runtime.deleteProcessInstance(run, "deleted in Cockpit");
@@ -434,8 +428,7 @@ class TakeOverIT {
     @Test
     void whatWasCancelledIsLeftAsSoonAsItsThreadHasNoticed() {
         Hang hang = steps.hanging(Outcome.done());
-        steps.tell("cancelled elsewhere", hang);
-        String run = runs.start(Diagrams.oneStep(), "cancelled elsewhere");
+        String run = start("cancelled elsewhere", hang);
         hang.awaitBegun(1);
 
         // imitates another engine that handles the abort
@@ -451,15 +444,13 @@ class TakeOverIT {
     void actsOfEarlierRoundsAreForgottenWhenTheWorkIsOver() {
         nodes.when("touch first-round").prints("");
         Target node = new Target("test-ovs", "n2");
-        steps.tell("rounds", assignment -> {
+        String run = start("rounds", assignment -> {
             if (assignment.round() > 0) {
                 return Outcome.done();
             }
             assignment.runner().run(node, Command.act("touch", "touch first-round", Duration.ofSeconds(5)));
             return Outcome.again(Duration.ofMillis(50));
         });
-
-        String run = runs.start(Diagrams.oneStep(), "rounds");
         runs.awaitOver(run);
 
         String id = text(jdbc, "select command_id from command where root_id = ?", run);
@@ -508,8 +499,7 @@ class TakeOverIT {
     /** Takes over a run that is new to this engine, and runs the assertion while the step is in flight. */
     private void inherit(String run, Runnable assertion) {
         Hang hang = steps.hanging(Outcome.done());
-        steps.tell(run, hang);
-        String begun = runs.start(Diagrams.oneStep(), run);
+        String begun = start(run, hang);
         hang.awaitBegun(1);
 
         jdbc.sql("update work set root_id = ?, owner = 'a dead engine', heartbeat = " + LONG_AGO + " where root_id = ?")
@@ -520,6 +510,11 @@ class TakeOverIT {
         assertion.run();
         hang.letGo();
         runs.awaitOver(begun);
+    }
+
+    private String start(String name, Step onlyStep) {
+        steps.tell(name, onlyStep);
+        return runs.start(Diagrams.oneStep(), name);
     }
 
     private void set(String run, String what) {

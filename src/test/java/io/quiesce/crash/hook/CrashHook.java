@@ -104,6 +104,11 @@ public class CrashHook {
         }
 
         @Override
+        public String name() {
+            return step.name();
+        }
+
+        @Override
         public boolean endsOvertaken() {
             return step.endsOvertaken();
         }

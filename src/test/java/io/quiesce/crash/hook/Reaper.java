@@ -184,7 +184,7 @@ final class Reaper {
         }
     }
 
-    /** Counts a command and returns its step. Null if there is no step, or if it is spared until it acts. */
+    /** Counts a command and returns {@link #stepUnlessSpared}. */
     private synchronized @Nullable String countCommand(String run, Command.Kind kind) {
         RunPosition position = runs.get(run);
         if (position == null) {
@@ -194,17 +194,17 @@ final class Reaper {
         if (position.firstAct == 0 && kind != Command.Kind.READ) {
             position.firstAct = position.commands;
         }
-        return position.firstAct > 0 || !isNamed(acting, position.step) ? position.step : null;
+        return stepUnlessSpared(run);
+    }
+
+    /** Null if the run is at no step, or if its step is spared until it acts. */
+    private synchronized @Nullable String stepUnlessSpared(String run) {
+        RunPosition position = runs.get(run);
+        return position != null && (position.firstAct > 0 || !isNamed(acting, position.step)) ? position.step : null;
     }
 
     void wasAnswered(String run) {
-        String step;
-        synchronized (this) {
-            RunPosition position = runs.get(run);
-            step = position != null && (position.firstAct > 0 || !isNamed(acting, position.step))
-                    ? position.step
-                    : null;
-        }
+        String step = stepUnlessSpared(run);
         if (moment == Moment.ANSWERED && step != null) {
             reached(step);
         }

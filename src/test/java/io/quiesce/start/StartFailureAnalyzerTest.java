@@ -12,7 +12,7 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 
-class InventoryFailureAnalyzerTest {
+class StartFailureAnalyzerTest {
 
     @TempDir
     Path folder;
@@ -22,7 +22,7 @@ class InventoryFailureAnalyzerTest {
         Throwable faults = catchThrowable(() -> InventoryFile.read(folder.resolve("inventory.yml"), Stacks.KNOWN));
 
         FailureAnalysis analysis =
-                new InventoryFailureAnalyzer().analyze(new IllegalStateException("bean", new RuntimeException(faults)));
+                new StartFailureAnalyzer().analyze(new IllegalStateException("bean", new RuntimeException(faults)));
 
         assertThat(analysis.getDescription())
                 .contains("inventory.yml has one fault:")
@@ -31,10 +31,15 @@ class InventoryFailureAnalyzerTest {
     }
 
     @Test
-    void springBootFindsOurAnalyzers() {
+    void leavesOtherFailuresToSpringBoot() {
+        assertThat(new StartFailureAnalyzer().analyze(new IllegalStateException("bean")))
+                .isNull();
+    }
+
+    @Test
+    void springBootFindsIt() {
         assertThat(SpringFactoriesLoader.forDefaultResourceLocation().load(FailureAnalyzer.class, ignoreOthers()))
-                .hasAtLeastOneElementOfType(InventoryFailureAnalyzer.class)
-                .hasAtLeastOneElementOfType(FolderFailureAnalyzer.class);
+                .hasAtLeastOneElementOfType(StartFailureAnalyzer.class);
     }
 
     /** Some of Spring Boot's own analyzers need a context to be made. */

@@ -1,0 +1,57 @@
+package io.quiesce.start;
+
+import io.quiesce.inventory.InventoryFaults;
+import io.quiesce.lab.LabFailure;
+import io.quiesce.notices.NoticeFaults;
+import io.quiesce.runbooks.FolderUnusable;
+import io.quiesce.work.EngineNameTaken;
+import io.quiesce.work.NotALabDatabase;
+import io.quiesce.work.SharedSessions;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+
+/** Says in plain words, without a stack trace, why Quiesce does not start and what to do about it. */
+final class StartFailureAnalyzer extends AbstractFailureAnalyzer<Throwable> {
+
+    private record Advice(Class<? extends Throwable> cause, String action) {}
+
+    private static final List<Advice> ADVICE = List.of(
+            new Advice(
+                    EngineNameTaken.class,
+                    "Give this engine a name of its own, --quiesce.work.engine=…, the same at each start. Nothing was started."),
+            new Advice(
+                    FolderUnusable.class,
+                    "Make the folder, or correct --quiesce.runbooks or leave it out, and start again. Nothing was deployed."),
+            new Advice(
+                    InventoryFaults.class,
+                    "Correct the file and start again; inventory/sample.yml explains every key. Nothing was started."),
+            new Advice(
+                    NotALabDatabase.class,
+                    "For real hosts, name the inventory: --quiesce.inventory=…. For the lab, name another database,"
+                            + " or declare this one a lab's: --quiesce.lab-database=true. Nothing in it was changed."),
+            new Advice(
+                    LabFailure.class,
+                    "Mend this, or start with an inventory of real hosts (inventory/sample.yml explains it)."),
+            new Advice(
+                    NoticeFaults.class,
+                    "Correct the settings and start again; docs/settings.md explains each. Nothing was sent."),
+            new Advice(
+                    SharedSessions.class,
+                    "Let the pooler hand out whole sessions (PgBouncer: pool_mode = session), or name the address of"
+                            + " PostgreSQL itself. Nothing was started."));
+
+    /** Returns null for any other failure, which Spring Boot then reports itself. */
+    @Override
+    protected @Nullable FailureAnalysis analyze(Throwable failure, Throwable unused) {
+        for (Advice advice : ADVICE) {
+            Throwable cause = findCause(failure, advice.cause());
+            if (cause != null) {
+                String opening = cause instanceof LabFailure ? "The lab does not start: " : "";
+                return new FailureAnalysis(opening + cause.getMessage(), advice.action(), cause);
+            }
+        }
+        return null;
+    }
+}
