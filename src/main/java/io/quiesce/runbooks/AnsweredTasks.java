@@ -126,7 +126,7 @@ final class AnsweredTasks extends TaskServiceImpl {
     public Comment createComment(String taskId, @Nullable String processInstanceId, String message) {
         commandExecutor.execute(new RemarkCheck(taskId));
         return commandExecutor.execute(context -> {
-            TaskComment.of(taskId, message, context).ifPresent(comment -> comment.keepIn(transcript.get()));
+            TaskComment.copyTo(transcript.get(), taskId, message, context);
             return super.createComment(taskId, processInstanceId, message);
         });
     }

@@ -18,10 +18,10 @@ final class AskedQuestion {
 
     static final String APPROVE_PLAN = "Task_ApprovePlan";
     static final String CONFIRM_FORCE = "Task_ConfirmForce";
+    static final String RESOLVE_FAILURE = "Task_ResolveFailure";
 
     private static final String PROPERTY = "quiesceQuestion";
     private static final String CHOICES = "quiesceChoices";
-    static final String RESOLVE_FAILURE = "Task_ResolveFailure";
     private static final String RESOLVE_SERVICES = "Task_ResolveServices";
     private static final String REVIEW_DIFFERENCES = "Task_ReviewDifferences";
     private static final String DECIDE_RABBITMQ = "Task_DecideRabbitMq";

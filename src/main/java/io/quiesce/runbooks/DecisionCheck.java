@@ -20,9 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.camunda.bpm.engine.impl.identity.Authentication;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.camunda.spin.plugin.variable.SpinValues;
 import org.springframework.stereotype.Component;
@@ -64,7 +62,7 @@ final class DecisionCheck {
     void answered(TaskEntity task, Choices choices) {
         String rootId = TaskRun.of(task);
         try {
-            checkAndRecord(rootId, task, choices, person(task));
+            checkAndRecord(rootId, task, choices, Respondent.current(task.getProcessEngineServices()));
         } catch (DecisionRefused refused) {
             throw refused.in(rootId);
         }
@@ -217,15 +215,5 @@ final class DecisionCheck {
                 .filter(tables -> !tables.isEmpty())
                 .ifPresent(tables -> shown.set(ShownValues.TABLES, tables));
         return shown;
-    }
-
-    private static Respondent person(TaskEntity task) {
-        Authentication now =
-                task.getProcessEngineServices().getIdentityService().getCurrentAuthentication();
-        if (now == null || now.getUserId() == null) {
-            return new Respondent("", Set.of());
-        }
-        List<String> groups = Optional.ofNullable(now.getGroupIds()).orElse(List.of());
-        return new Respondent(now.getUserId(), new TreeSet<>(groups));
     }
 }

@@ -2,6 +2,7 @@ package io.quiesce.runbooks;
 
 import java.util.List;
 
+/** The result of one attempt to deploy a runbook from a folder. */
 sealed interface DeploymentOutcome {
 
     /** The runbook has just been deployed, or needed no deployment. */

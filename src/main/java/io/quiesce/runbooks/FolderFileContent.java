@@ -1,5 +1,6 @@
 package io.quiesce.runbooks;
 
+/** The text of a file in a folder, or the reason why Quiesce cannot use the file. */
 sealed interface FolderFileContent {
 
     String digest();

@@ -1,6 +1,8 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.plan.Canonical;
+import io.quiesce.runbooks.FolderFileContent.DecodedText;
+import io.quiesce.runbooks.FolderFileContent.Unusable;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import java.io.IOException;
@@ -127,16 +129,15 @@ record FolderFiles(Path folder, Map<String, FolderFileContent> contents) {
     }
 
     private static Optional<FolderFileContent> unusable(String why) {
-        return Optional.of(new FolderFileContent.Unusable(why, ""));
+        return Optional.of(new Unusable(why, ""));
     }
 
     private static FolderFileContent content(byte[] bytes) {
         String digest = new Canonical(new String(bytes, StandardCharsets.ISO_8859_1)).sha256();
         FileText read = FileText.of(bytes);
         return read.fault()
-                .<FolderFileContent>map(
-                        fault -> new FolderFileContent.Unusable(fault.problem() + " " + fault.remedy(), digest))
-                .orElseGet(() -> new FolderFileContent.DecodedText(read.text(), digest));
+                .<FolderFileContent>map(fault -> new Unusable(fault.problem() + " " + fault.remedy(), digest))
+                .orElseGet(() -> new DecodedText(read.text(), digest));
     }
 
     /** Returns the digest of each file by its path, to detect changes. */

@@ -2,10 +2,5 @@ package io.quiesce.runbooks;
 
 import java.util.Map;
 
-/**
- * A runbook in the folder.
- *
- * @param runbook the runbook with all files that it needs
- * @param files only those of its files that are in the folder
- */
+/** A runbook with all that it needs. {@code files} holds only those of its files that are in the watched folder. */
 record FolderRunbook(Runbook runbook, Map<String, String> files) {}

@@ -1,5 +1,7 @@
 package io.quiesce.runbooks;
 
+import io.quiesce.runbooks.FolderFileContent.DecodedText;
+import io.quiesce.runbooks.FolderFileContent.Unusable;
 import io.quiesce.runbooks.files.FileKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,12 +26,7 @@ record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> faults) 
         faults = List.copyOf(faults);
     }
 
-    /**
-     * Finds the runbooks in a folder.
-     *
-     * @param diagrams the shipped diagrams, by file name
-     * @param forms the shipped forms, by file name
-     */
+    /** Finds the runbooks in a folder, given the shipped diagrams and forms by file name. */
     static FolderRunbooks of(FolderFiles folder, Map<String, String> diagrams, Map<String, String> forms) {
         return new FolderMerge(folder).runbooks(diagrams, forms);
     }
@@ -53,9 +50,9 @@ record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> faults) 
                 if (same.size() > 1) {
                     String places = same.stream().map(Map.Entry::getKey).collect(Collectors.joining(", "));
                     fault(name, "It lies there more than once: %s. Leave only one.".formatted(places));
-                } else if (same.get(0).getValue() instanceof FolderFileContent.Unusable unusable) {
+                } else if (same.get(0).getValue() instanceof Unusable unusable) {
                     fault(same.get(0).getKey(), unusable.why());
-                } else if (same.get(0).getValue() instanceof FolderFileContent.DecodedText text) {
+                } else if (same.get(0).getValue() instanceof DecodedText text) {
                     usable.put(name, text.text());
                 }
             });

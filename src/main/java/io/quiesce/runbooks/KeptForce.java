@@ -42,13 +42,14 @@ final class KeptForce {
             return Map.of();
         }
         String rootId = TaskRun.of(task);
-        Map<String, TypedValue> shown = new TreeMap<>();
+        Map<String, TypedValue> overrides = new TreeMap<>();
         leases.ofRunIfAny(rootId)
                 .map(Lease::cluster)
-                .ifPresent(cluster -> shown.put("cluster", Variables.stringValue(cluster)));
+                .ifPresent(cluster -> overrides.put("cluster", Variables.stringValue(cluster)));
         text(rootId)
-                .ifPresent(text -> shown.put(FORCE, SpinValues.jsonValue(text).create()));
-        return shown;
+                .ifPresent(
+                        text -> overrides.put(FORCE, SpinValues.jsonValue(text).create()));
+        return overrides;
     }
 
     /**
@@ -57,8 +58,8 @@ final class KeptForce {
      * @param names the variables that were asked for; null for all
      */
     static VariableMap overridden(
-            VariableMap variables, @Nullable Collection<String> names, Map<String, TypedValue> shown) {
-        shown.forEach((name, value) -> {
+            VariableMap variables, @Nullable Collection<String> names, Map<String, TypedValue> overrides) {
+        overrides.forEach((name, value) -> {
             if (names == null || names.contains(name)) {
                 variables.putValueTyped(name, value);
             }

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * Refuses task operations by which a person could avoid answering. A BPMN error thrown by a person would look like the
  * failure of a step, and no decision would be recorded.
  *
- * @param deed the refused operation, such as "delegate a task"
+ * @param operation the refused operation, such as "delegate a task"
  */
-record NotForPeople(String taskId, String deed) implements Command<@Nullable Void> {
+record NotForPeople(String taskId, String operation) implements Command<@Nullable Void> {
 
     @Override
     public @Nullable Void execute(CommandContext context) {
@@ -22,7 +22,7 @@ record NotForPeople(String taskId, String deed) implements Command<@Nullable Voi
             throw new RequestRefused(
                     Status.FORBIDDEN,
                     task == null ? "" : TaskRun.of(task),
-                    "%s cannot %s. People answer a task, or give it back.".formatted(person, deed));
+                    "%s cannot %s. People answer a task, or give it back.".formatted(person, operation));
         }
         return null;
     }

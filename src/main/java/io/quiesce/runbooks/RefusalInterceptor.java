@@ -57,7 +57,7 @@ final class RefusalInterceptor extends CommandInterceptor {
 
     private String run(TurnedDownAttempt attempt) {
         String id = attempt.id();
-        return switch (attempt.thing()) {
+        return switch (attempt.target()) {
             case RUN -> id;
             case TASK ->
                 rootOf(context -> context.getHistoricTaskInstanceManager().findHistoricTaskInstanceById(id));

@@ -6,7 +6,7 @@ import io.quiesce.transcript.AbortedRuns;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Work;
 import java.util.List;
-import org.camunda.bpm.engine.impl.identity.Authentication;
+import java.util.Objects;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,27 +51,19 @@ final class RunEnd {
                 if (!leases.isEffectUnknown(rootId)) {
                     leases.release(rootId);
                 }
-                log.info("run {} of {} on {} ended: {}", rootId, lease.runbook(), lease.cluster(), outcome(process));
+                String outcome = Objects.toString(process.getVariable("outcome"), "");
+                log.info("run {} of {} on {} ended: {}", rootId, lease.runbook(), lease.cluster(), outcome);
             } else {
-                deleted(lease, person(process), process.getDeleteReason());
+                deleted(
+                        lease,
+                        Respondent.current(process.getProcessEngineServices()).name(),
+                        process.getDeleteReason());
             }
         });
     }
 
     private static boolean reachedAnEnd(ExecutionEntity process) {
         return process.getDeleteReason() == null && !process.isCanceled();
-    }
-
-    private static Object outcome(ExecutionEntity process) {
-        Object outcome = process.getVariable("outcome");
-        return outcome == null ? "" : outcome;
-    }
-
-    /** Returns the authenticated user; empty if there is none. */
-    private static String person(ExecutionEntity process) {
-        Authentication person =
-                process.getProcessEngineServices().getIdentityService().getCurrentAuthentication();
-        return person == null || person.getUserId() == null ? "" : person.getUserId();
     }
 
     /** Starts the clean-up of a run when it is unknown who deleted it. */

@@ -1,6 +1,9 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.runbooks.DeploymentNeed.Active;
+import io.quiesce.runbooks.DeploymentOutcome.Later;
+import io.quiesce.runbooks.DeploymentOutcome.Settled;
+import io.quiesce.runbooks.DeploymentOutcome.Undeployable;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.rules.DeploymentFault;
 import io.quiesce.work.DatabaseTrouble;
@@ -78,31 +81,28 @@ final class RunbookDeployments {
     /** @param deploying tells whether it has deployed anything */
     private DeploymentOutcome attempt(BooleanSupplier deploying) {
         try {
-            return new DeploymentOutcome.Settled(
-                    Boolean.TRUE.equals(transaction.execute(status -> deploying.getAsBoolean())));
+            return new Settled(Boolean.TRUE.equals(transaction.execute(status -> deploying.getAsBoolean())));
         } catch (DeploymentRefused refused) {
-            return new DeploymentOutcome.Undeployable(DeploymentFault.behind(refused.breaches()).stream()
+            return new Undeployable(DeploymentFault.behind(refused.breaches()).stream()
                     .map(DeploymentFault::sentence)
                     .toList());
         } catch (RuntimeException failed) {
-            Optional<String> misfitMessage = misfitMessage(failed);
-            if (misfitMessage.isPresent()) {
-                return new DeploymentOutcome.Undeployable(
-                        List.of("The database cannot keep it: " + misfitMessage.get()));
+            Optional<String> misfit = misfitMessage(failed);
+            if (misfit.isPresent()) {
+                return new Undeployable(List.of("The database cannot keep it: " + misfit.get()));
             }
-            if (isPassing(failed)) {
-                return new DeploymentOutcome.Later(failed);
+            if (isTransient(failed)) {
+                return new Later(failed);
             }
             if (failed instanceof ProcessEngineException) {
-                return new DeploymentOutcome.Undeployable(List.of(String.valueOf(failed.getMessage())));
+                return new Undeployable(List.of(String.valueOf(failed.getMessage())));
             }
             log.error("a runbook cannot be deployed by a fault of the program", failed);
-            return new DeploymentOutcome.Undeployable(
-                    List.of("Quiesce itself failed: %s. The log says where.".formatted(failed)));
+            return new Undeployable(List.of("Quiesce itself failed: %s. The log says where.".formatted(failed)));
         }
     }
 
-    private static boolean isPassing(RuntimeException failed) {
+    private static boolean isTransient(RuntimeException failed) {
         return failed instanceof OptimisticLockingException
                 || failed instanceof ProcessEnginePersistenceException
                 || failed instanceof DataAccessException
@@ -126,8 +126,8 @@ final class RunbookDeployments {
         Map<String, String> content = filled(runbook);
         Digests now = digests(files, content);
         Optional<Digests> before = storedDigests.locked(door, runbook.id());
-        DeploymentNeed deed = DeploymentNeed.of(door, now, before, activeOrigin(door, runbook.id()));
-        if (deed == DeploymentNeed.LEAVE) {
+        DeploymentNeed need = DeploymentNeed.of(door, now, before, activeOrigin(door, runbook.id()));
+        if (need == DeploymentNeed.LEAVE) {
             return false;
         }
         if (before.isEmpty()) {
@@ -139,20 +139,20 @@ final class RunbookDeployments {
             // if the same files return to the watched folder, they must take effect again
             storedDigests.forget(Door.WATCHED, runbook.id());
         }
-        createDeployment(door, runbook, content, deed);
+        createDeployment(door, runbook, content, need);
         return true;
     }
 
-    private void createDeployment(Door door, Runbook runbook, Map<String, String> content, DeploymentNeed deed) {
-        Map<String, Deployment> foreignVersions = foreignVersions(door, runbook);
+    private void createDeployment(Door door, Runbook runbook, Map<String, String> content, DeploymentNeed need) {
+        Map<String, Deployment> hidden = foreignVersions(door, runbook);
         DeploymentBuilder deployment =
                 repository.createDeployment().name(runbook.id()).source(door.source());
-        if (deed == DeploymentNeed.DEPLOY_UNLESS_SAME) {
+        if (need == DeploymentNeed.DEPLOY_UNLESS_SAME) {
             deployment.enableDuplicateFiltering(false);
         }
         content.forEach(deployment::addString);
         deployment.deploy();
-        foreignVersions.forEach(this::bringBack);
+        hidden.forEach(this::bringBack);
         log.debug("runbook {} is deployed", runbook.id());
     }
 

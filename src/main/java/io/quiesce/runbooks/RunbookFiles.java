@@ -1,5 +1,7 @@
 package io.quiesce.runbooks;
 
+import io.quiesce.runbooks.FolderFileContent.DecodedText;
+import io.quiesce.runbooks.FolderFileContent.Unusable;
 import io.quiesce.runbooks.files.FileKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,9 +42,9 @@ record RunbookFiles(Map<String, String> texts, List<FolderRefusal> faults) {
         Map<String, String> texts = new TreeMap<>();
         List<FolderRefusal> faults = new ArrayList<>();
         FolderFiles.directlyIn(folder).contents().forEach((file, content) -> {
-            if (content instanceof FolderFileContent.DecodedText text && FileKind.of(file, text.text()) == kind) {
+            if (content instanceof DecodedText text && FileKind.of(file, text.text()) == kind) {
                 texts.put(file, text.text());
-            } else if (content instanceof FolderFileContent.Unusable unusable && FileKind.byName(file) == kind) {
+            } else if (content instanceof Unusable unusable && FileKind.byName(file) == kind) {
                 faults.add(FolderRefusal.ofFile(file, folder, unusable.why()));
             }
         });

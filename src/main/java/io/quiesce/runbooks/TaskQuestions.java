@@ -63,7 +63,7 @@ public final class TaskQuestions {
         });
     }
 
-    private TaskQuestion question(TaskEntity task, CommandContext context, boolean mayWork, Respondent visitor) {
+    private TaskQuestion question(TaskEntity task, CommandContext context, boolean mayWork, Respondent reader) {
         Map<String, @Nullable Object> values = values(task, context);
         AskedForm form =
                 TaskForm.of(task).map(text -> forms.read(text.text(), values)).orElse(AskedForm.NONE);
@@ -79,10 +79,10 @@ public final class TaskQuestions {
             choices = choices.stream()
                     .map(choice -> withCostIfConfirming(choice, cost))
                     .toList();
-            if (second.isWhoAsked(visitor.name())) {
+            if (second.isWhoAsked(reader.name())) {
                 choices = toWithdraw(choices);
             } else if (mayWork) {
-                whyNot = second.refusal(SecondPerson.CONFIRM, visitor.name(), visitor.groups());
+                whyNot = second.refusal(SecondPerson.CONFIRM, reader.name(), reader.groups());
             }
         }
         return TaskQuestion.of(question, form, choices, whyNot);

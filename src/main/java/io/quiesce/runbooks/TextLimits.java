@@ -6,11 +6,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.ibatis.mapping.BoundSql;
 import org.apache.ibatis.reflection.MetaObject;
 import org.apache.ibatis.session.Configuration;
@@ -110,15 +108,14 @@ final class TextLimits extends CommandInterceptor implements CommandContextListe
 
     /** Names the text for the refusal. The sender knows a variable by its name, not by the entity's field. */
     private static String name(MetaObject fields, String field) {
-        return field.startsWith("textValue")
-                ? Stream.of("variableName", "name")
-                        .filter(fields::hasGetter)
-                        .map(fields::getValue)
-                        .filter(Objects::nonNull)
-                        .map(Object::toString)
-                        .findFirst()
-                        .orElse(field)
-                : field;
+        if (field.startsWith("textValue")) {
+            for (String getter : List.of("variableName", "name")) {
+                if (fields.hasGetter(getter) && fields.getValue(getter) != null) {
+                    return fields.getValue(getter).toString();
+                }
+            }
+        }
+        return field;
     }
 
     /** Returns column lengths by keys like {@code act_ru_task.name_}. Cached, as the schema is fixed at run time. */

@@ -9,11 +9,11 @@ import org.camunda.bpm.engine.authorization.Resources;
 /**
  * A person's refused request, derived from the exception that refused it.
  *
- * @param thing the kind of object that the request was about
+ * @param target the kind of object that the request was about
  * @param id the id of that object; empty if there is none
  * @param why the sentence that the person was told, prefixed with the request if the refusal names it
  */
-record TurnedDownAttempt(RequestTarget thing, String id, String why) {
+record TurnedDownAttempt(RequestTarget target, String id, String why) {
 
     enum RequestTarget {
         RUN,
@@ -41,8 +41,8 @@ record TurnedDownAttempt(RequestTarget thing, String id, String why) {
 
     private static TurnedDownAttempt ofMissingRight(AuthorizationException noRight) {
         for (MissingAuthorization missing : noRight.getMissingAuthorizations()) {
-            if (missing.getResourceId() != null && thing(missing) != RequestTarget.OTHER) {
-                return new TurnedDownAttempt(thing(missing), missing.getResourceId(), sentence(noRight));
+            if (missing.getResourceId() != null && target(missing) != RequestTarget.OTHER) {
+                return new TurnedDownAttempt(target(missing), missing.getResourceId(), sentence(noRight));
             }
         }
         return aboutNothing(noRight);
@@ -52,7 +52,7 @@ record TurnedDownAttempt(RequestTarget thing, String id, String why) {
         return new TurnedDownAttempt(RequestTarget.OTHER, "", sentence(problem));
     }
 
-    private static RequestTarget thing(MissingAuthorization missing) {
+    private static RequestTarget target(MissingAuthorization missing) {
         String type = missing.getResourceType();
         if (Resources.TASK.resourceName().equals(type)) {
             return RequestTarget.TASK;

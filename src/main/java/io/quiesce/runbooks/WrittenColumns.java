@@ -58,13 +58,13 @@ final class WrittenColumns {
     }
 
     private static Map<String, String> fieldsByColumn(String table, List<String> columns, List<String> fields) {
-        Map<String, String> fieldsByColumn = new LinkedHashMap<>();
+        Map<String, String> written = new LinkedHashMap<>();
         if (columns.size() == fields.size()) {
             for (int i = 0; i < columns.size(); i++) {
-                fieldsByColumn.putIfAbsent(table + "." + columns.get(i), fields.get(i));
+                written.putIfAbsent(table + "." + columns.get(i), fields.get(i));
             }
         }
-        return fieldsByColumn;
+        return written;
     }
 
     private static List<String> items(String list) {

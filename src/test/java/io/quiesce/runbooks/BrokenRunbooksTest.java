@@ -149,27 +149,15 @@ class BrokenRunbooksTest {
                         NO_RUNBOOK,
                         form("decide-long-recovery"),
                         ""),
-                new Mutation(
-                        "a phase left out",
-                        SHUTDOWN,
-                        it -> without(it, bpmn("flush-volumes")),
-                        MISSING_PROCESS,
-                        bpmn(SHUTDOWN),
-                        "Call_FlushVolumes"),
-                new Mutation(
-                        "a form left out",
-                        SHUTDOWN,
-                        it -> without(it, form("approve-plan")),
-                        MISSING_FORM,
-                        bpmn(SHUTDOWN),
-                        "Task_ApprovePlan"),
-                new Mutation(
-                        "a start form left out",
-                        REJOIN,
-                        it -> without(it, form("vxvm-rejoin-start")),
-                        MISSING_FORM,
-                        bpmn(REJOIN),
-                        "Start_RejoinRequested"),
+                when("a phase left out", SHUTDOWN, SHUTDOWN)
+                        .omitting(bpmn("flush-volumes"))
+                        .breaks(MISSING_PROCESS, "Call_FlushVolumes"),
+                when("a form left out", SHUTDOWN, SHUTDOWN)
+                        .omitting(form("approve-plan"))
+                        .breaks(MISSING_FORM, "Task_ApprovePlan"),
+                when("a start form left out", REJOIN, REJOIN)
+                        .omitting(form("vxvm-rejoin-start"))
+                        .breaks(MISSING_FORM, "Start_RejoinRequested"),
                 new Mutation(
                         "a phase of another runbook added",
                         ASSESS,
@@ -404,13 +392,9 @@ class BrokenRunbooksTest {
 
     private static Stream<Mutation> errors() {
         return Stream.of(
-                new Mutation(
-                        "a phase whose failure nobody catches",
-                        LEAVE,
-                        it -> erased(it, bpmn("hand-over-master"), "Boundary_StepFailed"),
-                        UNCAUGHT_ERROR,
-                        bpmn("hand-over-master"),
-                        "Task_HandOverMaster"),
+                when("a phase whose failure nobody catches", LEAVE, "hand-over-master")
+                        .erasing("Boundary_StepFailed")
+                        .breaks(UNCAUGHT_ERROR, "Task_HandOverMaster"),
                 when("an error that nothing raises", LEAVE, "hand-over-master")
                         .redrawing(it -> element(it, "SubProcess_HandOverMaster", SubProcess.class)
                                 .builder()
@@ -428,20 +412,12 @@ class BrokenRunbooksTest {
                 when("a join that waits for a way that was not chosen", SHUTDOWN, "flush-volumes")
                         .sketching(it -> it.turnInto("parallelGateway", it.byId("Gateway_AbandonJoin")))
                         .breaks(ENDLESS_WAIT, "Gateway_AbandonJoin"),
-                new Mutation(
-                        "a drain without its limit",
-                        SHUTDOWN,
-                        it -> erased(it, bpmn("flush-volumes"), "Timer_DrainLimit"),
-                        ENDLESS_WAIT,
-                        bpmn("flush-volumes"),
-                        "Condition_DrainStuck"),
-                new Mutation(
-                        "looks for nodes that nothing ends",
-                        RESTART,
-                        it -> erased(it, bpmn("power-on-nodes"), "Timer_AnswerLimit"),
-                        ENDLESS_WAIT,
-                        bpmn("power-on-nodes"),
-                        "Timer_NextLook"),
+                when("a drain without its limit", SHUTDOWN, "flush-volumes")
+                        .erasing("Timer_DrainLimit")
+                        .breaks(ENDLESS_WAIT, "Condition_DrainStuck"),
+                when("looks for nodes that nothing ends", RESTART, "power-on-nodes")
+                        .erasing("Timer_AnswerLimit")
+                        .breaks(ENDLESS_WAIT, "Timer_NextLook"),
                 when("waiting as what happens by default", HEALTH, HEALTH)
                         .replacing(
                                 "default=\"Flow_WorthWaiting_ProblemsStay\"", "default=\"Flow_WorthWaiting_NextLook\"")
@@ -536,28 +512,18 @@ class BrokenRunbooksTest {
                         .redrawing(it -> element(it, "Task_ResolveServices", UserTask.class)
                                 .removeAttributeNs(CAMUNDA, "formRef"))
                         .breaks(MISSING_FORM, "Task_ResolveServices"),
-                new Mutation(
-                        "a start variable with a typing error",
-                        SHUTDOWN,
-                        it -> swapped(
-                                it,
+                when("a start variable with a typing error", SHUTDOWN, SHUTDOWN)
+                        .replacingIn(
                                 form("open-vstorage-shutdown-start"),
                                 "\"key\": \"powerOffBackend\"",
-                                "\"key\": \"powerOfBackend\""),
-                        START_FORM_MISFIT,
-                        bpmn(SHUTDOWN),
-                        "Start_ShutdownRequested"),
-                new Mutation(
-                        "a field for a variable that steps use for themselves",
-                        SHUTDOWN,
-                        it -> swapped(
-                                it,
+                                "\"key\": \"powerOfBackend\"")
+                        .breaks(START_FORM_MISFIT, "Start_ShutdownRequested"),
+                when("a field for a variable that steps use for themselves", SHUTDOWN, SHUTDOWN)
+                        .replacingIn(
                                 form("open-vstorage-shutdown-start"),
                                 "\"key\": \"powerOffBackend\"",
-                                "\"key\": \"planHash\""),
-                        START_FORM_MISFIT,
-                        bpmn(SHUTDOWN),
-                        "Start_ShutdownRequested"),
+                                "\"key\": \"planHash\"")
+                        .breaks(START_FORM_MISFIT, "Start_ShutdownRequested"),
                 new Mutation(
                         "a start form that does not ask for the node",
                         REJOIN,
@@ -577,20 +543,12 @@ class BrokenRunbooksTest {
                             task.setCamundaFormKey("camunda-forms:deployment:forms/approve-plan.form");
                         })
                         .breaks(FORM_REFERENCE, "Task_ApprovePlan"),
-                new Mutation(
-                        "an answer that nobody takes",
-                        SHUTDOWN,
-                        it -> swapped(it, form("decide-long-flush"), "\"value\": \"proceed\"", "\"value\": \"go-on\""),
-                        CHOICES_NOT_OFFERED,
-                        bpmn("flush-volumes"),
-                        "Task_DecideLongFlush"),
-                new Mutation(
-                        "a form without a decision",
-                        SHUTDOWN,
-                        it -> swapped(it, form("approve-plan"), "\"key\": \"decision\"", "\"key\": \"answer\""),
-                        CHOICES_NOT_OFFERED,
-                        bpmn(SHUTDOWN),
-                        "Task_ApprovePlan"),
+                when("an answer that nobody takes", SHUTDOWN, "flush-volumes")
+                        .replacingIn(form("decide-long-flush"), "\"value\": \"proceed\"", "\"value\": \"go-on\"")
+                        .breaks(CHOICES_NOT_OFFERED, "Task_DecideLongFlush"),
+                when("a form without a decision", SHUTDOWN, SHUTDOWN)
+                        .replacingIn(form("approve-plan"), "\"key\": \"decision\"", "\"key\": \"answer\"")
+                        .breaks(CHOICES_NOT_OFFERED, "Task_ApprovePlan"),
                 when("an answer that nobody can give", SHUTDOWN, "flush-volumes")
                         .replacing("value=\"wait,proceed,abandon\"", "value=\"wait,proceed,skip,abandon\"")
                         .breaks(CHOICES_NOT_OFFERED, "Task_DecideLongFlush"),
@@ -603,30 +561,10 @@ class BrokenRunbooksTest {
                 when("no choices", HEALTH, HEALTH)
                         .replacing("value=\"retry,restart-volumes,accept,abandon\"", "value=\" , \"")
                         .breaks(CHOICES_NOT_OFFERED, "Task_ResolveServices"),
-                field(
-                        "a file picker",
-                        "confirm-force",
-                        "\"type\": \"textarea\"",
-                        "\"type\": \"filepicker\"",
-                        FIELD_NOT_SHOWN),
-                field(
-                        "a dynamic list",
-                        "confirm-force",
-                        "\"type\": \"radio\"",
-                        "\"type\": \"dynamiclist\"",
-                        FIELD_NOT_SHOWN),
-                field(
-                        "a text of any length",
-                        "confirm-force",
-                        "\"maxLength\": 2000",
-                        "\"minLength\": 1",
-                        TEXT_WITHOUT_LIMIT),
-                field(
-                        "a text that is too long",
-                        "confirm-force",
-                        "\"maxLength\": 2000",
-                        "\"maxLength\": 4001",
-                        TEXT_WITHOUT_LIMIT),
+                forceField("a file picker", "\"type\": \"textarea\"", "\"type\": \"filepicker\"", FIELD_NOT_SHOWN),
+                forceField("a dynamic list", "\"type\": \"radio\"", "\"type\": \"dynamiclist\"", FIELD_NOT_SHOWN),
+                forceField("a text of any length", "\"maxLength\": 2000", "\"minLength\": 1", TEXT_WITHOUT_LIMIT),
+                forceField("a text that is too long", "\"maxLength\": 2000", "\"maxLength\": 4001", TEXT_WITHOUT_LIMIT),
                 field(
                         "a comparison with two equals signs",
                         "resolve-failure",
@@ -675,11 +613,23 @@ class BrokenRunbooksTest {
         return new DiagramEdit(does, runbook, process, UnaryOperator.identity());
     }
 
-    /** A change to one diagram of a runbook. */
+    /** A change to one diagram of a runbook, or to a file that this diagram uses. */
     private record DiagramEdit(String does, String runbook, String process, UnaryOperator<Map<String, String>> change) {
 
         DiagramEdit replacing(String old, String other) {
-            return new DiagramEdit(does, runbook, process, files -> swapped(files, bpmn(process), old, other));
+            return replacingIn(bpmn(process), old, other);
+        }
+
+        DiagramEdit replacingIn(String file, String old, String other) {
+            return new DiagramEdit(does, runbook, process, files -> swapped(files, file, old, other));
+        }
+
+        DiagramEdit erasing(String element) {
+            return new DiagramEdit(does, runbook, process, files -> erased(files, bpmn(process), element));
+        }
+
+        DiagramEdit omitting(String file) {
+            return new DiagramEdit(does, runbook, process, files -> without(files, file));
         }
 
         DiagramEdit redrawing(Consumer<BpmnModelInstance> edit) {
@@ -702,6 +652,10 @@ class BrokenRunbooksTest {
         Mutation breaks(Rule rule, String refusedProcess, String element) {
             return new Mutation(does, runbook, change, rule, bpmn(refusedProcess), element);
         }
+    }
+
+    private static Mutation forceField(String does, String old, String other, Rule rule) {
+        return field(does, "confirm-force", old, other, rule);
     }
 
     private static Mutation field(String does, String form, String old, String other, Rule rule) {

@@ -1,8 +1,9 @@
 package io.quiesce.runbooks;
 
+import static io.quiesce.runbooks.Shipped.DIAGRAMS;
+import static io.quiesce.runbooks.Shipped.FORMS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.rules.Breach;
 import io.quiesce.runbooks.rules.Rule;
 import java.nio.file.Path;
@@ -13,10 +14,6 @@ import org.junit.jupiter.api.Test;
 
 class FolderRunbooksTest {
 
-    private static final Map<String, String> DIAGRAMS =
-            RunbookFiles.in(Path.of("processes"), "processes", FileKind.DIAGRAM).texts();
-    private static final Map<String, String> FORMS =
-            RunbookFiles.in(Path.of("forms"), "forms", FileKind.FORM).texts();
     private static final String ASSESS = "vxvm-assess-recovery";
 
     private final Map<String, FolderFileContent> folder = new TreeMap<>();

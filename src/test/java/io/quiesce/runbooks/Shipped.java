@@ -36,9 +36,9 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 /** The shipped runbooks with all their files, and helpers that break them. */
 final class Shipped {
 
-    private static final Map<String, String> DIAGRAMS =
+    static final Map<String, String> DIAGRAMS =
             RunbookFiles.in(Path.of("processes"), "processes", FileKind.DIAGRAM).texts();
-    private static final Map<String, String> FORMS =
+    static final Map<String, String> FORMS =
             RunbookFiles.in(Path.of("forms"), "forms", FileKind.FORM).texts();
 
     static final List<Runbook> RUNBOOKS = Runbook.among(DIAGRAMS, FORMS);

@@ -20,6 +20,7 @@ import org.camunda.bpm.model.bpmn.builder.ServiceTaskBuilder;
 import org.camunda.bpm.model.bpmn.builder.SubProcessBuilder;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.LinkEventDefinition;
+import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.TerminateEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
@@ -42,7 +43,7 @@ class SmallDiagramsTest {
     @Test
     @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aForkIntoACycleOfGatewaysIsCheckedToTheEnd() {
-        BpmnModelInstance diagram = step(Bpmn.createExecutableProcess("x").startEvent(), "Lease", "takeLease")
+        BpmnModelInstance diagram = step(start(), "Lease", "takeLease")
                 .parallelGateway("Fork")
                 .exclusiveGateway("One")
                 .exclusiveGateway("Two")
@@ -58,13 +59,7 @@ class SmallDiagramsTest {
 
     @Test
     void aBranchBesideTheLeaseIsAWayAroundIt() {
-        BpmnModelInstance diagram = step(
-                        step(
-                                Bpmn.createExecutableProcess("x").startEvent().parallelGateway("Fork"),
-                                "Lease",
-                                "takeLease"),
-                        "After",
-                        ACTS)
+        BpmnModelInstance diagram = step(step(start().parallelGateway("Fork"), "Lease", "takeLease"), "After", ACTS)
                 .endEvent()
                 .moveToNode("Fork")
                 .serviceTask("Beside")
@@ -78,49 +73,31 @@ class SmallDiagramsTest {
 
     @Test
     void onlyGatewaysMayStandBeforeTheLease() {
-        assertThat(elements(
-                        LEASE_NOT_FIRST,
-                        step(
-                                        step(Bpmn.createExecutableProcess("x").startEvent(), "Before", HARMLESS),
-                                        "Lease",
-                                        "takeLease")
-                                .endEvent()
-                                .done()))
+        assertThat(leaseBreaches(step(step(start(), "Before", HARMLESS), "Lease", "takeLease")
+                        .endEvent()))
                 .containsExactly("Before");
-        assertThat(elements(
-                        LEASE_NOT_FIRST,
-                        step(Bpmn.createExecutableProcess("x").startEvent().exclusiveGateway(), "Lease", "takeLease")
-                                .endEvent()
-                                .done()))
+        assertThat(leaseBreaches(
+                        step(start().exclusiveGateway(), "Lease", "takeLease").endEvent()))
                 .isEmpty();
     }
 
     @Test
     void theLeaseMayBeTakenInASubProcessThatTheRunbookBeginsWith() {
-        assertThat(elements(LEASE_NOT_FIRST, leaseInSubProcess().endEvent().done()))
-                .isEmpty();
-        assertThat(elements(
-                        LEASE_NOT_FIRST,
-                        leaseInSubProcess().userTask("Ask").connectTo("Sub").done()))
+        assertThat(leaseBreaches(leaseInSubProcess().endEvent())).isEmpty();
+        assertThat(leaseBreaches(leaseInSubProcess().userTask("Ask").connectTo("Sub")))
                 .containsExactly("Lease");
     }
 
     @Test
     void aWayBackToTheLeaseIsRefused() {
-        assertThat(elements(
-                        LEASE_NOT_FIRST,
-                        leaseFirst("x").userTask("Ask").connectTo("Lease").done()))
+        assertThat(leaseBreaches(leaseFirst().userTask("Ask").connectTo("Lease")))
                 .containsExactly("Lease");
-        assertThat(elements(
-                        LEASE_NOT_FIRST,
-                        step(leaseFirst("x"), "Second", "takeLease").endEvent().done()))
+        assertThat(leaseBreaches(step(leaseFirst(), "Second", "takeLease").endEvent()))
                 .containsExactly("Second");
     }
 
     private static SubProcessBuilder leaseInSubProcess() {
-        return Bpmn.createExecutableProcess("x")
-                .startEvent()
-                .subProcess("Sub")
+        return start().subProcess("Sub")
                 .embeddedSubProcess()
                 .startEvent()
                 .serviceTask("Lease")
@@ -176,79 +153,51 @@ class SmallDiagramsTest {
     // ---- waits
 
     @Test
-    void aTimerAtTheBorderOrARaceLimitsAWait() {
-        assertThat(elements(
-                        ENDLESS_WAIT,
-                        leaseFirst("x")
-                                .receiveTask("Wait")
-                                .message("m")
-                                .endEvent()
-                                .done()))
-                .containsExactly("Wait");
-        assertThat(elements(
-                        ENDLESS_WAIT,
-                        leaseFirst("x")
-                                .receiveTask("Wait")
-                                .message("m")
-                                .endEvent()
-                                .moveToActivity("Wait")
-                                .boundaryEvent("Late")
-                                .timerWithDuration("PT1H")
-                                .endEvent()
-                                .done()))
-                .isEmpty();
-        assertThat(elements(
-                        ENDLESS_WAIT,
-                        leaseFirst("x")
-                                .eventBasedGateway()
-                                .id("Race")
-                                .intermediateCatchEvent("Signal")
-                                .signal("s")
-                                .endEvent()
-                                .moveToNode("Race")
-                                .intermediateCatchEvent("Late")
-                                .timerWithDuration("PT1H")
-                                .endEvent()
-                                .done()))
+    void aTimerAtTheBorderLimitsAWait() {
+        assertThat(endlessWaits(waitForMessage())).containsExactly("Wait");
+        assertThat(endlessWaits(waitForMessage()
+                        .moveToActivity("Wait")
+                        .boundaryEvent("Late")
+                        .timerWithDuration("PT1H")
+                        .endEvent()))
                 .isEmpty();
     }
 
     @Test
-    void aLoneTimerAndALoopThatAsksAreNoEndlessWaits() {
-        assertThat(elements(
-                        ENDLESS_WAIT,
-                        leaseFirst("x")
-                                .intermediateCatchEvent("Pause")
-                                .timerWithDuration("PT1M")
-                                .endEvent()
-                                .done()))
+    void aRaceWithATimerLimitsAWait() {
+        assertThat(endlessWaits(leaseFirst()
+                        .eventBasedGateway()
+                        .id("Race")
+                        .intermediateCatchEvent("Signal")
+                        .signal("s")
+                        .endEvent()
+                        .moveToNode("Race")
+                        .intermediateCatchEvent("Late")
+                        .timerWithDuration("PT1H")
+                        .endEvent()))
                 .isEmpty();
-        assertThat(elements(
-                        ENDLESS_WAIT,
-                        leaseFirst("x")
-                                .exclusiveGateway("Join")
-                                .intermediateCatchEvent("Pause")
-                                .timerWithDuration("PT1M")
-                                .userTask("Ask")
-                                .connectTo("Join")
-                                .done()))
+    }
+
+    @Test
+    void aLoneTimerIsNoEndlessWait() {
+        assertThat(endlessWaits(leaseFirst()
+                        .intermediateCatchEvent("Pause")
+                        .timerWithDuration("PT1M")
+                        .endEvent()))
                 .isEmpty();
-        assertThat(elements(
-                        ENDLESS_WAIT,
-                        leaseFirst("x")
-                                .exclusiveGateway("Join")
-                                .intermediateCatchEvent("Pause")
-                                .timerWithDuration("PT1M")
-                                .connectTo("Join")
-                                .done()))
-                .containsExactly("Pause");
+    }
+
+    @Test
+    void aLoopIsEndlessUnlessItAsks() {
+        assertThat(endlessWaits(joinAndPause().userTask("Ask").connectTo("Join")))
+                .isEmpty();
+        assertThat(endlessWaits(joinAndPause().connectTo("Join"))).containsExactly("Pause");
     }
 
     /** Only a person who did not ask for the force may confirm it. */
     @Test
     void aSecondPersonWhomNobodyHasAskedForForceWaitsForEver() {
-        BpmnModelInstance diagram =
-                leaseFirst("x").userTask("Confirm").endEvent().done();
+        BpmnModelInstance diagram = leaseFirst().userTask("Confirm").endEvent().done();
         ((UserTask) diagram.getModelElementById("Confirm"))
                 .builder()
                 .addExtensionElement(property(diagram, "choices", "confirm,refuse"));
@@ -258,16 +207,12 @@ class SmallDiagramsTest {
 
     @Test
     void aTimerThatEndsNothingAndTellsNobodyIsNoLimit() {
-        assertThat(elements(ENDLESS_WAIT, reminded().endEvent().done())).containsExactly("Wait");
-        assertThat(elements(ENDLESS_WAIT, reminded().userTask("Ask").endEvent().done()))
-                .isEmpty();
+        assertThat(endlessWaits(reminded().endEvent())).containsExactly("Wait");
+        assertThat(endlessWaits(reminded().userTask("Ask").endEvent())).isEmpty();
     }
 
     private static AbstractFlowNodeBuilder<?, ?> reminded() {
-        return leaseFirst("x")
-                .receiveTask("Wait")
-                .message("m")
-                .endEvent()
+        return waitForMessage()
                 .moveToActivity("Wait")
                 .boundaryEvent("Reminder")
                 .cancelActivity(false)
@@ -282,10 +227,7 @@ class SmallDiagramsTest {
     }
 
     private static BpmnModelInstance polling(String condition) {
-        return leaseFirst("x")
-                .exclusiveGateway("Join")
-                .intermediateCatchEvent("Pause")
-                .timerWithDuration("PT1M")
+        return joinAndPause()
                 .exclusiveGateway("Again")
                 .condition("yes", condition)
                 .connectTo("Join")
@@ -296,37 +238,25 @@ class SmallDiagramsTest {
 
     @Test
     void aPersonWhoIsAskedOnlyAfterAFailureDoesNotEndALoop() {
-        assertThat(elements(
-                        ENDLESS_WAIT,
-                        step(
-                                        leaseFirst("x")
-                                                .exclusiveGateway("Join")
-                                                .intermediateCatchEvent("Pause")
-                                                .timerWithDuration("PT1M"),
-                                        "Look",
-                                        ACTS)
-                                .connectTo("Join")
-                                .moveToActivity("Look")
-                                .boundaryEvent("Failed")
-                                .error("StepFailed")
-                                .userTask("Ask")
-                                .connectTo("Join")
-                                .done()))
+        assertThat(endlessWaits(step(joinAndPause(), "Look", ACTS)
+                        .connectTo("Join")
+                        .moveToActivity("Look")
+                        .boundaryEvent("Failed")
+                        .error("StepFailed")
+                        .userTask("Ask")
+                        .connectTo("Join")))
                 .containsExactly("Pause");
     }
 
     @Test
     void aLoopAroundASubProcessThatWaitsIsOne() {
-        assertThat(elements(ENDLESS_WAIT, waitsInSubProcess().connectTo("Sub").done()))
-                .containsExactly("Sub");
-        assertThat(elements(
-                        ENDLESS_WAIT,
-                        waitsInSubProcess().userTask("Ask").connectTo("Sub").done()))
+        assertThat(endlessWaits(waitsInSubProcess().connectTo("Sub"))).containsExactly("Sub");
+        assertThat(endlessWaits(waitsInSubProcess().userTask("Ask").connectTo("Sub")))
                 .isEmpty();
     }
 
     private static SubProcessBuilder waitsInSubProcess() {
-        return leaseFirst("x")
+        return leaseFirst()
                 .subProcess("Sub")
                 .embeddedSubProcess()
                 .startEvent()
@@ -338,38 +268,32 @@ class SmallDiagramsTest {
 
     @Test
     void aWaitThatIsBegunAgainWheneverItsTimeIsOverIsEndless() {
-        assertThat(elements(
-                        ENDLESS_WAIT,
-                        leaseFirst("x")
-                                .exclusiveGateway("Join")
-                                .receiveTask("Wait")
-                                .message("m")
-                                .endEvent()
-                                .moveToActivity("Wait")
-                                .boundaryEvent("Late")
-                                .timerWithDuration("PT1H")
-                                .connectTo("Join")
-                                .done()))
+        assertThat(endlessWaits(leaseFirst()
+                        .exclusiveGateway("Join")
+                        .receiveTask("Wait")
+                        .message("m")
+                        .endEvent()
+                        .moveToActivity("Wait")
+                        .boundaryEvent("Late")
+                        .timerWithDuration("PT1H")
+                        .connectTo("Join")))
                 .containsExactly("Late");
     }
 
     @Test
     void twoLoopsDoNotLimitEachOther() {
-        assertThat(elements(ENDLESS_WAIT, beside("Other").connectTo("Second").done()))
-                .containsExactly("Pause", "Other");
-        assertThat(elements(ENDLESS_WAIT, beside("Limit").endEvent().done())).containsExactly("Pause");
+        assertThat(endlessWaits(beside("Other").connectTo("Second"))).containsExactly("Pause", "Other");
+        assertThat(endlessWaits(beside("Limit").endEvent())).containsExactly("Pause");
         BpmnModelInstance terminated = beside("Limit").endEvent("End").done();
         terminated.getModelElementById("End").addChildElement(terminated.newInstance(TerminateEventDefinition.class));
         assertThat(elements(ENDLESS_WAIT, terminated)).isEmpty();
-        assertThat(elements(
-                        ENDLESS_WAIT,
-                        beside("Limit").userTask("Ask").connectTo("Second").done()))
+        assertThat(endlessWaits(beside("Limit").userTask("Ask").connectTo("Second")))
                 .isEmpty();
     }
 
     /** A loop, and a timer in a branch beside it. */
     private static AbstractFlowNodeBuilder<?, ?> beside(String timer) {
-        return leaseFirst("x")
+        return leaseFirst()
                 .parallelGateway("Fork")
                 .exclusiveGateway("First")
                 .intermediateCatchEvent("Pause")
@@ -383,10 +307,7 @@ class SmallDiagramsTest {
 
     @Test
     void aLinkGoesOnWhereItIsCaught() {
-        BpmnModelInstance diagram = leaseFirst("x")
-                .exclusiveGateway("Join")
-                .intermediateCatchEvent("Pause")
-                .timerWithDuration("PT1M")
+        BpmnModelInstance diagram = joinAndPause()
                 .intermediateThrowEvent("Away")
                 .sequenceFlowId("Jump")
                 .intermediateCatchEvent("Back")
@@ -409,7 +330,7 @@ class SmallDiagramsTest {
 
     @Test
     void anInputDoesNotDefineItselfAndIsUnknownOutside() {
-        BpmnModelInstance diagram = leaseFirst("x")
+        BpmnModelInstance diagram = leaseFirst()
                 .userTask("Ask")
                 .camundaInputParameter("first", "${first}")
                 .camundaInputParameter("second", "${first}")
@@ -479,7 +400,7 @@ class SmallDiagramsTest {
 
     /** Calls a phase, takes a variable of it back as {@code ended}, and branches. */
     private static BpmnModelInstance asking(String condition, String source) {
-        return leaseFirst("x")
+        return leaseFirst()
                 .callActivity("Call")
                 .calledElement("phase")
                 .camundaOut(source, "ended")
@@ -492,7 +413,7 @@ class SmallDiagramsTest {
     }
 
     private static BpmnModelInstance calling(boolean catches) {
-        var call = leaseFirst("x")
+        var call = leaseFirst()
                 .callActivity("Call")
                 .camundaAsyncBefore()
                 .calledElement("phase")
@@ -507,8 +428,8 @@ class SmallDiagramsTest {
                 : done.done();
     }
 
-    private static ServiceTaskBuilder leaseFirst(String id) {
-        return leaseFirst(Bpmn.createExecutableProcess(id));
+    private static ServiceTaskBuilder leaseFirst() {
+        return leaseFirst(Bpmn.createExecutableProcess("x"));
     }
 
     private static ServiceTaskBuilder leaseFirst(ProcessBuilder process) {
@@ -526,8 +447,31 @@ class SmallDiagramsTest {
 
     private static BpmnModelInstance withStartForm(BpmnModelInstance diagram) {
         BpmnModelInstance copy = diagram.clone();
-        ((org.camunda.bpm.model.bpmn.instance.StartEvent) copy.getModelElementById("Start")).setCamundaFormRef("begin");
+        ((StartEvent) copy.getModelElementById("Start")).setCamundaFormRef("begin");
         return copy;
+    }
+
+    private static AbstractFlowNodeBuilder<?, ?> start() {
+        return Bpmn.createExecutableProcess("x").startEvent();
+    }
+
+    private static AbstractFlowNodeBuilder<?, ?> joinAndPause() {
+        return leaseFirst()
+                .exclusiveGateway("Join")
+                .intermediateCatchEvent("Pause")
+                .timerWithDuration("PT1M");
+    }
+
+    private static AbstractFlowNodeBuilder<?, ?> waitForMessage() {
+        return leaseFirst().receiveTask("Wait").message("m").endEvent();
+    }
+
+    private static List<String> endlessWaits(AbstractFlowNodeBuilder<?, ?> drawing) {
+        return elements(ENDLESS_WAIT, drawing.done());
+    }
+
+    private static List<String> leaseBreaches(AbstractFlowNodeBuilder<?, ?> drawing) {
+        return elements(LEASE_NOT_FIRST, drawing.done());
     }
 
     private static List<String> elements(Rule rule, BpmnModelInstance... diagrams) {

@@ -1,6 +1,7 @@
 package io.quiesce.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.Breach;
@@ -103,9 +104,9 @@ class SubmissionTest {
         assertThat(Shipped.broken(broken))
                 .extracting(Breach::file, Breach::rule)
                 .containsExactlyInAnyOrder(
-                        org.assertj.core.groups.Tuple.tuple(START, Rule.UNREADABLE_FILE),
-                        org.assertj.core.groups.Tuple.tuple(DIAGRAM, Rule.HISTORY_TIME_TO_LIVE),
-                        org.assertj.core.groups.Tuple.tuple(WATCH, Rule.UNREADABLE_FILE));
+                        tuple(START, Rule.UNREADABLE_FILE),
+                        tuple(DIAGRAM, Rule.HISTORY_TIME_TO_LIVE),
+                        tuple(WATCH, Rule.UNREADABLE_FILE));
     }
 
     @Test

@@ -43,12 +43,12 @@ class TurnedDownAttemptTest {
     @Test
     void isAboutTheTaskOrTheInstanceForWhichARightIsMissing() {
         assertThat(TurnedDownAttempt.of(missing("TASK_WORK", "Task", "4711")))
-                .hasValueSatisfying(attempt -> assertThat(attempt.thing()).isEqualTo(RequestTarget.TASK))
+                .hasValueSatisfying(attempt -> assertThat(attempt.target()).isEqualTo(RequestTarget.TASK))
                 .hasValueSatisfying(attempt -> assertThat(attempt.id()).isEqualTo("4711"));
         assertThat(TurnedDownAttempt.of(missing("UPDATE", "ProcessInstance", "4712"))
-                        .map(TurnedDownAttempt::thing))
+                        .map(TurnedDownAttempt::target))
                 .contains(RequestTarget.PROCESS_INSTANCE);
-        assertThat(TurnedDownAttempt.of(missing("CREATE", "Deployment", null)).map(TurnedDownAttempt::thing))
+        assertThat(TurnedDownAttempt.of(missing("CREATE", "Deployment", null)).map(TurnedDownAttempt::target))
                 .contains(RequestTarget.OTHER);
     }
 

@@ -42,11 +42,7 @@ class UnknownNodesTest {
 
     @Test
     void aPhaseMayMeanTheNodesOfEachRunbookThatCallsIt() {
-        BpmnModelInstance phase = looks(
-                Bpmn.createExecutableProcess("look")
-                        .camundaStartableInTasklist(false)
-                        .startEvent(),
-                "vx-1");
+        BpmnModelInstance phase = phase("vx-1");
 
         assertThat(problems(List.of(OVS, VX), calls("open-vstorage-shutdown"), phase))
                 .hasSize(1);
@@ -76,11 +72,7 @@ class UnknownNodesTest {
 
     @Test
     void aPhaseHasTheNodeOfEachRunbookThatCallsIt() {
-        BpmnModelInstance phase = looks(
-                Bpmn.createExecutableProcess("look")
-                        .camundaStartableInTasklist(false)
-                        .startEvent(),
-                "node");
+        BpmnModelInstance phase = phase("node");
 
         assertThat(problems(List.of(OVS, VX), calls("open-vstorage-shutdown"), phase))
                 .hasSize(1);
@@ -107,12 +99,7 @@ class UnknownNodesTest {
     }
 
     private static BpmnModelInstance runbook(String id, String nodes) {
-        return looks(
-                Bpmn.createExecutableProcess(id)
-                        .startEvent()
-                        .serviceTask("Lease")
-                        .camundaDelegateExpression("${takeLease}"),
-                nodes);
+        return looks(leaseFirst(id), nodes);
     }
 
     private static BpmnModelInstance looks(AbstractFlowNodeBuilder<?, ?> after, String nodes) {
@@ -126,10 +113,7 @@ class UnknownNodesTest {
     }
 
     private static BpmnModelInstance calls(String id) {
-        return Bpmn.createExecutableProcess(id)
-                .startEvent()
-                .serviceTask("Lease")
-                .camundaDelegateExpression("${takeLease}")
+        return leaseFirst(id)
                 .callActivity("Call")
                 .calledElement("look")
                 .camundaCalledElementBinding("deployment")
@@ -141,5 +125,17 @@ class UnknownNodesTest {
         SshAccess ssh =
                 new SshAccess("root", Path.of("id"), Path.of("known"), Duration.ofSeconds(1), Optional.empty(), false);
         return new Cluster(name, stack, List.of(new Node(node, "127.0.0.1", 22, Set.of(role), ssh)), List.of());
+    }
+
+    private static BpmnModelInstance phase(String nodes) {
+        var process = Bpmn.createExecutableProcess("look").camundaStartableInTasklist(false);
+        return looks(process.startEvent(), nodes);
+    }
+
+    private static AbstractFlowNodeBuilder<?, ?> leaseFirst(String id) {
+        return Bpmn.createExecutableProcess(id)
+                .startEvent()
+                .serviceTask("Lease")
+                .camundaDelegateExpression("${takeLease}");
     }
 }

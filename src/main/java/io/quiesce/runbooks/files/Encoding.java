@@ -95,9 +95,7 @@ record Encoding(String name, Optional<Charset> charset, int markLength) {
     FileText read(byte[] bytes) {
         if (charset.isEmpty()) {
             return FileText.unreadable(
-                    bytes,
-                    "Its first line names the encoding '%s', which does not exist.".formatted(name),
-                    "Save it as UTF-8.");
+                    bytes, "Its first line names the encoding '%s', which does not exist.".formatted(name));
         }
         // unlike the String constructor, a decoder reports malformed input
         CharsetDecoder decoder = charset.get().newDecoder();
@@ -114,7 +112,7 @@ record Encoding(String name, Optional<Charset> charset, int markLength) {
         return FileText.unreadable(
                 bytes,
                 "It should be written in %s, and line %d is not: the byte %s there is no character. In Windows-1252 it is '%s'."
-                        .formatted(name, line, HexFormat.of().withUpperCase().formatHex(bad), new String(bad, WINDOWS)),
-                "Save it as UTF-8.");
+                        .formatted(
+                                name, line, HexFormat.of().withUpperCase().formatHex(bad), new String(bad, WINDOWS)));
     }
 }

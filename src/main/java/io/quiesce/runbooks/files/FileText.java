@@ -11,12 +11,7 @@ import java.util.Optional;
  */
 public record FileText(String text, Optional<DecodingFault> fault) {
 
-    /**
-     * Why a file cannot be read.
-     *
-     * @param problem what is wrong with it, a sentence
-     * @param remedy what to do, a sentence
-     */
+    /** Why a file cannot be read and what to do about it, in one sentence each. */
     public record DecodingFault(String problem, String remedy) {}
 
     public static FileText of(String text) {
@@ -27,8 +22,8 @@ public record FileText(String text, Optional<DecodingFault> fault) {
         return Encoding.of(bytes).read(bytes);
     }
 
-    static FileText unreadable(byte[] bytes, String problem, String remedy) {
-        return new FileText(
-                new String(bytes, StandardCharsets.ISO_8859_1), Optional.of(new DecodingFault(problem, remedy)));
+    static FileText unreadable(byte[] bytes, String problem) {
+        DecodingFault fault = new DecodingFault(problem, "Save it as UTF-8.");
+        return new FileText(new String(bytes, StandardCharsets.ISO_8859_1), Optional.of(fault));
     }
 }

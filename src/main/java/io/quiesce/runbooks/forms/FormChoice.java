@@ -1,9 +1,4 @@
 package io.quiesce.runbooks.forms;
 
-/**
- * A value that the decision can have.
- *
- * @param name its label, in a word or two
- * @param cost the consequences of choosing it
- */
+/** A value that the decision can have. The name is a word or two; the cost tells the consequences. */
 public record FormChoice(String value, String name, String cost) {}

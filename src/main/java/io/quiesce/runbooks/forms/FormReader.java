@@ -42,7 +42,6 @@ public final class FormReader {
         private final List<FormField> fields = new ArrayList<>();
         private final Map<String, String> explained = new TreeMap<>();
         private List<FormOption> options = List.of();
-        private List<String> names = List.of();
         private String title = "";
         private String comment = "";
 
@@ -56,12 +55,7 @@ public final class FormReader {
             components.stream()
                     .filter(component -> component.path("key").asText().equals(DECISION))
                     .findFirst()
-                    .ifPresent(decision -> {
-                        options = options(decision);
-                        names = options.stream()
-                                .map(option -> name(option.label()))
-                                .toList();
-                    });
+                    .ifPresent(decision -> options = options(decision));
             components.forEach(this::add);
             return new AskedForm(
                     title, parts, options.stream().map(this::choice).toList(), comment, fields);
@@ -96,6 +90,8 @@ public final class FormReader {
         }
 
         private void text(String template) {
+            List<String> names =
+                    options.stream().map(option -> name(option.label())).toList();
             Explained text = Explained.of(template, names);
             text.choices()
                     .forEach((choice, cost) -> explained.merge(

@@ -19,7 +19,7 @@ import org.camunda.bpm.model.bpmn.instance.FlowNode;
 final class AnswerDestinations {
 
     /** These answers may both lead back to the phase, because the steps leave out skipped work themselves. */
-    private static final Set<String> LEFT_OUT = Set.of("retry", "skip");
+    private static final Set<String> RETRY_AND_SKIP = Set.of("retry", "skip");
 
     private static final Set<String> STOPS = Set.of("abandon", "reject", "leave-as-is");
 
@@ -56,7 +56,7 @@ final class AnswerDestinations {
         }
         String[] answer = path.answer().split("/", 3);
         AskingTask asked = new AskingTask(answer[0], answer[1]);
-        if (PathEffects.isAnything(path)) {
+        if (path.mayHaveDoneAnything()) {
             unreported.add(asked);
         }
         String[] choice = answer[2].split(">", 2);
@@ -80,8 +80,8 @@ final class AnswerDestinations {
         destinations.forEach((asked, byChoice) -> byChoice.forEach((choice, places) -> {
             if (STOPS.contains(choice)) {
                 places.stream()
-                        .filter(place -> leadsBack(asked, place.diagram(), place.node())
-                                || isAct(place.diagram(), place.node()) && !settles(place.diagram(), place.node()))
+                        .filter(place ->
+                                leadsBack(asked, place) || isAct(place.diagram(), place.node()) && !settles(place))
                         .findFirst()
                         .ifPresent(place -> breaches.add(
                                 SafetySentences.goesOnAfterStop(file(asked), asked.task(), choice, place.node())));
@@ -91,8 +91,8 @@ final class AnswerDestinations {
     }
 
     /** Whether every act in the element only finishes work that another step has begun. */
-    private boolean settles(Diagram diagram, FlowNode node) {
-        return acts(diagram, node).allMatch(step -> contents.steps().all().stream()
+    private boolean settles(Destination place) {
+        return acts(place.diagram(), place.node()).allMatch(step -> contents.steps().all().stream()
                 .anyMatch(other -> other.order().owes().contains(step.bean())));
     }
 
@@ -104,7 +104,7 @@ final class AnswerDestinations {
                 for (String other : choices.subList(i + 1, choices.size())) {
                     Set<Destination> one = byChoice.getOrDefault(choices.get(i), Set.of());
                     if (isSame(asked, one, byChoice.getOrDefault(other, Set.of()))
-                            && !(LEFT_OUT.equals(Set.of(choices.get(i), other)) && allLeadBack(asked, one))) {
+                            && !(RETRY_AND_SKIP.equals(Set.of(choices.get(i), other)) && allLeadBack(asked, one))) {
                         breaches.add(SafetySentences.answersAlike(
                                 file(asked), asked.task(), choices.get(i), other, nodes(one)));
                     }
@@ -134,13 +134,13 @@ final class AnswerDestinations {
 
     private boolean allLeadBack(AskingTask asked, Set<Destination> places) {
         return places.stream()
-                .allMatch(place -> place.diagram().id().equals(asked.process())
-                        && leadsBack(asked, place.diagram(), place.node()));
+                .allMatch(place -> place.diagram().id().equals(asked.process()) && leadsBack(asked, place));
     }
 
     /** Whether the run can get from this element back to the same question. */
-    private static boolean leadsBack(AskingTask asked, Diagram diagram, FlowNode node) {
-        return Stream.concat(Stream.of(node), diagram.boundariesOf(node).stream())
+    private static boolean leadsBack(AskingTask asked, Destination place) {
+        Diagram diagram = place.diagram();
+        return Stream.concat(Stream.of(place.node()), diagram.boundariesOf(place.node()).stream())
                 .flatMap(from -> diagram.reachableFrom(from).stream())
                 .anyMatch(one -> one.getId().equals(asked.task()));
     }

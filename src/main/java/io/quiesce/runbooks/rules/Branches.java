@@ -27,13 +27,13 @@ final class Branches {
         ends.forEach(
                 path -> path.branches().forEach(branch -> byBranch.computeIfAbsent(branch, any -> new ArrayList<>())
                         .add(path)));
-        List<Path> over = new ArrayList<>();
+        List<Path> finished = new ArrayList<>();
         for (Path path : ends) {
             if (path.branches().stream().noneMatch(branch -> branch.startsWith(BESIDE))) {
-                withOthers(path, byBranch, forks).ifPresent(over::add);
+                withOthers(path, byBranch, forks).ifPresent(finished::add);
             }
         }
-        return over;
+        return finished;
     }
 
     /** Whether each pair of flows can be reached at the same time, on parallel branches of one run. */

@@ -84,13 +84,12 @@ final class CallRules {
     }
 
     static Stream<Breach> callBinding(Contents contents) {
-        return contents.all().flatMap(diagram -> diagram.all(CallActivity.class)
-                .filter(call -> !"deployment".equals(call.getCamundaCalledElementBinding()))
-                .map(call -> diagram.breach(
+        return contents.calls()
+                .filter(call -> !"deployment".equals(call.activity().getCamundaCalledElementBinding()))
+                .map(call -> call.breach(
                         Rule.CALL_BINDING,
-                        call,
                         "The call may get another version of '%s' than the one deployed with it."
-                                .formatted(call.getCalledElement()),
-                        "Set 'Binding' of the called element to deployment.")));
+                                .formatted(call.activity().getCalledElement()),
+                        "Set 'Binding' of the called element to deployment."));
     }
 }

@@ -93,33 +93,33 @@ final class Condition {
 
     /** Returns the variable values that follow from the condition having this outcome. */
     Map<String, String> impliedValues(boolean outcome) {
-        Map<String, String> learned = new HashMap<>();
-        tree.ifPresent(node -> learn(node, outcome, learned));
-        return learned;
+        Map<String, String> implied = new HashMap<>();
+        tree.ifPresent(node -> addImplied(node, outcome, implied));
+        return implied;
     }
 
-    private static void learn(AstNode node, boolean outcome, Map<String, String> learned) {
+    private static void addImplied(AstNode node, boolean outcome, Map<String, String> implied) {
         if (node instanceof AstIdentifier variable) {
-            learned.put(variable.getName(), String.valueOf(outcome));
+            implied.put(variable.getName(), String.valueOf(outcome));
         } else if (node instanceof AstUnary unary) {
             if (unary.getOperator() == AstUnary.NOT) {
-                learn(child(node, 0), !outcome, learned);
+                addImplied(child(node, 0), !outcome, implied);
             }
         } else if (node instanceof AstBinary binary) {
-            learn(binary, outcome, learned);
+            addImplied(binary, outcome, implied);
         } else if (isBracket(node)) {
-            learn(child(node, 0), outcome, learned);
+            addImplied(child(node, 0), outcome, implied);
         }
     }
 
-    private static void learn(AstBinary node, boolean outcome, Map<String, String> learned) {
+    private static void addImplied(AstBinary node, boolean outcome, Map<String, String> implied) {
         if (node.getOperator() == (outcome ? AstBinary.AND : AstBinary.OR)) {
-            learn(child(node, 0), outcome, learned);
-            learn(child(node, 1), outcome, learned);
+            addImplied(child(node, 0), outcome, implied);
+            addImplied(child(node, 1), outcome, implied);
         } else if (node.getOperator() == (outcome ? AstBinary.EQ : AstBinary.NE)
                 && child(node, 0) instanceof AstIdentifier variable
                 && child(node, 1) instanceof AstLiteral literal) {
-            learned.put(variable.getName(), String.valueOf(literal.eval(null, null)));
+            implied.put(variable.getName(), String.valueOf(literal.eval(null, null)));
         }
     }
 

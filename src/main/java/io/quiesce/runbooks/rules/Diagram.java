@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.rules;
 
-import io.quiesce.runbooks.files.ExtensionProperty;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,7 +45,7 @@ final class Diagram {
     private final Map<String, List<SequenceFlow>> flows = new HashMap<>();
     private final Map<String, Integer> entries = new HashMap<>();
     private final Map<String, List<BoundaryEvent>> boundaries = new HashMap<>();
-    private final Map<String, Element> written = new HashMap<>();
+    private final Map<String, Element> xmlById = new HashMap<>();
 
     Diagram(String file, Process process) {
         this.file = file;
@@ -94,7 +93,7 @@ final class Diagram {
     }
 
     private void index(Element element) {
-        written.putIfAbsent(element.getAttribute("id"), element);
+        xmlById.putIfAbsent(element.getAttribute("id"), element);
         Expressions.childrenOf(element).forEach(this::index);
     }
 
@@ -112,7 +111,7 @@ final class Diagram {
 
     /** Returns the XML element behind a flow element. */
     Element xmlOf(FlowElement element) {
-        return Objects.requireNonNull(written.get(element.getId()));
+        return Objects.requireNonNull(xmlById.get(element.getId()));
     }
 
     /** Whether people may start it in Tasklist. */
@@ -227,11 +226,6 @@ final class Diagram {
 
     static String nameOf(FlowElement element) {
         return element.getName() == null ? element.getId() : element.getName();
-    }
-
-    /** An extension property of an element. */
-    static Optional<String> property(BaseElement element, String name) {
-        return ExtensionProperty.of(element, name);
     }
 
     static <T extends ModelElementInstance> Stream<T> extensions(BaseElement element, Class<T> type) {

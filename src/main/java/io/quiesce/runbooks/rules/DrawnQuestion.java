@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.rules;
 
+import io.quiesce.runbooks.files.ExtensionProperty;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -18,7 +19,7 @@ record DrawnQuestion(List<String> choices, Set<String> forceful) {
 
     /** Returns the distinct words of a property, which commas separate. */
     static List<String> listProperty(FlowNode task, String property) {
-        return Stream.of(Diagram.property(task, property).orElse("").split(","))
+        return Stream.of(ExtensionProperty.of(task, property).orElse("").split(","))
                 .map(String::strip)
                 .filter(word -> !word.isEmpty())
                 .distinct()

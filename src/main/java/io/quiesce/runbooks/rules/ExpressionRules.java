@@ -1,9 +1,6 @@
 package io.quiesce.runbooks.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.camunda.feel.api.FeelEngineApi;
@@ -59,7 +56,7 @@ final class ExpressionRules {
     }
 
     private static Stream<Breach> ofForm(ParsedForm form) {
-        return form.fields().stream().flatMap(field -> expressions(field).stream()
+        return form.fields().stream().flatMap(field -> expressions(field)
                 .filter(text -> !FEEL.parseExpression(text.substring(1)).isSuccess())
                 .map(text -> form.breach(
                         Rule.BROKEN_EXPRESSION,
@@ -69,20 +66,12 @@ final class ExpressionRules {
     }
 
     /** Returns the field's strings that begin with an equals sign, which form-js treats as expressions. */
-    private static List<String> expressions(JsonNode field) {
-        List<String> found = new ArrayList<>();
-        gather(field, found);
-        return found;
-    }
-
-    private static void gather(JsonNode node, List<String> found) {
-        if (node.isTextual() && node.asText().startsWith("=")) {
-            found.add(node.asText());
+    private static Stream<String> expressions(JsonNode field) {
+        if (field.isTextual() && field.asText().startsWith("=")) {
+            return Stream.of(field.asText());
         }
-        for (Map.Entry<String, JsonNode> property : node.properties()) {
-            if (!property.getKey().equals("components")) {
-                gather(property.getValue(), found);
-            }
-        }
+        return field.properties().stream()
+                .filter(property -> !property.getKey().equals("components"))
+                .flatMap(property -> expressions(property.getValue()));
     }
 }

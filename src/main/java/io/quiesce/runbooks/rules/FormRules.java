@@ -2,6 +2,7 @@ package io.quiesce.runbooks.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.inventory.Names;
+import io.quiesce.runbooks.files.ExtensionProperty;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,7 +52,7 @@ final class FormRules {
     }
 
     private static Stream<StartEvent> startsByPeople(Diagram diagram) {
-        boolean isRunbook = diagram.isStartable() && ProcessRules.takesLease(diagram);
+        boolean isRunbook = ProcessRules.isRunbook(diagram);
         return diagram.in(diagram.process(), StartEvent.class)
                 .filter(start -> isRunbook && start.getEventDefinitions().isEmpty());
     }
@@ -68,7 +69,7 @@ final class FormRules {
     /** A task without choices needs no form, because Tasklist offers a button to complete it. */
     private static boolean needsForm(FlowNode node) {
         return !(node instanceof UserTask task)
-                || Diagram.property(task, "choices").isPresent();
+                || ExtensionProperty.of(task, "choices").isPresent();
     }
 
     /** Reports start forms that submit a misspelled or reserved variable, or lack a required one. */
@@ -158,11 +159,7 @@ final class FormRules {
 
     private static boolean isShown(JsonNode field) {
         return FIELD_TYPES.contains(type(field))
-                && (!type(field).equals("iframe") || url(field).startsWith("https://"));
-    }
-
-    private static String url(JsonNode field) {
-        return field.path("url").asText();
+                && (!type(field).equals("iframe") || field.path("url").asText().startsWith("https://"));
     }
 
     private static String type(JsonNode field) {

@@ -20,17 +20,15 @@ final class LeaseFirst {
 
     /** A runbook that takes no lease at all breaks another rule. */
     static Stream<Breach> leaseNotFirst(Contents contents) {
-        return contents.all()
-                .filter(diagram -> diagram.isStartable() && ProcessRules.takesLease(diagram))
-                .flatMap(diagram -> {
-                    Set<FlowNode> start = startOf(diagram);
-                    return Stream.concat(
-                            start.stream().flatMap(node -> tooEarly(diagram, node)),
-                            start.stream()
-                                    .filter(LeaseFirst::isTakeLease)
-                                    .flatMap(lease -> secondLeases(diagram, lease))
-                                    .distinct());
-                });
+        return contents.all().filter(ProcessRules::isRunbook).flatMap(diagram -> {
+            Set<FlowNode> start = startOf(diagram);
+            return Stream.concat(
+                    start.stream().flatMap(node -> tooEarly(diagram, node)),
+                    start.stream()
+                            .filter(ProcessRules::isTakeLease)
+                            .flatMap(lease -> secondLeases(diagram, lease))
+                            .distinct());
+        });
     }
 
     /** Returns the elements from the start up to and including the first one that does something. */
@@ -58,12 +56,8 @@ final class LeaseFirst {
                 || Diagram.has(node, LinkEventDefinition.class);
     }
 
-    private static boolean isTakeLease(FlowNode node) {
-        return node instanceof ServiceTask task && ProcessRules.isTakeLease(task);
-    }
-
     private static Stream<Breach> tooEarly(Diagram diagram, FlowNode node) {
-        if (isTakeLease(node)) {
+        if (ProcessRules.isTakeLease(node)) {
             return Stream.empty();
         }
         if (!onlyLeadsOn(node) && !(node instanceof SubProcess)) {

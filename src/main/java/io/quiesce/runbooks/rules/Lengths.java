@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.rules;
 
+import io.quiesce.runbooks.files.ExtensionProperty;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -106,7 +107,7 @@ final class Lengths {
         check(StoredTextKind.PERSON, task.getCamundaAssignee());
         checkEach(StoredTextKind.PERSON, task.getCamundaCandidateUsers());
         checkEach(StoredTextKind.GROUP, task.getCamundaCandidateGroups());
-        Diagram.property(task, "choices").ifPresent(choices -> checkEach(StoredTextKind.CHOICE, choices));
+        ExtensionProperty.of(task, "choices").ifPresent(choices -> checkEach(StoredTextKind.CHOICE, choices));
     }
 
     private void checkEvent(CatchEvent event) {

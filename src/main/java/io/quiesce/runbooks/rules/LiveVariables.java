@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.rules;
 
+import io.quiesce.runbooks.files.ExtensionProperty;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
@@ -90,19 +90,21 @@ final class LiveVariables {
         if (scope instanceof SubProcess inner) {
             return inner.triggeredByEvent()
                     ? afterScope(diagram, inner.getParentElement())
-                    : Stream.concat(
-                                    after(diagram, inner).stream(),
-                                    diagram.boundariesOf(inner).stream().flatMap(event -> at(diagram, event).stream()))
-                            .collect(Collectors.toSet());
+                    : afterAnyExit(diagram, inner);
         }
         Set<String> live = new HashSet<>();
         for (PhaseCall call : calls.computeIfAbsent(diagram.id(), any -> contents.callsOf(diagram))) {
-            Set<String> later = new HashSet<>(after(call.diagram(), call.activity()));
-            call.diagram().boundariesOf(call.activity()).forEach(event -> later.addAll(at(call.diagram(), event)));
+            Set<String> later = afterAnyExit(call.diagram(), call.activity());
             Diagram.extensions(call.activity(), CamundaOut.class)
                     .filter(out -> later.contains(String.valueOf(out.getCamundaTarget())))
                     .forEach(out -> live.addAll(source(out.getCamundaSource(), out.getCamundaSourceExpression())));
         }
+        return live;
+    }
+
+    private Set<String> afterAnyExit(Diagram diagram, FlowNode activity) {
+        Set<String> live = after(diagram, activity);
+        diagram.boundariesOf(activity).forEach(event -> live.addAll(at(diagram, event)));
         return live;
     }
 
@@ -161,7 +163,7 @@ final class LiveVariables {
                     .filter(name -> name != null)
                     .forEach(set::add);
         } else if (node instanceof EndEvent end) {
-            Diagram.property(end, "sets").ifPresent(sets -> set.add(Outcomes.variable(end)));
+            ExtensionProperty.of(end, "sets").ifPresent(sets -> set.add(Outcomes.variable(end)));
             if (diagram.ends().anyMatch(end::equals)) {
                 set.add(Outcomes.variable(end));
             }

@@ -2,11 +2,7 @@ package io.quiesce.runbooks.rules;
 
 import java.util.List;
 
-/**
- * One value of a step input whose values must be used in a fixed order.
- *
- * @param all all values, in that order
- */
+/** One value of a step input whose values must be used in the order of {@code all}. */
 record OrderedChoice(List<String> all, String one) {
 
     String fact() {

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.rules;
 
+import io.quiesce.runbooks.files.ExtensionProperty;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +43,7 @@ final class Outcomes {
                         Rule.UNKNOWN_OUTCOME,
                         end,
                         problem(value(end)),
-                        "Give it the property 'sets' with outcome=done, outcome=skipped or" + " outcome=abandoned."));
+                        "Give it the property 'sets' with outcome=done, outcome=skipped or outcome=abandoned."));
     }
 
     private static String problem(Optional<String> outcome) {
@@ -78,7 +79,7 @@ final class Outcomes {
 
     /** Returns the variable that an end event names in {@code sets}, or else {@code outcome}. */
     static String variable(EndEvent end) {
-        return Diagram.property(end, "sets")
+        return ExtensionProperty.of(end, "sets")
                 .map(sets -> sets.split("=", 2)[0].strip())
                 .orElse(OUTCOME);
     }
@@ -89,7 +90,7 @@ final class Outcomes {
     }
 
     static Optional<String> assignedValue(EndEvent end) {
-        return Diagram.property(end, "sets")
+        return ExtensionProperty.of(end, "sets")
                 .map(sets -> sets.substring(sets.indexOf('=') + 1).strip());
     }
 }

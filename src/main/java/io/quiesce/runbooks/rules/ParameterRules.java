@@ -39,8 +39,8 @@ final class ParameterRules {
     }
 
     private static String inputNames(StepDescription step) {
-        List<String> inputNames = step.inputs().stream().map(StepInput::name).toList();
-        return inputNames.isEmpty() ? "none" : String.join(", ", inputNames);
+        List<String> names = step.inputs().stream().map(StepInput::name).toList();
+        return names.isEmpty() ? "none" : String.join(", ", names);
     }
 
     static Stream<Breach> refusedValue(Contents contents) {
@@ -161,7 +161,9 @@ final class ParameterRules {
             use.filledInputs().forEach((input, text) -> refusal.of(use.diagram(), input, text)
                     .ifPresent(why -> refused.add(new RefusedInput(use.diagram(), use.task(), why))));
             for (StepInput input : use.step().inputs()) {
-                byVariable(values, use.diagram(), use.task(), input, refusal).forEach(refused::add);
+                if (!hasOwn(use.task(), input.name())) {
+                    byVariable(values, use.diagram(), input, refusal).forEach(refused::add);
+                }
             }
         }
         return refused.stream();
@@ -176,11 +178,9 @@ final class ParameterRules {
 
     /** Checks the fixed values that reach a step's input through a variable. */
     private static Stream<RefusedInput> byVariable(
-            FixedValues values, Diagram diagram, ServiceTask task, StepInput input, InputRule refusal) {
-        return hasOwn(task, input.name())
-                ? Stream.empty()
-                : values.of(diagram, input.name()).flatMap(given -> refusal.of(diagram, input, given.value()).stream()
-                        .map(why -> new RefusedInput(given.diagram(), given.where(), why)));
+            FixedValues values, Diagram diagram, StepInput input, InputRule refusal) {
+        return values.of(diagram, input.name()).flatMap(given -> refusal.of(diagram, input, given.value()).stream()
+                .map(why -> new RefusedInput(given.diagram(), given.where(), why)));
     }
 
     /** Whether the task sets the input itself, rather than passing on the variable of the same name. */

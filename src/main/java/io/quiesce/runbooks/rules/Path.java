@@ -34,6 +34,9 @@ record Path(
     /** Prefix for the bean name of a probe. In {@code undone}, it marks that the probe found the work unfinished. */
     static final String NOT_SEEN = "not seen by ";
 
+    /** Holds after an unknown or broken element. That element may do anything, so every fact counts as true. */
+    private static final String ANYTHING = "anything";
+
     static final Path START = new Path(Set.of(), Set.of(), Map.of(), Set.of(), Set.of(), null, null);
 
     Path {
@@ -45,7 +48,15 @@ record Path(
     }
 
     boolean has(String fact) {
-        return done.contains(fact);
+        return done.contains(fact) || mayHaveDoneAnything();
+    }
+
+    boolean mayHaveDoneAnything() {
+        return done.contains(ANYTHING);
+    }
+
+    Path withAnything() {
+        return with(Set.of(ANYTHING));
     }
 
     Path with(Collection<String> facts) {
@@ -124,11 +135,9 @@ record Path(
      * because any branch may ask about them.
      */
     Path forked(String branch) {
-        Set<String> more = new HashSet<>(branches);
-        more.add(branch);
         Set<String> notSeen = new HashSet<>(undone);
         notSeen.removeIf(fact -> !fact.startsWith(NOT_SEEN));
-        return new Path(done, notSeen, known, more, failed, asked, answer);
+        return new Path(done, notSeen, known, union(branches, Set.of(branch)), failed, asked, answer);
     }
 
     /** Whether the two paths can be parallel branches of the same run. */

@@ -20,9 +20,6 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 /** Models how steps and people's answers change the facts of a {@link Path}. */
 final class PathEffects {
 
-    /** Holds after an unknown or broken element. That element may do anything, so every fact counts as true. */
-    private static final String ANYTHING = "anything";
-
     /** Holds unless a step was interrupted on its hosts and has not been cleaned up. */
     static final String NOTHING_IN_FLIGHT = "nothing in flight";
 
@@ -81,20 +78,8 @@ final class PathEffects {
         return "settled " + bean;
     }
 
-    static boolean has(Path path, String fact) {
-        return path.has(fact) || path.has(ANYTHING);
-    }
-
-    static boolean isAnything(Path path) {
-        return path.has(ANYTHING);
-    }
-
     static boolean isSurvey(StepDescription step) {
         return step.sets().containsKey(PLAN_HASH);
-    }
-
-    Path anything(Path path) {
-        return path.with(Set.of(ANYTHING));
     }
 
     /** Marks the step's {@link OrderedChoice} as begun, even if the step fails. Marks all choices if it is unknown. */
@@ -141,7 +126,7 @@ final class PathEffects {
     List<Path> afterSuccess(ServiceTask task, Path path) {
         Optional<StepDescription> known = contents.step(task);
         if (known.isEmpty()) {
-            return List.of(anything(path));
+            return List.of(path.withAnything());
         }
         StepDescription step = known.get();
         Path after = path.forgetting(contents.setBy(task)).with(settledBy(step.bean()));
@@ -153,8 +138,7 @@ final class PathEffects {
         after = revoked.isEmpty() ? after : after.without(revoked);
         after = isSurvey(step) ? after.with(Set.of(SURVEYED)) : after;
         Path owing = step.order().owes().isEmpty() ? after : after.without(Set.of(settledFact(step.bean())));
-        String flag = step.order().doneWhen();
-        if (flag.isEmpty()) {
+        if (step.order().doneWhen().isEmpty()) {
             return List.of(needed.contains(step.bean()) ? owing.with(Set.of(step.bean())) : owing);
         }
         // a probe that reports its work as done owes no follow-up step
@@ -208,42 +192,40 @@ final class PathEffects {
     private Path afterDecision(DrawnQuestion question, String choice, Path before, Path after) {
         if (question.isApproval()) {
             // a rejection does not undo an earlier approval, or the work done under it
-            return choice.equals(DrawnQuestion.APPROVE) && has(before, SURVEYED)
+            return choice.equals(DrawnQuestion.APPROVE) && before.has(SURVEYED)
                     ? after.with(Set.of(Path.APPROVED))
                     : after;
         }
         if (question.isConfirmation()) {
-            Path over = after.asking(null);
+            Path answered = after.asking(null);
             return choice.equals(DrawnQuestion.CONFIRM) && before.asked() != null
-                    ? over.agreed().with(Set.of(StepOrder.FORCE + before.asked()))
-                    : over;
+                    ? answered.agreed().with(Set.of(StepOrder.FORCE + before.asked()))
+                    : answered;
         }
         if (question.forceful().contains(choice)) {
             return after.without(Set.of(StepOrder.FORCE + choice)).asking(choice);
         }
-        if (SKIPS_NOTHING.contains(choice)) {
-            return after;
-        }
-        Set<String> leftOut = new HashSet<>(before.failed());
+        return SKIPS_NOTHING.contains(choice) ? after : after.with(skippedWork(before));
+    }
+
+    /** Returns the failed or unfinished work, which counts as done once a person skips it. */
+    private Set<String> skippedWork(Path before) {
+        Set<String> skipped = new HashSet<>(before.failed());
         before.undone().stream()
                 .filter(fact -> fact.startsWith(Path.NOT_SEEN))
                 .map(fact -> fact.substring(Path.NOT_SEEN.length()))
-                .forEach(leftOut::add);
-        leftOut.retainAll(needed);
-        before.failed().forEach(bean -> leftOut.addAll(settledBy(bean)));
-        return after.with(leftOut);
+                .forEach(skipped::add);
+        skipped.retainAll(needed);
+        before.failed().forEach(bean -> skipped.addAll(settledBy(bean)));
+        return skipped;
     }
 
     /** Returns the steps in an activity and its called phases that other steps need or owe. */
     Set<String> within(Diagram diagram, FlowNode activity) {
-        return within.computeIfAbsent(activity, any -> stepsOf(diagram, activity));
-    }
-
-    private Set<String> stepsOf(Diagram diagram, FlowNode activity) {
-        return contents.tasksWithin(diagram, activity)
+        return within.computeIfAbsent(activity, any -> contents.tasksWithin(diagram, activity)
                 .flatMap(task -> Diagram.bean(task).stream())
                 .filter(bean -> needed.contains(bean) || settledBy.containsKey(bean))
-                .collect(Collectors.toCollection(LinkedHashSet::new));
+                .collect(Collectors.toCollection(LinkedHashSet::new)));
     }
 
     /** Whether an activity contains a step that must handle groups of nodes one after the other. */

@@ -1,7 +1,9 @@
 package io.quiesce.runbooks.rules;
 
+import io.quiesce.runbooks.files.ExtensionProperty;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +27,7 @@ final class ProcessRules {
 
     static Stream<Breach> unknownRunbook(Contents contents) {
         return contents.all()
-                .filter(Diagram::isStartable)
-                .filter(ProcessRules::takesLease)
+                .filter(ProcessRules::isRunbook)
                 .filter(diagram -> contents.originals().of(diagram.id()).isEmpty())
                 .map(diagram -> diagram.breach(
                         Rule.UNKNOWN_RUNBOOK,
@@ -40,12 +41,17 @@ final class ProcessRules {
                                         .collect(Collectors.joining(", ")))));
     }
 
-    static boolean takesLease(Diagram diagram) {
+    static boolean isRunbook(Diagram diagram) {
+        return diagram.isStartable() && takesLease(diagram);
+    }
+
+    private static boolean takesLease(Diagram diagram) {
         return diagram.all(ServiceTask.class).anyMatch(ProcessRules::isTakeLease);
     }
 
-    static boolean isTakeLease(ServiceTask task) {
-        return Diagram.bean(task).filter(Contents.TAKE_LEASE::equals).isPresent();
+    static boolean isTakeLease(FlowElement element) {
+        return element instanceof ServiceTask task
+                && Diagram.bean(task).filter(Contents.TAKE_LEASE::equals).isPresent();
     }
 
     static Stream<Breach> historyTimeToLive(Contents contents) {
@@ -60,7 +66,7 @@ final class ProcessRules {
 
     static Stream<Breach> decisionNotLocal(Contents contents) {
         return contents.all().flatMap(diagram -> diagram.all(UserTask.class)
-                .filter(task -> Diagram.property(task, "choices").isPresent())
+                .filter(task -> ExtensionProperty.of(task, "choices").isPresent())
                 .flatMap(task -> Stream.of("decision", "comment")
                         .filter(variable -> !Diagram.inputs(task).containsKey(variable))
                         .map(variable -> diagram.breach(

@@ -4,10 +4,8 @@ import io.quiesce.inventory.NodeSelector;
 import java.util.Set;
 
 /**
- * The start variables of a runbook. A start refuses others, unless an editor added them to the start form.
- *
- * @param required the variables that must be given
- * @param optional the variables that have a default
+ * The start variables of a runbook; the optional ones have a default. A start refuses others, unless an editor added
+ * them to the start form.
  */
 public record RunbookStartVariables(Set<String> required, Set<String> optional) {
     public RunbookStartVariables {

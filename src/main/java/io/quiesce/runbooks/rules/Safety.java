@@ -37,7 +37,7 @@ final class Safety {
             Rule.FOREIGN_CODE);
 
     private final Contents contents;
-    private final PathEffects deeds;
+    private final PathEffects effects;
     private final AnswerDestinations answers;
     private final Walk walk;
     private final Set<Breach> breaches = new LinkedHashSet<>();
@@ -51,9 +51,9 @@ final class Safety {
 
     private Safety(Contents contents, List<Breach> broken) {
         this.contents = contents;
-        this.deeds = new PathEffects(contents);
+        this.effects = new PathEffects(contents);
         this.answers = new AnswerDestinations(contents);
-        this.walk = new Walk(contents, deeds, this::checkElement, broken);
+        this.walk = new Walk(contents, effects, this::checkElement, broken);
     }
 
     /** @param others the breaches of other rules, whose consequences are not reported again */
@@ -62,9 +62,7 @@ final class Safety {
                 .filter(breach -> MISLEADING.contains(breach.rule()))
                 .toList();
         Safety safety = new Safety(contents, broken);
-        contents.all()
-                .filter(diagram -> diagram.isStartable() && ProcessRules.takesLease(diagram))
-                .forEach(safety::follow);
+        contents.all().filter(ProcessRules::isRunbook).forEach(safety::follow);
         safety.checkOrder();
         safety.checkConfirmations();
         safety.walk.standstills().forEach(safety::reportStandstill);
@@ -77,7 +75,7 @@ final class Safety {
                 .flatMap(diagram -> contents.stepsOf(diagram).stream())
                 .toList();
         boolean makesPlan = steps.stream().map(StepTask::step).anyMatch(PathEffects::isSurvey);
-        List<Path> ends = walk.from(runbook, deeds.start(makesPlan));
+        List<Path> ends = walk.from(runbook, effects.start(makesPlan));
         for (StepTask use : steps) {
             Collection<String> owed = use.step().order().owes();
             if (!owed.isEmpty()
@@ -91,12 +89,12 @@ final class Safety {
     }
 
     private static boolean lacks(List<Path> ends, String fact) {
-        return ends.stream().anyMatch(end -> !PathEffects.has(end, fact));
+        return ends.stream().anyMatch(end -> !end.has(fact));
     }
 
     private void checkElement(Diagram diagram, FlowNode node, Path path) {
         answers.ledTo(diagram, node, path);
-        if (isDoneAtOnce(node) && deeds.isInOrder(diagram, node)) {
+        if (isDoneAtOnce(node) && effects.isInOrder(diagram, node)) {
             breaches.add(SafetySentences.allAtOnce(diagram, node));
         }
         if (node instanceof ServiceTask task) {
@@ -115,17 +113,17 @@ final class Safety {
 
     private void checkStep(Diagram diagram, ServiceTask task, StepDescription step, Path path) {
         StepOrder order = step.order();
-        boolean isApproved = isActOfEditor(task) ? mayAct(path) : !order.plan() || PathEffects.has(path, Path.APPROVED);
+        boolean isApproved = isActOfEditor(task) ? mayAct(path) : !order.plan() || path.has(Path.APPROVED);
         if (!isApproved) {
             breaches.add(SafetySentences.notApproved(diagram, task));
         }
-        if (!order.force().isEmpty() && !PathEffects.has(path, StepOrder.FORCE + order.force())) {
+        if (!order.force().isEmpty() && !path.has(StepOrder.FORCE + order.force())) {
             breaches.add(SafetySentences.notConfirmed(diagram, task, order.force()));
         }
         order.needs().stream()
-                .filter(need -> need.stream().noneMatch(one -> PathEffects.has(path, one)))
+                .filter(need -> need.stream().noneMatch(one -> path.has(one)))
                 .forEach(need -> breaches.add(SafetySentences.tooEarly(diagram, task, stepNames(need))));
-        deeds.choice(task, path, walk.values())
+        effects.choice(task, path, walk.values())
                 .ifPresent(choice -> orderedVisits.add(new OrderedVisit(diagram, task, choice, path)));
     }
 
@@ -136,23 +134,21 @@ final class Safety {
     }
 
     private static boolean mayAct(Path path) {
-        return PathEffects.has(path, Path.APPROVED) || PathEffects.has(path, PathEffects.NO_PLAN);
+        return path.has(Path.APPROVED) || path.has(PathEffects.NO_PLAN);
     }
 
     private void checkQuestion(Diagram diagram, UserTask task, Path path) {
-        if (DrawnQuestion.of(task).isConfirmation() && path.asked() == null && !PathEffects.isAnything(path)) {
+        if (DrawnQuestion.of(task).isConfirmation() && path.asked() == null && !path.mayHaveDoneAnything()) {
             unasked.put(task, diagram);
         }
-        if (DrawnQuestion.of(task).isApproval()
-                && !PathEffects.has(path, PathEffects.SURVEYED)
-                && !PathEffects.has(path, PathEffects.NO_PLAN)) {
+        if (DrawnQuestion.of(task).isApproval() && !path.has(PathEffects.SURVEYED) && !path.has(PathEffects.NO_PLAN)) {
             breaches.add(SafetySentences.approvalBeforeSurvey(diagram, task));
         }
     }
 
     /** A phase must not end with the outcome "done" when its own probe last found the work unfinished. */
     private void checkEnd(Diagram diagram, EndEvent end, Path path) {
-        if (PathEffects.isAnything(path)
+        if (path.mayHaveDoneAnything()
                 || diagram.isStartable()
                 || !Outcomes.value(end).equals(Optional.of("done"))) {
             return;
@@ -188,7 +184,8 @@ final class Safety {
         Set<String> taken =
                 orderedVisits.stream().map(visit -> visit.choice().fact()).collect(Collectors.toSet());
         orderedVisits.forEach(visit -> visit.choice().earlier().stream()
-                .filter(earlier -> taken.contains(earlier.fact()) && !PathEffects.has(visit.path(), earlier.fact()))
+                .filter(earlier ->
+                        taken.contains(earlier.fact()) && !visit.path().has(earlier.fact()))
                 .forEach(earlier -> breaches.add(
                         SafetySentences.outOfOrder(visit.diagram(), visit.task(), visit.choice(), earlier))));
     }

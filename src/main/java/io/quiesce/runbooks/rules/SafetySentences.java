@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.rules;
 
 import io.quiesce.work.StepDescription;
+import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 
@@ -21,19 +21,14 @@ final class SafetySentences {
     }
 
     static Breach answersAlike(String file, String task, String one, String other, Set<FlowNode> next) {
+        List<String> ids =
+                next.stream().map(FlowNode::getId).distinct().sorted().toList();
         return new Breach(
                 file,
                 task,
                 Rule.ANSWERS_NOT_TOLD_APART,
                 "After '%s' the run does the same as after '%s': it comes to %s."
-                        .formatted(
-                                one,
-                                other,
-                                next.stream()
-                                        .map(FlowNode::getId)
-                                        .distinct()
-                                        .sorted()
-                                        .collect(Collectors.joining(", "))),
+                        .formatted(one, other, String.join(", ", ids)),
                 "Ask for the answer at a gateway behind the task, and lead each answer to a place of its own.");
     }
 

@@ -12,11 +12,7 @@ public final class StepReference {
 
     private StepReference() {}
 
-    /**
-     * The name of the step; empty if the expression is anything but a name.
-     *
-     * @param expression the delegate expression of a task, or null if it has none
-     */
+    /** Returns the step's name; empty if the task's delegate expression is missing, or is anything but a name. */
     public static Optional<String> bean(@Nullable String expression) {
         Matcher matcher = BEAN.matcher(expression == null ? "" : expression);
         return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();

@@ -13,6 +13,7 @@ record StepTask(Diagram diagram, ServiceTask task, StepDescription step) {
     Breach breach(Rule rule, String problem, String remedy) {
         return diagram.breach(rule, task, problem, remedy);
     }
+
     /** Returns the text that the task gives to each input of its step, in the file's order. Leaves out blank ones. */
     Map<StepInput, String> filledInputs() {
         Map<StepInput, String> filled = new LinkedHashMap<>();

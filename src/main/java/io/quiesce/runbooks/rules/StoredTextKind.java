@@ -19,17 +19,17 @@ enum StoredTextKind {
     VALUE("value of a variable", 4000),
     FORM_ID("id", 255);
 
-    private final String what;
+    private final String label;
     private final int longest;
 
-    StoredTextKind(String what, int longest) {
-        this.what = what;
+    StoredTextKind(String label, int longest) {
+        this.label = label;
         this.longest = longest;
     }
 
     /** Returns the name of this kind for messages. */
     String label() {
-        return what;
+        return label;
     }
 
     /** Returns the maximum length, in characters. */

@@ -6,12 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * The files submitted for one deployment.
- *
- * @param files the contents, by resource name
- * @param tenant the tenant id; the rules require it to be empty
- */
+/** The files submitted for one deployment, by resource name. The rules refuse a submission with a tenant. */
 public record Submission(Map<String, FileText> files, Optional<String> tenant) {
 
     public Submission {

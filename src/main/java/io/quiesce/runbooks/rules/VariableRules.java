@@ -3,8 +3,6 @@ package io.quiesce.runbooks.rules;
 import io.quiesce.runbooks.rules.Variables.Use;
 import java.util.List;
 import java.util.stream.Stream;
-import org.camunda.bpm.model.bpmn.instance.CallActivity;
-import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 
 /** Checks that every variable that is read is also set somewhere. */
 final class VariableRules {
@@ -15,16 +13,15 @@ final class VariableRules {
         return Stream.concat(
                 breaches(contents, Rule.UNDEFINED_VARIABLE),
                 contents.calls().flatMap(call -> contents.called(call.activity()).stream()
-                        .flatMap(called -> neverSet(contents, call.diagram(), call.activity(), called))));
+                        .flatMap(called -> neverSet(contents, call, called))));
     }
 
-    private static Stream<Breach> neverSet(Contents contents, Diagram diagram, CallActivity call, Diagram called) {
+    private static Stream<Breach> neverSet(Contents contents, PhaseCall call, Diagram called) {
         Variables variables = new Variables(contents, called);
-        return Variables.takenBack(call)
-                .filter(name -> !variables.isKnownAtEnd(name, call))
-                .map(name -> diagram.breach(
+        return Variables.takenBack(call.activity())
+                .filter(name -> !variables.isKnownAtEnd(name, call.activity()))
+                .map(name -> call.breach(
                         Rule.UNDEFINED_VARIABLE,
-                        call,
                         "The call takes '%s' back, which %s never sets.".formatted(name, called.id()),
                         "Correct its name in the 'Out mapping', or have the called process set it."));
     }
@@ -55,7 +52,7 @@ final class VariableRules {
         if (Variables.isHidden(use) || !isGiven) {
             return Stream.of(setByNothing(diagram, use));
         }
-        if (use.element() instanceof ServiceTask task && ProcessRules.isTakeLease(task)) {
+        if (ProcessRules.isTakeLease(use.element())) {
             // a called runbook works under the lease of the calling run
             return Stream.empty();
         }
@@ -77,6 +74,6 @@ final class VariableRules {
                         use.rule(),
                         use.element(),
                         "The variable '%s' is read, and nothing sets it.".formatted(use.variable()),
-                        "Correct its name, or have a step, an output parameter, a call or the start form" + " set it.");
+                        "Correct its name, or have a step, an output parameter, a call or the start form set it.");
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.rules;
 
+import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.work.StepDescription;
 import io.quiesce.work.StepInput;
 import java.util.ArrayList;
@@ -93,7 +94,7 @@ final class Variables {
                 Optional.ofNullable(out.getCamundaTarget()).ifPresent(name -> set(selfAndScopes(call), name));
             });
         } else if (element instanceof EndEvent end && diagram.ends().noneMatch(end::equals)) {
-            Diagram.property(end, "sets").ifPresent(sets -> set(diagram.scopesAround(end), Outcomes.variable(end)));
+            ExtensionProperty.of(end, "sets").ifPresent(sets -> set(diagram.scopesAround(end), Outcomes.variable(end)));
         }
         element.getChildElementsByType(ErrorEventDefinition.class)
                 .forEach(error -> Stream.of(error.getCamundaErrorCodeVariable(), error.getCamundaErrorMessageVariable())

@@ -34,7 +34,7 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 final class WaitRules {
 
     /** The variables by which steps request another round. Each such step eventually stops requesting, or fails. */
-    private static final Pattern WORTH_IT =
+    private static final Pattern ROUND_REQUEST =
             Pattern.compile("[$#]\\{\\s*(worthWaiting|repairable|rabbitStartable|nodesLeft)\\s*}?");
 
     private static final String ENDLESS_EVENT =
@@ -170,8 +170,8 @@ final class WaitRules {
         List<FlowNode> next = new ArrayList<>();
         if (!asks(diagram, node)) {
             next.addAll(diagram.after(node));
-            diagram.all(SequenceFlow.class)
-                    .filter(flow -> node.equals(flow.getSource()) && isWorthIt(flow))
+            diagram.flowsFrom(node).stream()
+                    .filter(WaitRules::isRequestedRound)
                     .forEach(flow -> next.remove(flow.getTarget()));
         }
         if (!(node instanceof UserTask)) {
@@ -181,8 +181,8 @@ final class WaitRules {
     }
 
     /** Whether the flow is taken only while a step requests another round. */
-    private static boolean isWorthIt(SequenceFlow flow) {
-        return Expressions.conditionTexts(flow).anyMatch(WORTH_IT.asMatchPredicate())
+    private static boolean isRequestedRound(SequenceFlow flow) {
+        return Expressions.conditionTexts(flow).anyMatch(ROUND_REQUEST.asMatchPredicate())
                 && !(flow.getSource() instanceof ExclusiveGateway gateway && flow.equals(gateway.getDefault()));
     }
 }

@@ -46,12 +46,12 @@ final class Walk {
 
     private final Contents contents;
     private final LiveVariables live;
-    private final PathEffects deeds;
+    private final PathEffects effects;
     private final Values values;
     private final PathWatcher watcher;
     private final List<Breach> broken;
     private final Map<FlowNode, Optional<Raised>> raised = new HashMap<>();
-    private final Map<Object, ScopeExits> walkedScopes = new HashMap<>();
+    private final Map<ScopeEntry, ScopeExits> walkedScopes = new HashMap<>();
     private final Map<FlowNode, Diagram> standstills = new LinkedHashMap<>();
     private int steps;
     private boolean callsItself;
@@ -63,10 +63,10 @@ final class Walk {
     }
 
     /** @param broken the breaches after whose elements the state of a run is unknown */
-    Walk(Contents contents, PathEffects deeds, PathWatcher watcher, List<Breach> broken) {
+    Walk(Contents contents, PathEffects effects, PathWatcher watcher, List<Breach> broken) {
         this.broken = broken;
         this.contents = contents;
-        this.deeds = deeds;
+        this.effects = effects;
         this.watcher = watcher;
         this.live = new LiveVariables(contents);
         this.values = new Values(live);
@@ -269,20 +269,18 @@ final class Walk {
         }
 
         private void pass(FlowNode node, Path path) {
-            if (node instanceof ExclusiveGateway) {
-                choose(node, path);
+            if (node instanceof ExclusiveGateway gateway) {
+                choose(gateway, path);
             } else if (node instanceof EventBasedGateway) {
                 waits.add(path);
                 diagram.flowsFrom(node).forEach(flow -> arrive(flow.getTarget(), path, flow.getId()));
-            } else if (node instanceof Gateway) {
+            } else if (node instanceof Gateway || node instanceof StartEvent || node instanceof BoundaryEvent) {
                 fork(node, path);
             } else if (node instanceof EndEvent end) {
                 end(end, path);
-            } else if (node instanceof StartEvent || node instanceof BoundaryEvent) {
-                fork(node, path);
             } else {
                 watcher.at(diagram, node, path);
-                act(node, (isBroken(node) ? deeds.anything(path) : path).withoutAnswer());
+                act(node, (isBroken(node) ? path.withAnything() : path).withoutAnswer());
             }
         }
 
@@ -297,7 +295,7 @@ final class Walk {
                 call(call, path);
             } else if (node instanceof UserTask task) {
                 waitAt(node, path);
-                deeds.answers(diagram, task, path, values).forEach(answer -> fork(node, answer));
+                effects.answers(diagram, task, path, values).forEach(answer -> fork(node, answer));
             } else if (node instanceof ServiceTask task) {
                 step(task, path);
             } else {
@@ -307,20 +305,20 @@ final class Walk {
         }
 
         private void step(ServiceTask task, Path before) {
-            Path path = deeds.afterBeginning(task, before, values);
+            Path path = effects.afterBeginning(task, before, values);
             if (!ProcessRules.isTakeLease(task)) {
                 waitAt(task, path);
             }
-            if (deeds.mayFail(task)) {
-                raise(task, new Thrown(Raised.STEP_FAILED, deeds.afterFailure(task, path)));
+            if (effects.mayFail(task)) {
+                raise(task, new Thrown(Raised.STEP_FAILED, effects.afterFailure(task, path)));
             }
-            deeds.afterSuccess(task, path).forEach(done -> fork(task, done));
+            effects.afterSuccess(task, path).forEach(done -> fork(task, done));
         }
 
         private void call(CallActivity call, Path path) {
             Optional<Diagram> called = contents.called(call);
             if (called.isEmpty()) {
-                fork(call, deeds.anything(path));
+                fork(call, path.withAnything());
                 return;
             }
             repeat(
@@ -386,7 +384,7 @@ final class Walk {
                     .filter(border -> raisedAt(border).stream().anyMatch(one.what()::isCaughtBy))
                     .findFirst();
             if (event.isPresent()) {
-                Path path = one.what().isError() ? one.path().failing(deeds.within(diagram, activity)) : one.path();
+                Path path = one.what().isError() ? one.path().failing(effects.within(diagram, activity)) : one.path();
                 arrive(event.get(), pathAt(event.get(), path));
             } else {
                 raise(one);
@@ -405,7 +403,7 @@ final class Walk {
         }
 
         private void end(EndEvent end, Path reached) {
-            Path path = isBroken(end) ? deeds.anything(reached) : reached;
+            Path path = isBroken(end) ? reached.withAnything() : reached;
             boolean isOfProcess =
                     !(scope instanceof SubProcess) || diagram.ends().anyMatch(end::equals);
             if (isOfProcess) {
@@ -419,22 +417,22 @@ final class Walk {
                             || Stream.concat(around.caught().stream(), ownHandlers())
                                     .anyMatch(raised.get()::isCaughtBy))) {
                 raise(new Thrown(raised.get(), after));
-            } else if (!Diagram.has(end, TerminateEventDefinition.class)) {
-                ended.add(after);
-            } else {
+            } else if (Diagram.has(end, TerminateEventDefinition.class)) {
                 terminated.add(after);
+            } else {
+                ended.add(after);
             }
         }
 
         /** Takes the first flow whose condition is true, or else the default. An unknown condition goes both ways. */
-        private void choose(FlowNode gateway, Path path) {
+        private void choose(ExclusiveGateway gateway, Path path) {
             Path remaining = path;
-            SequenceFlow otherwise = gateway instanceof ExclusiveGateway exclusive ? exclusive.getDefault() : null;
+            SequenceFlow otherwise = gateway.getDefault();
             for (SequenceFlow flow : diagram.flowsFrom(gateway)) {
                 if (flow.equals(otherwise)) {
                     continue;
                 }
-                remaining = isBroken(flow) ? deeds.anything(remaining) : remaining;
+                remaining = isBroken(flow) ? remaining.withAnything() : remaining;
                 Optional<Condition> condition = values.condition(flow);
                 Optional<String> value = condition.isEmpty()
                         ? Optional.of("true")
@@ -467,7 +465,7 @@ final class Walk {
                     && flows.size() > 1
                     && flows.stream().allMatch(flow -> values.condition(flow).isEmpty());
             mayFork |= !isSure && flows.size() > 1;
-            Path forked = isSure ? deeds.afterFork(diagram, node, path) : path;
+            Path forked = isSure ? effects.afterFork(diagram, node, path) : path;
             for (SequenceFlow flow : flows) {
                 String branch = node.getId() + ">" + flow.getId();
                 if (isSure) {
