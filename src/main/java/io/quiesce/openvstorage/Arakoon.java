@@ -27,7 +27,7 @@ import java.util.TreeMap;
 @Sends(value = "arakoon --who-master", source = "openvstorage/arakoon 1.9.25, src/main/arakoon.ml", seen = "1.9.25")
 public final class Arakoon {
 
-    private static final Duration EACH = Duration.ofSeconds(30);
+    private static final Duration PER_MEMBER = Duration.ofSeconds(30);
     private static final String WHAT = "arakoon --node-state";
 
     /** The name in the unit of the configuration store's cluster. The cluster itself may have another name. */
@@ -72,19 +72,16 @@ public final class Arakoon {
         if (clusters.isEmpty()) {
             return new Reading.Read<>(Map.of());
         }
-        Command command = Command.read("arakoon-members", script(clusters, node), EACH.multipliedBy(clusters.size()));
+        Command command =
+                Command.read("arakoon-members", script(clusters, node), PER_MEMBER.multipliedBy(clusters.size()));
         return Reading.of(runner.run(target, command), exited -> new Reading.Read<>(members(exited, clusters)));
     }
 
     static String script(List<String> clusters, NodeFacts node) {
-        StringBuilder script =
-                new StringBuilder(Sections.PRELUDE).append(STORE_NAME).append(STATE);
+        StringBuilder script = new StringBuilder(Sections.PRELUDE + STORE_NAME + STATE);
         for (String cluster : clusters) {
-            script.append("section member ")
-                    .append(CommandLine.of("state", member(cluster, node)))
-                    .append(' ')
-                    .append(config(cluster, node.era()))
-                    .append('\n');
+            String query = CommandLine.of("state", member(cluster, node)) + " " + config(cluster, node.era());
+            script.append("section member " + query + "\n");
         }
         return script.append(Sections.END).toString();
     }

@@ -149,26 +149,23 @@ public final class ArakoonCensus {
             members.forEach(member -> troubles.putIfAbsent(member, troubleOfLeaders(leaders)));
         }
         boolean majority = new Quorum(members.size(), members.size() - troubles.size()).holds();
-        return new ArakoonCluster(
-                name,
-                majority ? Optional.of(leaders.get(0)) : Optional.empty(),
-                members.stream()
-                        .map(node ->
-                                new ArakoonMember(node, Optional.ofNullable(troubles.get(node)), state(node, name)))
-                        .toList());
+        List<ArakoonMember> judged = members.stream()
+                .map(node -> new ArakoonMember(node, Optional.ofNullable(troubles.get(node)), state(name, node)))
+                .toList();
+        return new ArakoonCluster(name, majority ? Optional.of(leaders.get(0)) : Optional.empty(), judged);
     }
 
     /** If no healthy member leads, the leader is one that {@code --who-master} named, or else on a silent node. */
     private List<String> leaders(String name, List<String> members, Set<String> unhealthy) {
         List<String> leaders = members.stream()
                 .filter(member -> !unhealthy.contains(member))
-                .filter(member -> state(member, name).filter(MemberState::leads).isPresent())
+                .filter(member -> state(name, member).filter(MemberState::leads).isPresent())
                 .toList();
         if (!leaders.isEmpty()) {
             return leaders;
         }
         Stream<String> named = members.stream()
-                .flatMap(member -> state(member, name).stream())
+                .flatMap(member -> state(name, member).stream())
                 .filter(state -> !state.proved())
                 .map(MemberState::said)
                 .sorted();
@@ -199,12 +196,12 @@ public final class ArakoonCensus {
                 : Optional.of("its unit is " + unit.get().state());
     }
 
-    private Optional<MemberState> state(String member, String name) {
+    private Optional<MemberState> state(String name, String member) {
         return NodeReadings.answerOf(target(member), answers).map(all -> all.get(name));
     }
 
     private Optional<String> troubleOfMember(String name, String member) {
-        Optional<MemberState> state = state(member, name);
+        Optional<MemberState> state = state(name, member);
         return state.isEmpty()
                 ? Optional.of("could not be asked how it is: " + failure(answers.get(target(member))))
                 : state.filter(reported -> !reported.inStep()).map(MemberState::trouble);

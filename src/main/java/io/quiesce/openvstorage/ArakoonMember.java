@@ -3,7 +3,7 @@ package io.quiesce.openvstorage;
 import java.util.Optional;
 
 /**
- * One member.
+ * One member of an Arakoon cluster, and its health.
  *
  * @param node the name of its node
  * @param trouble why it is not healthy, as the end of a sentence; empty when it is healthy

@@ -1,7 +1,7 @@
 package io.quiesce.openvstorage;
 
 /**
- * A member of an Arakoon cluster.
+ * A member of an Arakoon cluster, as the configuration lists it.
  *
  * @param id its name; the framework gives it the id of its machine
  * @param address where the others reach it

@@ -11,17 +11,17 @@ final class ArakoonProblems {
 
     private ArakoonProblems() {}
 
-    static List<Problem> of(ClusterAnswers checkup) {
+    static List<Problem> of(ClusterAnswers answers) {
         List<Problem> problems = new ArrayList<>();
         for (ArakoonCluster arakoon :
-                ArakoonCensus.count(checkup.cluster(), checkup.readings(), checkup.byNode(NodeAnswers::arakoon))) {
+                ArakoonCensus.count(answers.cluster(), answers.readings(), answers.byNode(NodeAnswers::arakoon))) {
             Subject subject = new Subject(SubjectKind.ARAKOON, arakoon.name());
             if (arakoon.master().isEmpty()) {
-                problems.add(leaderless(checkup.cluster().name(), subject, arakoon));
+                problems.add(leaderless(answers.cluster().name(), subject, arakoon));
             } else {
                 String master = arakoon.master().get();
                 arakoon.unhealthyMembers()
-                        .filter(member -> unitRuns(checkup, arakoon, member))
+                        .filter(member -> unitRuns(answers, arakoon, member))
                         .forEach(member -> problems.add(outOfStep(member, subject, master)));
             }
         }
@@ -29,8 +29,8 @@ final class ArakoonProblems {
     }
 
     /** {@link ServiceProblems} reports stopped units. */
-    private static boolean unitRuns(ClusterAnswers checkup, ArakoonCluster arakoon, ArakoonMember member) {
-        return checkup.nodesWhere(facts -> facts.runs("ovs-arakoon-" + arakoon.name())).stream()
+    private static boolean unitRuns(ClusterAnswers answers, ArakoonCluster arakoon, ArakoonMember member) {
+        return answers.nodesWhere(facts -> facts.runs("ovs-arakoon-" + arakoon.name())).stream()
                 .anyMatch(target -> target.node().equals(member.node()));
     }
 

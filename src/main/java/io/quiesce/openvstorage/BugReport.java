@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
  * @param summary what happened, in a sentence or two
  * @param origin the run and the cluster that the report comes from; empty to withhold them
  * @param nodes the environment, node by node
- * @param problems the unresolved problems
  * @param decisions the decisions, oldest first
  * @param commands the commands with their output, oldest first
  * @param logs the texts of the attached files, by the path of the file in the archive
@@ -68,6 +67,6 @@ public record BugReport(
 
     /** The report as Markdown in the dialect of GitHub. */
     public String markdown() {
-        return BugReportMarkdown.of(this);
+        return new BugReportMarkdown().write(this);
     }
 }

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Lays out a {@link BugReport}, section by section. */
+/** Lays out a {@link BugReport}, section by section. Use a new instance for each report. */
 final class BugReportMarkdown {
 
     private static final int OUTPUT_CHARACTERS = 3_000;
@@ -23,13 +23,7 @@ final class BugReportMarkdown {
 
     private final Markdown text = new Markdown();
 
-    private BugReportMarkdown() {}
-
-    static String of(BugReport report) {
-        return new BugReportMarkdown().write(report);
-    }
-
-    private String write(BugReport report) {
+    String write(BugReport report) {
         text.heading(1, plain(report.title())).paragraph(plain(report.summary()));
         if (!report.origin().isBlank()) {
             text.paragraph(plain(report.origin()));
@@ -76,10 +70,10 @@ final class BugReportMarkdown {
     private void addVersions(List<BugReportHost> nodes) {
         Map<String, Map<String, List<String>>> versions = new TreeMap<>();
         for (BugReportHost host : nodes) {
-            host.installed().packages().forEach((name, version) -> versions.computeIfAbsent(
-                            name, any -> new TreeMap<>())
-                    .computeIfAbsent(version, any -> new ArrayList<>())
-                    .add(host.name()));
+            host.installed().packages().forEach((name, version) -> {
+                Map<String, List<String>> byVersion = versions.computeIfAbsent(name, any -> new TreeMap<>());
+                byVersion.computeIfAbsent(version, any -> new ArrayList<>()).add(host.name());
+            });
         }
         List<List<String>> rows = new ArrayList<>();
         versions.forEach((name, byVersion) -> byVersion.forEach(

@@ -19,7 +19,6 @@ import java.util.function.Predicate;
 /**
  * The answers of a cluster's nodes in one health check.
  *
- * @param cluster the cluster
  * @param nodes the result for each node; a node that is missing here was not checked
  * @param later the second sample of the queues, merged over the masters; empty if it was not taken
  * @param apart the time between the two samples
@@ -37,7 +36,7 @@ public record ClusterAnswers(
         probes = Map.copyOf(probes);
     }
 
-    /** Creates a checkup without the second queue sample and without vPool probes. */
+    /** The answers before the second queue sample and the vPool probes. */
     public ClusterAnswers(Cluster cluster, Map<Target, NodeAnswers> nodes) {
         this(cluster, nodes, Optional.empty(), Duration.ZERO, Map.of());
     }
@@ -71,14 +70,14 @@ public record ClusterAnswers(
     /** Returns the facts of each node, or why they were not read. A node that was not checked has no entry. */
     Map<Target, Reading<NodeFacts>> readings() {
         Map<Target, Reading<NodeFacts>> readings = new TreeMap<>();
-        nodes.forEach((target, check) -> readings.put(target, check.basics().map(NodeBasics::facts)));
+        nodes.forEach((target, ofNode) -> readings.put(target, ofNode.basics().map(NodeBasics::facts)));
         return readings;
     }
 
     /** Returns one part of the check by node. Nodes to which the part does not apply are left out. */
     <T> Map<Target, Reading<T>> byNode(Function<NodeAnswers, Optional<Reading<T>>> part) {
         Map<Target, Reading<T>> readings = new TreeMap<>();
-        nodes.forEach((target, check) -> part.apply(check).ifPresent(reading -> readings.put(target, reading)));
+        nodes.forEach((target, ofNode) -> part.apply(ofNode).ifPresent(reading -> readings.put(target, reading)));
         return readings;
     }
 

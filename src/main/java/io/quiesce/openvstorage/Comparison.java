@@ -102,7 +102,10 @@ public final class Comparison {
         } else if (reading instanceof NotRead<NodeFacts> silent) {
             addUnlessKnown(node, "node", wasUp(node) ? "up" : "not in the record", silence(silent));
         } else if (wasUp(node)) {
-            compareFacts(target, reading.asOptional().orElseThrow());
+            NodeFacts facts = reading.asOptional().orElseThrow();
+            compareRole(node, facts);
+            compareServices(node, facts);
+            compareMachines(target, facts);
         } else {
             addHarmless(node, "node", "not in the record", "up");
         }
@@ -114,12 +117,6 @@ public final class Comparison {
 
     private static String silence(NotRead<?> silent) {
         return (silent.result() instanceof NotStarted ? "not answering: " : "not known: ") + silent.why();
-    }
-
-    private void compareFacts(Target target, NodeFacts facts) {
-        compareRole(target.node(), facts);
-        compareServices(target.node(), facts);
-        compareMachines(target, facts);
     }
 
     private void compareRole(String node, NodeFacts facts) {
@@ -184,11 +181,8 @@ public final class Comparison {
         }
         for (VirtualMachine machine : VirtualMachines.notStopped(listed.machines())) {
             if (!ran.contains(machine.name())) {
-                addHarmless(
-                        node,
-                        subject(machine.name()),
-                        NOT_RUNNING,
-                        machine.state().word());
+                String state = machine.state().word();
+                addHarmless(node, subject(machine.name()), NOT_RUNNING, state);
             }
         }
     }

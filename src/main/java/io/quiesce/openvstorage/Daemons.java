@@ -28,12 +28,12 @@ final class Daemons {
     static String script() {
         StringBuilder script = new StringBuilder("SYSTEMD_PAGER=cat; export SYSTEMD_PAGER\n");
         for (String name : NAMES) {
-            script.append("section daemon ").append(status(name)).append('\n');
+            script.append("section daemon ").append(statusCommand(name)).append('\n');
         }
         return script.toString();
     }
 
-    static String status(String service) {
+    static String statusCommand(String service) {
         return CommandLine.of("timeout", "-s", "KILL", Integer.toString(SECONDS), "service", service, "status");
     }
 

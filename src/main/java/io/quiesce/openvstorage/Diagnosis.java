@@ -1,8 +1,8 @@
 package io.quiesce.openvstorage;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The problems that a health check found. Pure.
@@ -15,28 +15,20 @@ public record Diagnosis(List<Problem> problems) {
         problems = problems.stream().sorted().distinct().toList();
     }
 
-    /** Judges each node by its role. A stopped daemon that only masters need is no problem on an extra node. */
-    public static Diagnosis of(ClusterAnswers checkup) {
-        return of(checkup, Set.of());
-    }
-
     /**
-     * Like {@link #of(Checkup)}, but turns earlier problems into notices, which are not repaired and fail no check.
+     * Judges each node by its role. A stopped daemon that only masters need is no problem on an extra node.
+     * Earlier problems become notices, which are not repaired and fail no check.
      *
      * @param known the keys of the earlier problems, see {@link Survey#problemKeys}
      */
-    public static Diagnosis of(ClusterAnswers checkup, Set<String> known) {
-
-        return new Diagnosis(Stream.of(
-                                NodeProblems.of(checkup),
-                                ServiceProblems.of(checkup),
-                                RabbitProblems.of(checkup),
-                                QueueProblems.of(checkup),
-                                ArakoonProblems.of(checkup),
-                                VPoolProblems.of(checkup, known))
-                        .flatMap(List::stream)
-                        .toList())
-                .excusing(known);
+    public static Diagnosis of(ClusterAnswers answers, Set<String> known) {
+        List<Problem> problems = new ArrayList<>(NodeProblems.of(answers));
+        problems.addAll(ServiceProblems.of(answers));
+        problems.addAll(RabbitProblems.of(answers));
+        problems.addAll(QueueProblems.of(answers));
+        problems.addAll(ArakoonProblems.of(answers));
+        problems.addAll(VPoolProblems.of(answers, known));
+        return new Diagnosis(problems).excusing(known);
     }
 
     /** Excuses a problem if it is known, or all its services are. It still blocks the repair of dependent services. */

@@ -21,18 +21,18 @@ public final class FirstStage {
      *
      * @param known the keys of the problems that existed before the shutdown, such as a dead disk
      */
-    public static Optional<String> obstacleOfBackend(String node, NodeBasics quick, Set<String> known) {
-        String missing = quick.disks().keySet().stream()
+    public static Optional<String> obstacleOfBackend(String node, NodeBasics basics, Set<String> known) {
+        String missing = basics.disks().keySet().stream()
                 .sorted()
-                .filter(disk -> quick.disks().get(disk) != MountStatus.MOUNTED)
+                .filter(disk -> basics.disks().get(disk) != MountStatus.MOUNTED)
                 .filter(disk -> !known.contains(node + "/" + new Subject(SubjectKind.DISK, disk)))
                 .collect(Collectors.joining(", "));
         return missing.isEmpty() ? Optional.empty() : Optional.of("not mounted under /mnt/alba-asd: " + missing);
     }
 
     /** Returns why a master is not ready, or empty. One running Arakoon process is enough, even without a leader. */
-    public static Optional<String> obstacleOfMaster(NodeBasics quick) {
-        List<ServiceUnit> arakoon = quick.facts().services().stream()
+    public static Optional<String> obstacleOfMaster(NodeBasics basics) {
+        List<ServiceUnit> arakoon = basics.facts().services().stream()
                 .filter(service -> service.name().startsWith(ARAKOON))
                 .toList();
         if (arakoon.isEmpty() || arakoon.stream().anyMatch(ServiceUnit::running)) {

@@ -34,6 +34,7 @@ public final class ForcedBoot {
         this.runner = runner;
     }
 
+    /** The outcome of a request to force the boot. */
     public sealed interface BootOutcome {
         /** The broker was already running, so nothing was forced. */
         record BrokerRanAlready() implements BootOutcome {}

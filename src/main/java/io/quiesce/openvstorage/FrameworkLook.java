@@ -91,15 +91,15 @@ final class FrameworkLook {
     }
 
     static String script(NodeFacts node) {
-        boolean store = node.era() == ReleaseEra.CONFIG_STORE;
+        boolean hasStore = node.era() == ReleaseEra.CONFIG_STORE;
         List<String> names = new ArrayList<>(node.arakoonClusters());
-        if (store && !names.contains(Arakoon.STORE)) {
+        if (hasStore && !names.contains(Arakoon.STORE)) {
             names.add(Arakoon.STORE);
         }
         return Sections.PRELUDE
                 + CLUSTERS
                 + "names=" + CommandLine.quote(String.join(" ", names)) + "\n"
-                + (store ? FROM_STORE : FROM_FILES)
+                + (hasStore ? FROM_STORE : FROM_FILES)
                 + Sections.END;
     }
 

@@ -176,9 +176,9 @@ public final class Logs {
 
     private static String lastBytes(Source source, int bytes) {
         String most = Integer.toString(bytes);
+        String lines = Integer.toString(JOURNAL_LINES);
         return source.journal()
-                ? "section log " + CommandLine.of("journal", source.place(), Integer.toString(JOURNAL_LINES), most)
-                        + "\n"
+                ? "section log " + CommandLine.of("journal", source.place(), lines, most) + "\n"
                 : section("tail", "-c", most, source.place());
     }
 

@@ -18,12 +18,13 @@ final class Markdown {
 
     /** Adds a heading without escaping it. Pass untrusted parts through {@link #code} or {@link #plain}. */
     Markdown heading(int level, String content) {
-        return block("#".repeat(level) + " " + content);
+        return paragraph("#".repeat(level) + " " + content);
     }
 
     /** Adds a paragraph without escaping it, like {@link #heading}. */
     Markdown paragraph(String content) {
-        return block(content);
+        text.append(text.isEmpty() ? "" : "\n").append(content).append('\n');
+        return this;
     }
 
     /** Adds a table and escapes its cells. Writes "None." if there are no rows, and counts rows beyond the limit. */
@@ -33,11 +34,10 @@ final class Markdown {
         }
         StringBuilder table = new StringBuilder("| " + String.join(" | ", head) + " |\n");
         table.append("|").append(" --- |".repeat(head.size()));
-        rows.stream()
-                .limit(MOST_ROWS)
-                .forEach(row -> table.append(
-                        row.stream().map(Markdown::cell).collect(Collectors.joining(" | ", "\n| ", " |"))));
-        block(table.toString());
+        for (List<String> row : rows.stream().limit(MOST_ROWS).toList()) {
+            table.append(row.stream().map(Markdown::cell).collect(Collectors.joining(" | ", "\n| ", " |")));
+        }
+        paragraph(table.toString());
         return countOmitted(rows.size() - MOST_ROWS);
     }
 
@@ -46,27 +46,22 @@ final class Markdown {
         if (lines.isEmpty()) {
             return sayNone();
         }
-        block(lines.stream().limit(MOST_ROWS).map(line -> "- " + line).collect(Collectors.joining("\n")));
+        paragraph(lines.stream().limit(MOST_ROWS).map(line -> "- " + line).collect(Collectors.joining("\n")));
         return countOmitted(lines.size() - MOST_ROWS);
     }
 
     /** Adds a command or its output as a code block. The fence is longer than any run of backticks inside. */
     Markdown verbatim(String content) {
         String fence = "`".repeat(Math.max(3, longestRunOfBackticks(content) + 1));
-        return block(fence + "text\n" + printable(content).stripTrailing() + "\n" + fence);
+        return paragraph(fence + "text\n" + printable(content).stripTrailing() + "\n" + fence);
     }
 
     Markdown sayNone() {
-        return block("None.");
+        return paragraph("None.");
     }
 
     private Markdown countOmitted(int rows) {
-        return rows > 0 ? block("… and " + rows + " more.") : this;
-    }
-
-    private Markdown block(String content) {
-        text.append(text.isEmpty() ? "" : "\n").append(content).append('\n');
-        return this;
+        return rows > 0 ? paragraph("… and " + rows + " more.") : this;
     }
 
     int length() {
@@ -115,10 +110,10 @@ final class Markdown {
 
     private static int longestRunOfBackticks(String content) {
         int longest = 0;
-        int row = 0;
+        int run = 0;
         for (int i = 0; i < content.length(); i++) {
-            row = content.charAt(i) == '`' ? row + 1 : 0;
-            longest = Math.max(longest, row);
+            run = content.charAt(i) == '`' ? run + 1 : 0;
+            longest = Math.max(longest, run);
         }
         return longest;
     }

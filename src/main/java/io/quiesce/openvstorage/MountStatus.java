@@ -1,6 +1,6 @@
 package io.quiesce.openvstorage;
 
-/** Whether a vPool's directory is a mount. */
+/** Whether the directory of a vPool or an ALBA disk is a mount. */
 public enum MountStatus {
     MOUNTED,
     NOT_MOUNTED,

@@ -61,14 +61,14 @@ public final class NodeExaminer {
 
     /** Runs all probes that apply to the node. A missing or unparsable answer counts as not read; it never throws. */
     public NodeAnswers look(Target target, List<VPool> vpools) {
-        Reading<NodeBasics> quick = basicsAndConfiguration(target, vpools);
-        Optional<NodeFacts> facts = quick.asOptional().map(NodeBasics::facts);
+        Reading<NodeBasics> basics = basicsAndConfiguration(target, vpools);
+        Optional<NodeFacts> facts = basics.asOptional().map(NodeBasics::facts);
         boolean hasBroker = facts.filter(NodeFacts::hasBroker).isPresent();
         List<VPoolAccess> pools = facts.map(node ->
                         Flush.accessesByNode(Map.of(target, node), vpools).getOrDefault(target, List.of()))
                 .orElse(List.of());
         return new NodeAnswers(
-                quick,
+                basics,
                 readIf(hasBroker, () -> new Queues(runner).sample(target)),
                 readIf(hasBroker, () -> new RabbitMq(runner).status(target)),
                 facts.filter(node -> !node.arakoonClusters().isEmpty())
@@ -89,8 +89,8 @@ public final class NodeExaminer {
     /** Runs the quick probes and, on a master, reads the configuration. An unparsable answer counts as not read. */
     public Reading<NodeBasics> basicsAndConfiguration(Target target, List<VPool> vpools) {
         return Reading.readable(() -> basics(target, vpools))
-                .map(quick -> new NodeBasics(
-                        new FrameworkLook(runner).look(target, quick.facts()), quick.daemons(), quick.disks()));
+                .map(basics -> new NodeBasics(
+                        new FrameworkLook(runner).look(target, basics.facts()), basics.daemons(), basics.disks()));
     }
 
     /**
@@ -101,14 +101,14 @@ public final class NodeExaminer {
         Instant before = clock.instant();
         CommandResult result = runner.run(target, Command.read("health-look", script(), DEADLINE));
         Instant after = clock.instant();
-        Reading<NodeBasics> quick = Reading.of(result, exited -> new Read<>(parse(exited, before, after)));
-        if (quick instanceof Read<NodeBasics> read && !read.value().facts().hasRole(OpenVStorage.BACKEND)) {
+        Reading<NodeBasics> basics = Reading.of(result, exited -> new Read<>(parse(exited, before, after)));
+        if (basics instanceof Read<NodeBasics> read && !read.value().facts().hasRole(OpenVStorage.BACKEND)) {
             return withMounts(target, vpools, read.value());
         }
-        return quick;
+        return basics;
     }
 
-    private Reading<NodeBasics> withMounts(Target target, List<VPool> vpools, NodeBasics quick) {
+    private Reading<NodeBasics> withMounts(Target target, List<VPool> vpools, NodeBasics basics) {
         Map<String, MountStatus> mounts = new TreeMap<>();
         for (VPool vpool : vpools) {
             String script = Sections.PRELUDE + "section mount "
@@ -124,7 +124,7 @@ public final class NodeExaminer {
                 return new Reading.NotRead<>(Reading.endingText(result), result);
             }
         }
-        return new Read<>(new NodeBasics(quick.facts().withMounts(mounts), quick.daemons(), quick.disks()));
+        return new Read<>(new NodeBasics(basics.facts().withMounts(mounts), basics.daemons(), basics.disks()));
     }
 
     static String script() {

@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param machineId {@code /etc/openvstorage_id}, or else {@code /etc/machine-id}; empty if neither could be read
  * @param osId {@code /etc/machine-id}, if there is one
  * @param hostname the output of {@code hostname}; empty if that command failed
- * @param init the init system
  * @param era where this release keeps its configuration
  * @param role its role, read from its configuration or its units, never from its place in a list
  * @param roleSource tells the operator where the role was read
@@ -53,12 +52,10 @@ public record NodeFacts(
         SYSTEMD
     }
 
-    /** Returns a copy with these vPool mounts. */
     NodeFacts withMounts(Map<String, MountStatus> mounts) {
         return with(mounts, framework);
     }
 
-    /** Returns a copy with this configuration. */
     NodeFacts withConfiguration(Framework configuration) {
         return with(vpools, configuration);
     }

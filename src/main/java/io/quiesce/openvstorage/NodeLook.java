@@ -106,11 +106,7 @@ public final class NodeLook {
         this.clock = clock;
     }
 
-    /**
-     * Looks at a node.
-     *
-     * @throws Unreadable if an answer has a form that we do not know, for example an unknown init system
-     */
+    /** @throws Unreadable if an answer has a form that we do not know, for example an unknown init system */
     public Reading<NodeFacts> look(Target target) {
         Instant before = clock.instant();
         CommandResult result = runner.run(target, Command.read("node-look", SCRIPT + Sections.END, DEADLINE));
@@ -173,9 +169,7 @@ public final class NodeLook {
         return services;
     }
 
-    /**
-     * Releases 2.7.0 to 2.7.2 keep the configuration in etcd. Quiesce has no commands for etcd, so they are unknown.
-     */
+    /** Releases 2.7.0 to 2.7.2 count as unknown: Quiesce has no commands for their configuration in etcd. */
     private static ReleaseEra era(Sections sections, List<ServiceUnit> services) {
         if (hasAny(services, "ovs-etcd-config") && !sections.get(WHAT, "store").ok()) {
             return ReleaseEra.UNKNOWN;

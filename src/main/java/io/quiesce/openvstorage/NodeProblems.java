@@ -27,28 +27,28 @@ final class NodeProblems {
         this.node = node;
     }
 
-    static List<Problem> of(ClusterAnswers checkup) {
+    static List<Problem> of(ClusterAnswers answers) {
         List<Problem> problems = new ArrayList<>();
-        for (Target target : checkup.targets()) {
-            NodeAnswers check = checkup.nodes().get(target);
-            if (check == null) {
+        for (Target target : answers.targets()) {
+            NodeAnswers ofNode = answers.nodes().get(target);
+            if (ofNode == null) {
                 problems.add(unknown(target.node(), Subject.NODE, "not looked at", "an answer"));
-            } else if (check.basics() instanceof NotRead<NodeBasics> failed) {
+            } else if (ofNode.basics() instanceof NotRead<NodeBasics> failed) {
                 problems.add(unknown(target.node(), Subject.NODE, "silent: " + failed.why(), "an answer"));
             } else {
-                NodeBasics quick = check.basics().asOptional().orElseThrow();
-                problems.addAll(new NodeProblems(target.node()).judge(quick));
+                NodeBasics basics = ofNode.basics().asOptional().orElseThrow();
+                problems.addAll(new NodeProblems(target.node()).judge(basics));
             }
         }
         return problems;
     }
 
-    private List<Problem> judge(NodeBasics quick) {
-        checkRole(quick.facts());
-        checkRelease(quick.facts());
-        checkClock(quick.facts().skew());
-        checkRootDisk(quick.facts().rootFreePercent());
-        new TreeMap<>(quick.disks()).forEach(this::checkAlbaDisk);
+    private List<Problem> judge(NodeBasics basics) {
+        checkRole(basics.facts());
+        checkRelease(basics.facts());
+        checkClock(basics.facts().skew());
+        checkRootDisk(basics.facts().rootFreePercent());
+        new TreeMap<>(basics.disks()).forEach(this::checkAlbaDisk);
         return problems;
     }
 

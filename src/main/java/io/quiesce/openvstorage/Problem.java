@@ -12,7 +12,6 @@ import java.util.TreeSet;
  * @param where the name of the node, or of the cluster if the problem belongs to no single node
  * @param subject the affected component
  * @param state the current state, as the host reports it if possible
- * @param expected the expected state
  * @param mayPass whether the problem may go away by itself; the run then waits before it repairs
  * @param repairs the automatic repairs; empty if there are none
  */
@@ -52,12 +51,10 @@ public record Problem(
         return new Problem(ProblemSeverity.NOTICE, where, subject, state, expected, false, List.of());
     }
 
-    /** Returns a copy with {@code mayPass} set to this value. */
     Problem withMayPass(boolean mayPass) {
         return new Problem(severity, where, subject, state, expected, mayPass, repairs);
     }
 
-    /** Returns a copy with these repairs. */
     Problem withRepairs(List<Repair> others) {
         return new Problem(severity, where, subject, state, expected, mayPass, others);
     }

@@ -25,74 +25,74 @@ final class QueueProblems {
 
     private QueueProblems() {}
 
-    static List<Problem> of(ClusterAnswers checkup) {
-        List<Problem> problems = new ArrayList<>(failedListings(checkup));
-        checkup.queues().ifPresent(first -> {
-            QueueSample latest = checkup.later().orElse(first);
-            problems.addAll(unconnectedWorkers(checkup, latest));
-            missingRouterQueue(checkup, latest).ifPresent(problems::add);
-            checkup.later().ifPresent(later -> Queues.growing(first, later)
-                    .forEach(queue -> problems.add(growingQueue(checkup, queue, first, later))));
+    static List<Problem> of(ClusterAnswers answers) {
+        List<Problem> problems = new ArrayList<>(failedListings(answers));
+        answers.queues().ifPresent(first -> {
+            QueueSample latest = answers.later().orElse(first);
+            problems.addAll(unconnectedWorkers(answers, latest));
+            missingRouterQueue(answers, latest).ifPresent(problems::add);
+            answers.later().ifPresent(later -> Queues.growing(first, later)
+                    .forEach(queue -> problems.add(growingQueue(answers, queue, first, later))));
         });
         return problems;
     }
 
     /** Reports a failed queue listing only if the broker answers. {@link RabbitProblems} reports the other brokers. */
-    private static List<Problem> failedListings(ClusterAnswers checkup) {
+    private static List<Problem> failedListings(ClusterAnswers answers) {
         List<Problem> problems = new ArrayList<>();
-        NodeReadings.failures(checkup.byNode(NodeAnswers::queues)).forEach((target, why) -> {
-            if (checkup.rabbitState(target).filter(Answering.class::isInstance).isPresent()) {
+        NodeReadings.failures(answers.byNode(NodeAnswers::queues)).forEach((target, why) -> {
+            if (answers.rabbitState(target).filter(Answering.class::isInstance).isPresent()) {
                 problems.add(unknown(target.node(), Subject.QUEUES, "not listed: " + why, "a list"));
             }
         });
         return problems;
     }
 
-    private static List<Problem> unconnectedWorkers(ClusterAnswers checkup, QueueSample sample) {
+    private static List<Problem> unconnectedWorkers(ClusterAnswers answers, QueueSample sample) {
         List<Problem> problems = new ArrayList<>();
-        for (Target target : nodesRunning(checkup, WORKERS)) {
-            boolean connected = sample.workers().stream().anyMatch(host -> checkup.isCalled(target, host));
+        for (Target target : nodesRunning(answers, WORKERS)) {
+            boolean connected = sample.workers().stream().anyMatch(host -> answers.isCalled(target, host));
             if (!connected) {
                 String state = "not connected: there is no queue celery@" + target.node() + ".celery.pidbox";
                 problems.add(fault(target.node(), Subject.WORKER, state, "connected", Repair.restart(target, WORKERS))
-                        .withMayPass(checkup.isYoung(target, ServiceProblems.BOOT)));
+                        .withMayPass(answers.isYoung(target, ServiceProblems.BOOT)));
             }
         }
         return problems;
     }
 
     /** Returns the nodes on which the service runs. {@link ServiceProblems} already reports it where it is down. */
-    private static List<Target> nodesRunning(ClusterAnswers checkup, String service) {
-        return checkup.nodesWhere(
+    private static List<Target> nodesRunning(ClusterAnswers answers, String service) {
+        return answers.nodesWhere(
                 facts -> facts.role().isPresent() && !facts.hasRole(OpenVStorage.BACKEND) && facts.runs(service));
     }
 
-    private static Optional<Problem> missingRouterQueue(ClusterAnswers checkup, QueueSample sample) {
-        List<Target> consumers = nodesRunning(checkup, CONSUMER);
+    private static Optional<Problem> missingRouterQueue(ClusterAnswers answers, QueueSample sample) {
+        List<Target> consumers = nodesRunning(answers, CONSUMER);
         if (sample.has("volumerouter") || consumers.isEmpty()) {
             return Optional.empty();
         }
-        boolean young = consumers.stream().allMatch(node -> checkup.isYoung(node, ServiceProblems.BOOT));
+        boolean young = consumers.stream().allMatch(node -> answers.isYoung(node, ServiceProblems.BOOT));
         Subject subject = new Subject(SubjectKind.QUEUE, "volumerouter");
         String state = "missing: no " + CONSUMER + " has ever connected";
-        return Optional.of(fault(checkup.cluster().name(), subject, state, "there")
+        return Optional.of(fault(answers.cluster().name(), subject, state, "there")
                 .withRepairs(restarts(consumers, CONSUMER))
                 .withMayPass(young));
     }
 
     /** A node's own queue is repaired on that node. A shared queue is repaired on all nodes that consume it. */
-    private static Problem growingQueue(ClusterAnswers checkup, String queue, QueueSample first, QueueSample later) {
+    private static Problem growingQueue(ClusterAnswers answers, String queue, QueueSample first, QueueSample later) {
         String service = queue.equals("volumerouter") ? CONSUMER : WORKERS;
-        List<Target> consumers = nodesRunning(checkup, service);
+        List<Target> consumers = nodesRunning(answers, service);
         List<Target> owners = new ArrayList<>(consumers);
-        owners.retainAll(checkup.nodesWhere(facts -> ownsQueue(facts, queue)));
+        owners.retainAll(answers.nodesWhere(facts -> ownsQueue(facts, queue)));
         String where =
-                owners.isEmpty() ? checkup.cluster().name() : owners.get(0).node();
+                owners.isEmpty() ? answers.cluster().name() : owners.get(0).node();
         String state = "growing from %d to %d messages"
                 .formatted(first.messages().get(queue), later.messages().get(queue));
         return fault(where, new Subject(SubjectKind.QUEUE, queue), state, "worked off")
                 .withRepairs(restarts(owners.isEmpty() ? consumers : owners, service))
-                .withMayPass(checkup.apart().compareTo(GROWS_FOR) < 0);
+                .withMayPass(answers.apart().compareTo(GROWS_FOR) < 0);
     }
 
     private static boolean ownsQueue(NodeFacts facts, String queue) {

@@ -37,16 +37,17 @@ public final class QuorumGuard {
      * @param node the name of the server
      */
     public static QuorumVerdict decide(List<ArakoonCluster> clusters, String node) {
-        List<MemberCount> numbers =
-                clusters.stream().map(cluster -> count(cluster, node)).toList();
         if (clusters.isEmpty()) {
             return new QuorumVerdict.MustStayOn(
-                    numbers, "No Arakoon cluster was found, so whether one keeps its majority is not known.");
+                    List.of(), "No Arakoon cluster was found, so whether one keeps its majority is not known.");
         }
+        List<MemberCount> numbers = new ArrayList<>();
         List<String> reasons = new ArrayList<>();
-        for (int i = 0; i < clusters.size(); i++) {
-            if (!numbers.get(i).enough()) {
-                reasons.add(reason(clusters.get(i), numbers.get(i), node));
+        for (ArakoonCluster cluster : clusters) {
+            MemberCount count = count(cluster, node);
+            numbers.add(count);
+            if (!count.enough()) {
+                reasons.add(reason(cluster, count, node));
             }
         }
         if (!reasons.isEmpty()) {

@@ -99,12 +99,11 @@ public final class RabbitMq {
     }
 
     private static Optional<String> errorLine(String text) {
-        Optional<String> error = text.lines()
-                .map(String::strip)
-                .filter(line -> line.startsWith("Error"))
-                .findFirst();
-        return error.or(() ->
-                text.lines().map(String::strip).filter(line -> !line.isEmpty()).findFirst());
+        List<String> lines =
+                text.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+        Optional<String> error =
+                lines.stream().filter(line -> line.startsWith("Error")).findFirst();
+        return error.or(() -> lines.stream().findFirst());
     }
 
     private static RabbitState parse(String out) {

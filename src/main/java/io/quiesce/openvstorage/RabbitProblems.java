@@ -39,20 +39,20 @@ final class RabbitProblems {
 
     private static final Subject DAEMON = Subject.service(SERVICE);
 
-    private final ClusterAnswers checkup;
+    private final ClusterAnswers answers;
     private final Map<Target, Answering> views = new LinkedHashMap<>();
     private final List<Problem> problems = new ArrayList<>();
 
-    private RabbitProblems(ClusterAnswers checkup) {
-        this.checkup = checkup;
+    private RabbitProblems(ClusterAnswers answers) {
+        this.answers = answers;
     }
 
-    static List<Problem> of(ClusterAnswers checkup) {
-        if (Framework.merge(checkup.facts().values()).outside().contains(SERVICE)) {
+    static List<Problem> of(ClusterAnswers answers) {
+        if (Framework.merge(answers.facts().values()).outside().contains(SERVICE)) {
             return List.of();
         }
-        RabbitProblems rules = new RabbitProblems(checkup);
-        List<Target> masters = checkup.nodesWhere(NodeFacts::isMaster);
+        RabbitProblems rules = new RabbitProblems(answers);
+        List<Target> masters = answers.nodesWhere(NodeFacts::isMaster);
         masters.forEach(rules::checkMaster);
         rules.checkClusterSize(masters.size());
         rules.checkMissedMembers();
@@ -62,7 +62,7 @@ final class RabbitProblems {
     }
 
     private void checkMaster(Target target) {
-        Reading<RabbitState> reading = checkup.byNode(NodeAnswers::rabbit).get(target);
+        Reading<RabbitState> reading = answers.byNode(NodeAnswers::rabbit).get(target);
         if (reading == null) {
             problems.add(unknown(target.node(), Subject.RABBITMQ, "not looked at", "an answer"));
         } else if (reading instanceof NotRead<RabbitState> failed) {
@@ -81,10 +81,10 @@ final class RabbitProblems {
                     .forEach(alarm -> problems.add(fault(node, Subject.RABBITMQ, "alarmed: " + alarm, "no alarm")));
         } else if (state instanceof Down down) {
             problems.add(fault(node, DAEMON, "down: " + down.why(), "running", Repair.start(target, SERVICE))
-                    .withMayPass(checkup.isYoung(target, ServiceProblems.BOOT)));
+                    .withMayPass(answers.isYoung(target, ServiceProblems.BOOT)));
         } else if (state instanceof BrokerStopped stopped) {
             problems.add(fault(node, DAEMON, "up without its broker: " + stopped.why(), "running", restart(target))
-                    .withMayPass(checkup.isYoung(target, BROKER_BOOT)));
+                    .withMayPass(answers.isYoung(target, BROKER_BOOT)));
         } else if (state instanceof NotAllowed notAllowed) {
             problems.add(unknown(node, Subject.RABBITMQ, "not known: " + notAllowed.why(), "an answer"));
         }
@@ -109,7 +109,7 @@ final class RabbitProblems {
     /** A node's report of its own state overrides the others' view. */
     private void checkMissedMembers() {
         witnessesByMember(Answering::missed).forEach((member, witnesses) -> {
-            if (target(member).flatMap(checkup::rabbitState).isEmpty()) {
+            if (target(member).flatMap(answers::rabbitState).isEmpty()) {
                 problems.add(fault(nodeName(member), DAEMON, "missed by " + String.join(", ", witnesses), "running"));
             }
         });
@@ -135,8 +135,8 @@ final class RabbitProblems {
 
     private Optional<Target> target(String member) {
         String host = member.substring(member.indexOf('@') + 1);
-        return checkup.targets().stream()
-                .filter(target -> checkup.isCalled(target, host))
+        return answers.targets().stream()
+                .filter(target -> answers.isCalled(target, host))
                 .findFirst();
     }
 
@@ -167,7 +167,7 @@ final class RabbitProblems {
     }
 
     private Problem splitCluster(String state) {
-        return fault(checkup.cluster().name(), Subject.RABBITMQ, state, "one cluster in which all see all");
+        return fault(answers.cluster().name(), Subject.RABBITMQ, state, "one cluster in which all see all");
     }
 
     private List<Repair> remedy(List<Set<String>> sides, Map<String, Target> answering) {
@@ -176,12 +176,13 @@ final class RabbitProblems {
         Optional<Set<String>> trusted = sides.stream()
                 .filter(side -> new Quorum(members.size(), side.size()).holds())
                 .findFirst();
-        return trusted.isEmpty()
-                ? List.of()
-                : answering.entrySet().stream()
-                        .filter(member -> !trusted.get().contains(member.getKey()))
-                        .map(member -> restart(member.getValue()))
-                        .toList();
+        if (trusted.isEmpty()) {
+            return List.of();
+        }
+        return answering.entrySet().stream()
+                .filter(member -> !trusted.get().contains(member.getKey()))
+                .map(member -> restart(member.getValue()))
+                .toList();
     }
 
     /** Reports differing views as temporary. Without a partition, they differ because they were read moments apart. */

@@ -48,9 +48,8 @@ public final class RepairOrder {
                 .filter(repair -> !mustWait(repair, problems))
                 .sorted()
                 .toList();
-        Optional<Layer> lowest = open.stream().map(Repair::layer).findFirst();
         List<Repair> batch = open.stream()
-                .filter(repair -> lowest.equals(Optional.of(repair.layer())))
+                .filter(repair -> repair.layer() == open.get(0).layer())
                 .filter(repair -> repair.verb() == Verb.RESTART
                         || !open.contains(Repair.restart(repair.target(), repair.service())))
                 .toList();
@@ -69,11 +68,9 @@ public final class RepairOrder {
     /** Whether the service's gate has a problem too. A service must never be started before its gate. */
     private static boolean isGateShut(Repair repair, List<Problem> problems) {
         Optional<Subject> gate = Layer.gateOf(repair.service()).map(name -> Subject.service(name));
-        return gate.isPresent()
-                && problems.stream()
-                        .filter(problem ->
-                                problem.where().equals(repair.target().node()))
-                        .anyMatch(problem -> problem.subject().equals(gate.get()));
+        return problems.stream()
+                .filter(problem -> problem.where().equals(repair.target().node()))
+                .anyMatch(problem -> gate.equals(Optional.of(problem.subject())));
     }
 
     /** Whether a problem in a lower layer, on the same node or cluster-wide, may soon go away by itself. */

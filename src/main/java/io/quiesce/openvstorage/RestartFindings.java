@@ -40,7 +40,9 @@ public final class RestartFindings {
             Map<String, PresenceBeforeRestart> states) {
         RestartFindings rules = new RestartFindings(cluster, plan);
         rules.checkThatAMasterExists();
-        before.ifPresentOrElse(shutdown -> rules.checkRecord(shutdown, usedBy, states), rules::reportNoRecord);
+        before.ifPresentOrElse(
+                shutdown -> rules.checkRecord(shutdown, usedBy, states),
+                () -> rules.findings.add(needsConsent(cluster.name(), RestartPlanSentences.NO_RECORD)));
         states.forEach(rules::checkPresence);
         return rules.findings.stream().sorted().distinct().toList();
     }
@@ -49,10 +51,6 @@ public final class RestartFindings {
         if (plan.masters().isEmpty()) {
             findings.add(blocks(cluster.name(), RestartPlanSentences.NO_MASTER));
         }
-    }
-
-    private void reportNoRecord() {
-        findings.add(needsConsent(cluster.name(), RestartPlanSentences.NO_RECORD));
     }
 
     private void checkRecord(

@@ -18,7 +18,6 @@ import java.util.TreeSet;
  * The plan of a restart. It starts the backends together, the masters one by one, RabbitMQ, the extras together, then
  * the virtual machines that ran before.
  *
- * @param cluster the cluster's name
  * @param shutdown the run whose shutdown is undone; empty if there is no record and the plan relies on the inventory
  * @param backends switched on together, first
  * @param masters switched on one by one in this order, the reverse of the shutdown order

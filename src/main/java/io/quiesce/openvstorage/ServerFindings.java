@@ -50,9 +50,7 @@ public final class ServerFindings {
     }
 
     private void checkRole() {
-        if (survey.factsOf(server)
-                .filter(facts -> facts.hasRole(OpenVStorage.BACKEND))
-                .isPresent()) {
+        if (survey.factsOf(server).stream().anyMatch(facts -> facts.hasRole(OpenVStorage.BACKEND))) {
             findings.add(blocks(server.node(), ServerSentences.BACKEND_NODE));
         }
     }

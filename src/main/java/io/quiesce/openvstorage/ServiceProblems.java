@@ -26,36 +26,36 @@ final class ServiceProblems {
 
     static final Duration BOOT = Duration.ofMinutes(1);
 
-    private final ClusterAnswers checkup;
+    private final ClusterAnswers answers;
     private final Target target;
-    private final NodeBasics quick;
+    private final NodeBasics basics;
 
-    private ServiceProblems(ClusterAnswers checkup, Target target, NodeBasics quick) {
-        this.checkup = checkup;
+    private ServiceProblems(ClusterAnswers answers, Target target, NodeBasics basics) {
+        this.answers = answers;
         this.target = target;
-        this.quick = quick;
+        this.basics = basics;
     }
 
-    static List<Problem> of(ClusterAnswers checkup) {
-        Set<String> backends = ExpectedServices.backends(checkup.facts().values());
-        Framework framework = Framework.merge(checkup.facts().values());
+    static List<Problem> of(ClusterAnswers answers) {
+        Set<String> backends = ExpectedServices.backends(answers.facts().values());
+        Framework framework = Framework.merge(answers.facts().values());
         List<Problem> problems = new ArrayList<>();
-        for (Target target : checkup.targets()) {
-            NodeAnswers check = checkup.nodes().get(target);
-            if (check != null && check.basics() instanceof Read<NodeBasics> quick) {
-                problems.addAll(new ServiceProblems(checkup, target, quick.value()).problems(backends, framework));
+        for (Target target : answers.targets()) {
+            NodeAnswers ofNode = answers.nodes().get(target);
+            if (ofNode != null && ofNode.basics() instanceof Read<NodeBasics> basics) {
+                problems.addAll(new ServiceProblems(answers, target, basics.value()).problems(backends, framework));
             }
         }
         return problems;
     }
 
     private List<Problem> problems(Set<String> backends, Framework framework) {
-        List<String> expected = ExpectedServices.of(quick.facts(), checkup.vpools(), backends, framework);
+        List<String> expected = ExpectedServices.of(basics.facts(), answers.vpools(), backends, framework);
         List<Problem> problems = new ArrayList<>();
         for (String name : expected) {
             (Daemons.NAMES.contains(name) ? problemOfDaemon(name) : problemOfUnit(name)).ifPresent(problems::add);
         }
-        for (ServiceUnit service : quick.facts().services()) {
+        for (ServiceUnit service : basics.facts().services()) {
             if (!service.running() && !expected.contains(service.name())) {
                 problems.add(notice(
                         target.node(), Subject.service(service.name()), service.state(), "running if it is needed"));
@@ -70,7 +70,7 @@ final class ServiceProblems {
      */
     private Optional<Problem> problemOfUnit(String name) {
         Subject subject = Subject.service(name);
-        Optional<ServiceUnit> installed = quick.facts().service(name);
+        Optional<ServiceUnit> installed = basics.facts().service(name);
         if (installed.isEmpty()) {
             return Optional.of(fault(target.node(), subject, "not installed", "running"));
         }
@@ -83,21 +83,21 @@ final class ServiceProblems {
             return Optional.of(problem.withMayPass(true));
         }
         boolean gateWaits = Layer.gateOf(name)
-                .flatMap(quick.facts()::service)
+                .flatMap(basics.facts()::service)
                 .filter(ServiceUnit::waiting)
                 .isPresent();
         boolean boots = !service.state().equals("failed")
-                && checkup.isYoung(target, Layer.of(name) == Layer.VPOOL ? VPOOL_BOOT : BOOT);
+                && answers.isYoung(target, Layer.of(name) == Layer.VPOOL ? VPOOL_BOOT : BOOT);
         return Optional.of(
                 problem.withRepairs(List.of(Repair.start(target, name))).withMayPass(gateWaits || boots));
     }
 
     private Optional<Problem> problemOfDaemon(String name) {
-        if (name.equals(RabbitProblems.SERVICE) && checkup.rabbitState(target).isPresent()) {
+        if (name.equals(RabbitProblems.SERVICE) && answers.rabbitState(target).isPresent()) {
             return Optional.empty();
         }
         Subject subject = Subject.service(name);
-        Reading<ServiceStatus> reading = quick.daemons().get(name);
+        Reading<ServiceStatus> reading = basics.daemons().get(name);
         if (reading == null) {
             return Optional.of(unknown(target.node(), subject, "not looked at", "running"));
         }

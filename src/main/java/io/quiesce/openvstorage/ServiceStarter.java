@@ -57,10 +57,8 @@ public final class ServiceStarter {
         if (repair.verb() == Verb.START && status.state() == ServiceState.STARTING) {
             return new Read<>(new RepairOutcome.ServiceWaits(status.statusLine()));
         }
-        return act(
-                status.state() == ServiceState.RESTARTS_LATER
-                        ? Repair.restart(repair.target(), repair.service())
-                        : repair);
+        boolean startWouldWait = status.state() == ServiceState.RESTARTS_LATER;
+        return act(startWouldWait ? Repair.restart(repair.target(), repair.service()) : repair);
     }
 
     private Reading<RepairOutcome> act(Repair repair) {
@@ -91,7 +89,7 @@ public final class ServiceStarter {
     private Reading<ServiceStatus> look(Repair repair) {
         String service = repair.service();
         String script = Sections.PRELUDE + "SYSTEMD_PAGER=cat; export SYSTEMD_PAGER\nsection status "
-                + Daemons.status(service) + "\n" + Sections.END;
+                + Daemons.statusCommand(service) + "\n" + Sections.END;
         Command command = Command.read(Label.of("status", service), script, LOOK_DEADLINE);
         return Reading.readable(() -> Reading.of(runner.run(repair.target(), command), exited -> {
             Section status = Sections.read(WHAT, exited).get(WHAT, "status");

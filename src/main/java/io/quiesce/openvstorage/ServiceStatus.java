@@ -14,8 +14,6 @@ import java.util.regex.Pattern;
  * <p>The text decides, because exit codes are unreliable. Upstart exits with 0 for a stopped job (issue 93 of
  * aws/amazon-ecs-init). An unprivileged user gets 0 for a dead memcached.
  *
- * @param service the service's name
- * @param state the parsed state
  * @param statusLine the line of the host's output that shows the state
  */
 public record ServiceStatus(String service, ServiceState state, String statusLine) {

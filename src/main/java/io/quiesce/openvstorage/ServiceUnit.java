@@ -3,7 +3,7 @@ package io.quiesce.openvstorage;
 import java.util.Set;
 
 /**
- * One unit.
+ * A unit of systemd or a job of upstart.
  *
  * @param state the init system's own word, such as {@code active} or {@code start/running}; {@code auto-restart} if
  *     the unit failed and systemd is going to restart it

@@ -17,7 +17,6 @@ import java.util.function.Predicate;
  * The plan of a shutdown, node by node. It stops the machines and flushes the pools. Then it powers off the extras
  * together, the masters one by one and, on request, the backends. A plan for one server touches no other node.
  *
- * @param cluster the cluster's name
  * @param server the one node to stop; empty for a shutdown of the whole environment
  * @param machines the virtual machines to stop, with the details that the restart needs
  * @param pools which node flushes which vPool, and the volumes it owned when the plan was made
@@ -254,10 +253,6 @@ public record ShutdownPlan(
 
     /** SHA-256 over the plan except {@code disks}, in lower-case hexadecimal. Plans with equal hashes do the same. */
     public String hash() {
-        return Sha256.of(canonical());
-    }
-
-    private String canonical() {
         Canonical text = new Canonical("quiesce open-vstorage shutdown plan 2")
                 .add(cluster)
                 .add(server)
@@ -275,7 +270,10 @@ public record ShutdownPlan(
         addNodes(text, "backends", backends);
         text.list("unknown", unknown);
         // an empty list is omitted, so that plans stored by an earlier release keep their hash
-        return (leftOut.isEmpty() ? text : text.list("left out", leftOut)).toString();
+        if (!leftOut.isEmpty()) {
+            text.list("left out", leftOut);
+        }
+        return Sha256.of(text.toString());
     }
 
     private static void addNodes(Canonical text, String kind, List<NodeToPowerOff> nodes) {

@@ -7,7 +7,6 @@ import java.util.Set;
 /**
  * The state of the cluster before the shutdown.
  *
- * @param cluster the cluster's name
  * @param roles the role of each node whose role is known
  * @param services the units that ran, for each node that was up
  * @param machines the virtual machines that ran

@@ -116,7 +116,7 @@ public record Survey(
     /** Returns the display names of the volumes of virtual machines, by {@link Volume#key()}. */
     public Map<String, String> diskNames() {
         Map<String, String> disks = new TreeMap<>();
-        volumes.values().forEach(reading -> reading.asOptional().ifPresent(seen -> disks.putAll(seen.disks())));
+        volumes.keySet().forEach(node -> volumesOn(node).ifPresent(report -> disks.putAll(report.disks())));
         return disks;
     }
 
@@ -133,10 +133,10 @@ public record Survey(
         Map<Target, NodeAnswers> checks = new LinkedHashMap<>();
         facts().forEach((target, facts) -> checks.put(target, asHealthAnswers(target, facts)));
         Set<String> keys = new TreeSet<>();
-        ClusterAnswers checkup = new ClusterAnswers(cluster, checks);
-        Stream<Problem> ofDisks = NodeProblems.of(checkup).stream()
+        ClusterAnswers answers = new ClusterAnswers(cluster, checks);
+        Stream<Problem> ofDisks = NodeProblems.of(answers).stream()
                 .filter(problem -> problem.subject().kind() == SubjectKind.DISK);
-        Stream.concat(ServiceProblems.of(checkup).stream(), ofDisks)
+        Stream.concat(ServiceProblems.of(answers).stream(), ofDisks)
                 .filter(problem -> problem.severity() == ProblemSeverity.FAULT)
                 .forEach(problem -> keys.addAll(problem.keys()));
         volumeSample().stuck(Set.of()).forEach(volume -> keys.add(volume.key()));
@@ -145,9 +145,9 @@ public record Survey(
     }
 
     private NodeAnswers asHealthAnswers(Target target, NodeFacts facts) {
-        NodeBasics quick =
+        NodeBasics basics =
                 new NodeBasics(facts, daemons.getOrDefault(target, Map.of()), disks.getOrDefault(target, Map.of()));
         Optional<Reading<RabbitState>> broker = Optional.ofNullable(rabbit.get(target));
-        return new NodeAnswers(new Read<>(quick), Optional.empty(), broker, Optional.empty(), Optional.empty());
+        return new NodeAnswers(new Read<>(basics), Optional.empty(), broker, Optional.empty(), Optional.empty());
     }
 }

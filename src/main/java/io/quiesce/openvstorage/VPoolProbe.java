@@ -15,6 +15,12 @@ import io.quiesce.command.Sections.Section;
 import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.VPool;
+import io.quiesce.openvstorage.VPoolProbeOutcome.Hung;
+import io.quiesce.openvstorage.VPoolProbeOutcome.LeftBehind;
+import io.quiesce.openvstorage.VPoolProbeOutcome.NotMounted;
+import io.quiesce.openvstorage.VPoolProbeOutcome.ProbeStepFailed;
+import io.quiesce.openvstorage.VPoolProbeOutcome.Stale;
+import io.quiesce.openvstorage.VPoolProbeOutcome.Works;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +45,7 @@ import java.util.regex.Pattern;
         seen = "9.1")
 public final class VPoolProbe {
 
-    private static final Duration MOUNT = Duration.ofSeconds(10);
+    private static final Duration MOUNT_LIMIT = Duration.ofSeconds(10);
     private static final Duration MARGIN = Duration.ofSeconds(15);
     private static final String WHAT = "the probe of a vPool";
     private static final Pattern RUN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
@@ -53,11 +59,7 @@ public final class VPoolProbe {
         this(runner, Duration.ofSeconds(30));
     }
 
-    /**
-     * Creates a probe with a custom timeout.
-     *
-     * @param patience how long one step may take; at least one second, rounded down to whole seconds
-     */
+    /** @param patience how long one step may take; at least one second, rounded down to whole seconds */
     public VPoolProbe(CommandRunner runner, Duration patience) {
         if (patience.toSeconds() < 1) {
             throw new IllegalArgumentException("the patience is " + patience + ", expected at least 1 s");
@@ -73,11 +75,12 @@ public final class VPoolProbe {
      */
     public Reading<VPoolProbeOutcome> probe(Target target, VPool vpool, String run) {
         Files files = files(target, vpool, run);
-        Duration deadline = patience.multipliedBy(5).plus(MOUNT.multipliedBy(2)).plus(MARGIN);
+        Duration deadline =
+                patience.multipliedBy(5).plus(MOUNT_LIMIT.multipliedBy(2)).plus(MARGIN);
         Command command = Command.act(Label.of("vpool-probe", vpool.name()), script(vpool, files), deadline);
         CommandResult result = runner.run(target, command);
         if (result instanceof TimedOut timedOut) {
-            return new Read<>(new VPoolProbeOutcome.Hung(
+            return new Read<>(new Hung(
                     "no step ended for " + timedOut.after().toSeconds() + " s, and none could be killed",
                     files.both()));
         }
@@ -91,9 +94,9 @@ public final class VPoolProbe {
      */
     public Reading<List<String>> remove(Target target, VPool vpool, String run) {
         Files files = files(target, vpool, run);
-        Duration deadline = patience.multipliedBy(2).plus(MOUNT).plus(MARGIN);
+        Duration deadline = patience.multipliedBy(2).plus(MOUNT_LIMIT).plus(MARGIN);
         String script = Sections.PRELUDE
-                + section("mount", MOUNT, "mountpoint", vpool.mount())
+                + section("mount", MOUNT_LIMIT, "mountpoint", vpool.mount())
                 + removal(vpool, files, patience)
                 + Sections.END;
         Command command = Command.act(Label.of("vpool-remove", vpool.name()), script, deadline);
@@ -120,14 +123,14 @@ public final class VPoolProbe {
     private String script(VPool vpool, Files files) {
         return Sections.PRELUDE
                 + "failed=; step() { [ -z \"$failed\" ] || return 0; section \"$@\"; [ \"$rc\" = 0 ] || failed=$rc; }\n"
-                + section("mount", MOUNT, "mountpoint", vpool.mount())
+                + section("mount", MOUNT_LIMIT, "mountpoint", vpool.mount())
                 + "if [ \"$rc\" = 0 ]; then\n"
                 + step("truncate", "truncate", "-s", "10G", files.raw())
                 + step("touch", "touch", files.xml())
                 + step("write", "dd", "if=/dev/zero", "of=" + files.raw(), "bs=4096", "count=16", "conv=notrunc,fsync")
-                + section("still", MOUNT, "mountpoint", vpool.mount())
+                + section("still", MOUNT_LIMIT, "mountpoint", vpool.mount())
                 + "if [ \"$failed\" = 137 ]; then\n"
-                + removal(vpool, files, MOUNT)
+                + removal(vpool, files, MOUNT_LIMIT)
                 + "else\n"
                 + removal(vpool, files, patience)
                 + "fi\nfi\n"
@@ -153,9 +156,7 @@ public final class VPoolProbe {
         Section mount = sections.get(WHAT, "mount");
         MountStatus state = NodeLook.mount(mount);
         if (state != MountStatus.MOUNTED) {
-            return state == MountStatus.NOT_MOUNTED
-                    ? new VPoolProbeOutcome.NotMounted()
-                    : new VPoolProbeOutcome.Stale(message(mount));
+            return state == MountStatus.NOT_MOUNTED ? new NotMounted() : new Stale(message(mount));
         }
         Optional<Section> failed = STEPS.stream()
                 .flatMap(name -> sections.find(name).stream())
@@ -164,24 +165,18 @@ public final class VPoolProbe {
         List<String> left = remainingFiles(sections, files);
         if (failed.isPresent()) {
             Section step = failed.get();
-            return step.killed()
-                    ? new VPoolProbeOutcome.Hung(step.name(), left)
-                    : new VPoolProbeOutcome.ProbeStepFailed(step.name(), message(step), left);
+            return step.killed() ? new Hung(step.name(), left) : new ProbeStepFailed(step.name(), message(step), left);
         }
         if (NodeLook.mount(sections.get(WHAT, "still")) != MountStatus.MOUNTED) {
-            return new VPoolProbeOutcome.ProbeStepFailed("mountpoint", "it was unmounted during the probe", left);
+            return new ProbeStepFailed("mountpoint", "it was unmounted during the probe", left);
         }
-        return left.isEmpty()
-                ? new VPoolProbeOutcome.Works()
-                : new VPoolProbeOutcome.LeftBehind(left, message(sections.get(WHAT, "remove")));
+        return left.isEmpty() ? new Works() : new LeftBehind(left, message(sections.get(WHAT, "remove")));
     }
 
     /** Returns the files found after the removal. If {@code find} failed, both may still exist. */
     private static List<String> remainingFiles(Sections sections, Files files) {
         Section listing = sections.get(WHAT, "left");
-        return listing.ok()
-                ? listing.lines().stream().filter(line -> !line.isBlank()).toList()
-                : files.both();
+        return listing.ok() ? paths(listing) : files.both();
     }
 
     private static Reading<List<String>> removed(Exited exited) {
@@ -193,8 +188,7 @@ public final class VPoolProbe {
                     "the vPool is not mounted, so what lies on it cannot be seen: " + message(mount), exited);
         }
         return listing.ok()
-                ? new Read<>(
-                        listing.lines().stream().filter(line -> !line.isBlank()).toList())
+                ? new Read<>(paths(listing))
                 : new NotRead<>("whether the files are gone could not be seen: " + message(listing), exited);
     }
 
@@ -205,5 +199,9 @@ public final class VPoolProbe {
         return section.text().isBlank()
                 ? "exit code " + section.code()
                 : section.text().strip();
+    }
+
+    private static List<String> paths(Section listing) {
+        return listing.lines().stream().filter(line -> !line.isBlank()).toList();
     }
 }

@@ -20,21 +20,21 @@ final class VPoolProblems {
 
     private static final int NAMED = 5;
 
-    private final ClusterAnswers checkup;
+    private final ClusterAnswers answers;
     private final String cluster;
     private final List<Problem> problems = new ArrayList<>();
 
-    private VPoolProblems(ClusterAnswers checkup) {
-        this.checkup = checkup;
-        this.cluster = checkup.cluster().name();
+    private VPoolProblems(ClusterAnswers answers) {
+        this.answers = answers;
+        this.cluster = answers.cluster().name();
     }
 
     /** @param known the keys of volumes that did not work before either, see {@link Survey#problemKeys} */
-    static List<Problem> of(ClusterAnswers checkup, Set<String> known) {
-        VPoolProblems rules = new VPoolProblems(checkup);
-        checkup.facts().forEach((target, facts) -> ExpectedServices.servedVPools(facts, checkup.vpools())
+    static List<Problem> of(ClusterAnswers answers, Set<String> known) {
+        VPoolProblems rules = new VPoolProblems(answers);
+        answers.facts().forEach((target, facts) -> ExpectedServices.servedVPools(facts, answers.vpools())
                 .forEach(vpool -> rules.checkVPool(target, facts, vpool)));
-        VolumeSample sample = Flush.sample(checkup.byNode(NodeAnswers::volumes));
+        VolumeSample sample = Flush.sample(answers.byNode(NodeAnswers::volumes));
         rules.checkListings(sample);
         sample.volumesByVPool().forEach((vpool, volumes) -> {
             rules.checkStuckVolumes(sample, vpool, volumes, known);
@@ -45,7 +45,7 @@ final class VPoolProblems {
 
     private void checkVPool(Target target, NodeFacts facts, String vpool) {
         Reading<VPoolProbeOutcome> probe =
-                checkup.probes().getOrDefault(target, Map.of()).get(vpool);
+                answers.probes().getOrDefault(target, Map.of()).get(vpool);
         if (probe instanceof NotRead<VPoolProbeOutcome> failed) {
             problems.add(unknown(target.node(), subject(vpool), "not tried: " + failed.why(), "working"));
         } else if (probe != null) {
@@ -109,7 +109,7 @@ final class VPoolProblems {
     /** Reports a failed listing only if the volumedriver runs. {@link ServiceProblems} reports a stopped one. */
     private void checkListing(Target target, PoolFault failure) {
         String driver = "ovs-volumedriver_" + failure.vpool();
-        if (checkup.facts(target).filter(facts -> facts.runs(driver)).isPresent()) {
+        if (answers.facts(target).filter(facts -> facts.runs(driver)).isPresent()) {
             String state = "not listed although the volumedriver runs: " + failure.why();
             problems.add(fault(target.node(), volumesOf(failure.vpool()), state, "a list")
                     .withMayPass(failure.state() == VolumeState.VOLUMEDRIVER_DOWN));

@@ -256,6 +256,6 @@ public final class VirtualMachines {
     }
 
     public static List<VirtualMachine> notStopped(Collection<VirtualMachine> machines) {
-        return machines.stream().filter(m -> !m.stopped()).toList();
+        return machines.stream().filter(machine -> !machine.stopped()).toList();
     }
 }

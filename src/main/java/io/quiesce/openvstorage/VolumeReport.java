@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage;
 
+import io.quiesce.openvstorage.Volumes.Client;
+import io.quiesce.openvstorage.Volumes.PoolFault;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,8 +17,8 @@ import java.util.Set;
 public record VolumeReport(
         Set<String> listed,
         List<Volume> volumes,
-        List<Volumes.PoolFault> faults,
-        List<Volumes.Client> clients,
+        List<PoolFault> faults,
+        List<Client> clients,
         Set<String> tooOld,
         Map<String, String> disks) {
     public VolumeReport {
@@ -28,7 +30,7 @@ public record VolumeReport(
         disks = Map.copyOf(disks);
     }
 
-    public VolumeReport(Set<String> listed, List<Volume> volumes, List<Volumes.PoolFault> faults) {
+    public VolumeReport(Set<String> listed, List<Volume> volumes, List<PoolFault> faults) {
         this(listed, volumes, faults, List.of(), Set.of(), Map.of());
     }
 }

@@ -26,13 +26,8 @@ final class VolumeReportParser {
     private final Set<String> tooOld = new TreeSet<>();
     private final Map<String, String> disks = new HashMap<>();
 
-    private VolumeReportParser() {}
-
-    static VolumeReport parse(List<String> lines) {
-        return new VolumeReportParser().read(lines);
-    }
-
-    private VolumeReport read(List<String> lines) {
+    /** Call this once per instance. */
+    VolumeReport parse(List<String> lines) {
         boolean ended = false;
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);

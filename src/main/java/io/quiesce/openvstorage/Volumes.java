@@ -179,7 +179,7 @@ public final class Volumes {
         if (!exited.ok()) {
             return new NotRead<>("the volumedriver's client failed: " + Reading.endingText(exited), exited);
         }
-        return new Read<>(VolumeReportParser.parse(exited.out().lines()));
+        return new Read<>(new VolumeReportParser().parse(exited.out().lines()));
     }
 
     private static String resource(String name) {

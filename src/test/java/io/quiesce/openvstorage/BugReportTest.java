@@ -22,25 +22,17 @@ class BugReportTest {
     }
 
     private static BugReport report(String state, String output) {
+        InstalledSoftware core = installed(Map.of("openvstorage-core", "2.6.0"));
+        InstalledSoftware unread = new InstalledSoftware(
+                Optional.empty(), Optional.empty(), Map.of(), Optional.of("no answer from 10.0.0.4"));
         return new BugReport(
                 "ovs: services with open issues",
                 "The health check found problems.",
                 "Written by the run r1 on ovs.",
                 List.of(
-                        new BugReportHost(
-                                "m1", "master", "files", "upstart", installed(Map.of("openvstorage-core", "2.6.0"))),
-                        new BugReportHost(
-                                "m2", "master", "files", "upstart", installed(Map.of("openvstorage-core", "2.6.0"))),
-                        new BugReportHost(
-                                "e1",
-                                "extra",
-                                "files",
-                                "upstart",
-                                new InstalledSoftware(
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        Map.of(),
-                                        Optional.of("no answer from 10.0.0.4")))),
+                        new BugReportHost("m1", "master", "files", "upstart", core),
+                        new BugReportHost("m2", "master", "files", "upstart", core),
+                        new BugReportHost("e1", "extra", "files", "upstart", unread)),
                 List.of(Problem.fault("m1", Subject.of("nginx"), state, "running", Repair.start(at("m1"), "nginx"))),
                 List.of(new BugReportDecision(NOON, "olga", "accept", "m1 is replaced tomorrow")),
                 List.of(new BugReportCommand(NOON, "m1", "service nginx start", "exit code 1", output)),

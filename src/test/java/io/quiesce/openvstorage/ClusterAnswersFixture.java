@@ -83,17 +83,17 @@ final class ClusterAnswersFixture {
         return node;
     }
 
+    private static Set<String> members(List<String> nodes) {
+        return Set.copyOf(nodes.stream().map(ClusterAnswersFixture::member).toList());
+    }
+
     static String member(String node) {
         return "rabbit@" + node;
     }
 
     /** Returns the state of a broker that sees only these of the three masters. */
     static RabbitState together(List<String> seen) {
-        Set<String> running =
-                Set.copyOf(seen.stream().map(ClusterAnswersFixture::member).toList());
-        Set<String> all =
-                Set.copyOf(MASTERS.stream().map(ClusterAnswersFixture::member).toList());
-        return new RabbitState.Answering(all, running, Set.of(), Map.of(), List.of());
+        return new RabbitState.Answering(members(MASTERS), members(seen), Set.of(), Map.of(), List.of());
     }
 
     ClusterAnswersFixture daemon(String node, String name, ServiceState state) {
@@ -137,6 +137,6 @@ final class ClusterAnswersFixture {
     }
 
     List<Problem> problems() {
-        return Diagnosis.of(build()).problems();
+        return Diagnosis.of(build(), Set.of()).problems();
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage;
 
+import static io.quiesce.openvstorage.ClusterAnswersFixture.MASTERS;
 import static io.quiesce.openvstorage.ClusterAnswersFixture.member;
 import static io.quiesce.openvstorage.ClusterAnswersFixture.together;
 import static io.quiesce.openvstorage.Fixtures.at;
@@ -19,6 +20,7 @@ import io.quiesce.openvstorage.RabbitState.NotAllowed;
 import io.quiesce.openvstorage.ServiceStatus.ServiceState;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +54,7 @@ class DiagnosisTest {
     }
 
     private boolean healthy() {
-        return Diagnosis.of(cluster.build()).healthy();
+        return Diagnosis.of(cluster.build(), Set.of()).healthy();
     }
 
     @Test
@@ -183,9 +185,7 @@ class DiagnosisTest {
     void aDaemonThatIsDownOnAMasterIsStarted(String name) {
         cluster.daemon("m3", name, ServiceState.FAILED);
 
-        assertThat(only())
-                .isEqualTo(Problem.fault(
-                        "m3", Subject.of(name), "dead: said so", "running", Repair.start(at("m3"), name)));
+        assertThat(only()).isEqualTo(toBeStarted("m3", name, "dead: said so"));
     }
 
     @ParameterizedTest
@@ -249,11 +249,14 @@ class DiagnosisTest {
     }
 
     @Test
-    void aNodeOfUnknownRoleOrReleaseIsNotHealthy() {
+    void aNodeOfUnknownRoleIsNotHealthy() {
         cluster.nodes.get("b1").role = Optional.empty();
         assertThat(only().state()).contains("unknown role");
+    }
 
-        cluster.nodes.get("b1").role(OpenVStorage.BACKEND).era = ReleaseEra.UNKNOWN;
+    @Test
+    void aNodeOfUnknownReleaseIsNotHealthy() {
+        cluster.nodes.get("b1").era = ReleaseEra.UNKNOWN;
         assertThat(only().state()).contains("unknown release");
         assertThat(healthy()).isFalse();
     }
@@ -271,8 +274,7 @@ class DiagnosisTest {
     @Test
     void aRabbitThatIsDownIsStarted() {
         cluster.rabbit.put("m1", read(new Down("nodedown")));
-        cluster.rabbit.put("m2", read(together(List.of("m2", "m3"))));
-        cluster.rabbit.put("m3", read(together(List.of("m2", "m3"))));
+        seeOnlyEachOther("m2", "m3");
 
         assertThat(only().subject()).hasToString("rabbitmq-server");
         assertThat(only().repairs()).containsExactly(Repair.start(at("m1"), "rabbitmq-server"));
@@ -281,8 +283,7 @@ class DiagnosisTest {
     @Test
     void aBrokerThatIsStoppedIsRestartedUnlessItsNodeJustBooted() {
         cluster.rabbit.put("m1", read(new BrokerStopped("not booted")));
-        cluster.rabbit.put("m2", read(together(List.of("m2", "m3"))));
-        cluster.rabbit.put("m3", read(together(List.of("m2", "m3"))));
+        seeOnlyEachOther("m2", "m3");
 
         assertThat(only().repairs()).containsExactly(Repair.restart(at("m1"), "rabbitmq-server"));
         assertThat(only().mayPass()).isFalse();
@@ -301,16 +302,16 @@ class DiagnosisTest {
     @Test
     void theMemberOfASilentNodeIsMissedByTheOthers() {
         cluster.silent("m3");
-        cluster.rabbit.put("m1", read(together(List.of("m1", "m2"))));
-        cluster.rabbit.put("m2", read(together(List.of("m1", "m2"))));
+        seeOnlyEachOther("m1", "m2");
 
         assertThat(about("m3", "rabbitmq-server").state()).isEqualTo("missed by m1, m2");
     }
 
+    /** For about a minute after a member dies, the others list it as running but without a listener. */
     @Test
     void aDeadMemberThatIsStillListedIsNotBelieved() {
         cluster.silent("m3");
-        Answering all = (Answering) together(ClusterAnswersFixture.MASTERS);
+        Answering all = (Answering) together(MASTERS);
         RabbitState cut = new Answering(all.nodes(), all.running(), Set.of(member("m3")), Map.of(), List.of());
         cluster.rabbit.put("m1", read(cut));
         cluster.rabbit.put("m2", read(cut));
@@ -322,10 +323,10 @@ class DiagnosisTest {
 
     @Test
     void aMemberThatIsNoNodeOfTheClusterIsNamed() {
-        Answering all = (Answering) together(ClusterAnswersFixture.MASTERS);
-        Set<String> more = new java.util.HashSet<>(all.nodes());
+        Answering all = (Answering) together(MASTERS);
+        Set<String> more = new HashSet<>(all.nodes());
         more.add("rabbit@stranger");
-        ClusterAnswersFixture.MASTERS.forEach(
+        MASTERS.forEach(
                 m -> cluster.rabbit.put(m, read(new Answering(more, all.running(), Set.of(), Map.of(), List.of()))));
 
         assertThat(only().where()).isEqualTo("rabbit@stranger");
@@ -333,7 +334,7 @@ class DiagnosisTest {
 
     @Test
     void anAlarmIsAFault() {
-        Answering all = (Answering) together(ClusterAnswersFixture.MASTERS);
+        Answering all = (Answering) together(MASTERS);
         cluster.rabbit.put(
                 "m1", read(new Answering(all.nodes(), all.running(), Set.of(), Map.of(), List.of("disk on m1"))));
 
@@ -344,10 +345,13 @@ class DiagnosisTest {
     void aMasterThatIsInAClusterOfItsOwnIsAFault() {
         Set<String> alone = Set.of(member("m3"));
         cluster.rabbit.put("m3", read(new Answering(alone, alone, Set.of(), Map.of(), List.of())));
-        cluster.rabbit.put("m1", read(together(List.of("m1", "m2"))));
-        cluster.rabbit.put("m2", read(together(List.of("m1", "m2"))));
+        seeOnlyEachOther("m1", "m2");
 
         assertThat(about("m3", "RabbitMQ").state()).isEqualTo("in a cluster of 1: rabbit@m3");
+    }
+
+    private void seeOnlyEachOther(String... masters) {
+        List.of(masters).forEach(master -> sees(master, List.of(masters), Map.of()));
     }
 
     private void sees(String node, List<String> running, Map<String, Set<String>> partitions) {
@@ -369,7 +373,7 @@ class DiagnosisTest {
 
     @Test
     void whereNoSideHasAMajorityAPersonDecidesWhomToTrust() {
-        for (String m : ClusterAnswersFixture.MASTERS) {
+        for (String m : MASTERS) {
             sees(m, List.of(m), Map.of(member(m), Set.of("rabbit@other")));
         }
 
@@ -388,7 +392,7 @@ class DiagnosisTest {
 
     @Test
     void aPartitionThatIsOnlyRememberedIsAPersons() {
-        sees("m1", ClusterAnswersFixture.MASTERS, Map.of(member("m1"), Set.of(member("m3"))));
+        sees("m1", MASTERS, Map.of(member("m1"), Set.of(member("m3"))));
 
         assertThat(only().state()).contains("by its own account");
         assertThat(only().repairs()).isEmpty();
@@ -407,8 +411,7 @@ class DiagnosisTest {
     void membersAreFoundByTheNameOfTheirHost() {
         cluster.nodes.get("m1").hostname = "ovs-a.example.com";
         Set<String> all = Set.of("rabbit@ovs-a", member("m2"), member("m3"));
-        ClusterAnswersFixture.MASTERS.forEach(
-                m -> cluster.rabbit.put(m, read(new Answering(all, all, Set.of(), Map.of(), List.of()))));
+        MASTERS.forEach(m -> cluster.rabbit.put(m, read(new Answering(all, all, Set.of(), Map.of(), List.of()))));
         cluster.queues.remove("celery@m1.celery.pidbox");
         cluster.queues.put("celery@ovs-a.celery.pidbox", 0L);
 
@@ -488,7 +491,7 @@ class DiagnosisTest {
     @Test
     void aRabbitThatIsDownHasNoQueuesAndThatIsToldOnce() {
         cluster.listing = Optional.of(unreachable());
-        ClusterAnswersFixture.MASTERS.forEach(m -> cluster.rabbit.put(m, read(new Down("nodedown"))));
+        MASTERS.forEach(m -> cluster.rabbit.put(m, read(new Down("nodedown"))));
 
         assertThat(cluster.problems()).hasSize(3).allMatch(p -> p.subject().equals(Subject.of("rabbitmq-server")));
     }
@@ -497,7 +500,7 @@ class DiagnosisTest {
 
     @Test
     void aClusterWithoutAMasterIsAFault() {
-        ClusterAnswersFixture.MASTERS.forEach(
+        MASTERS.forEach(
                 m -> cluster.arakoon.put(m, read(Map.of("ovsdb", Fixtures.SEEKS, "voldrv", Fixtures.led(m, "m2")))));
 
         assertThat(only().subject()).hasToString("Arakoon ovsdb");
@@ -609,6 +612,7 @@ class DiagnosisTest {
         assertThat(only().state()).isEqualTo("a stopped");
     }
 
+    /** Clients since 6.0 name no owner for a stopped volume. */
     @Test
     void aVolumeThatNobodyRunsIsStoppedOnlyIfAllHaveSpoken() {
         cluster.volumes.put("e1", read(seen(volume("vp1", "a", "", VolumeState.NOT_LOCAL))));
@@ -675,7 +679,7 @@ class DiagnosisTest {
     @Test
     void whatWasSoBeforeIsOnlyANoticeAndStillShutsItsGate() {
         cluster.service("m2", "ovs-watcher-framework", "failed").service("m2", "ovs-workers", "failed");
-        Diagnosis health = Diagnosis.of(cluster.build()).excusing(Set.of("m2/ovs-watcher-framework"));
+        Diagnosis health = Diagnosis.of(cluster.build(), Set.of()).excusing(Set.of("m2/ovs-watcher-framework"));
 
         assertThat(health.problems())
                 .extracting(Problem::severity)

@@ -19,7 +19,7 @@ class ServiceStatusTest {
                 "x", exited.code(), exited.out().text() + exited.err().text());
     }
 
-    private static ServiceStatus said(int code, String text) {
+    private static ServiceStatus parse(int code, String text) {
         return ServiceStatus.read("x", code, text);
     }
 
@@ -153,12 +153,12 @@ class ServiceStatusTest {
                 "3| Active: activating (auto-restart) (Result: exit-code) since Sun 2026-11-22 08:31:41 UTC; 2s ago| RESTARTS_LATER"
             })
     void readsTheDialectsOfOlderHosts(int code, String text, ServiceState state) {
-        assertThat(said(code, text).state()).isEqualTo(state);
+        assertThat(parse(code, text).state()).isEqualTo(state);
     }
 
     @Test
     void aJobOfUpstartWithMoreProcessesIsReadByItsFirstLine() {
-        assertThat(said(0, "x start/running, process 12\n\tpre-stop process 13\n")
+        assertThat(parse(0, "x start/running, process 12\n\tpre-stop process 13\n")
                         .state())
                 .isEqualTo(ServiceState.RUNNING);
     }
@@ -183,9 +183,9 @@ class ServiceStatusTest {
                 DIAGNOSTICS
                 """;
 
-        assertThat(said(0, up).state()).isEqualTo(ServiceState.RUNNING);
-        assertThat(said(0, withoutBroker).state()).isEqualTo(ServiceState.STOPPED);
-        assertThat(said(3, down))
+        assertThat(parse(0, up).state()).isEqualTo(ServiceState.RUNNING);
+        assertThat(parse(0, withoutBroker).state()).isEqualTo(ServiceState.STOPPED);
+        assertThat(parse(3, down))
                 .isEqualTo(new ServiceStatus(
                         "x", ServiceState.STOPPED, "Error: unable to connect to node 'rabbit@ctl01': nodedown"));
     }
@@ -205,13 +205,13 @@ class ServiceStatusTest {
                 + "Nov 22 08:32:04 node4 x[1]: Unit foo could not be found.\n"
                 + "Nov 22 08:32:04 node4 x[1]: rabbit@a nodedown\n";
 
-        assertThat(said(0, status).state()).isEqualTo(ServiceState.RUNNING);
+        assertThat(parse(0, status).state()).isEqualTo(ServiceState.RUNNING);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "\n", "hello", "memcached is walking", "Active: dreaming (rem)"})
     void refusesWhatItDoesNotKnowAndShowsTheLine(String text) {
-        assertThatThrownBy(() -> said(5, text))
+        assertThatThrownBy(() -> parse(5, text))
                 .isInstanceOf(Unreadable.class)
                 .hasMessageContaining(text.isBlank() ? "exit code 5" : text);
     }

@@ -169,10 +169,13 @@ class SurveyFindingsTest {
     }
 
     @Test
-    void aDeadLibvirtBlocksAndAMissingOneInforms() {
+    void aDeadLibvirtBlocks() {
         survey.machines.put(at("e1"), unreachable());
         says(FindingSeverity.BLOCKS, "e1", "is not known");
+    }
 
+    @Test
+    void aMissingLibvirtInforms() {
         survey.machines.put(at("e1"), read(new MachineListing(false, List.of())));
         says(FindingSeverity.INFORMS, "e1", "no virsh");
     }
@@ -265,11 +268,13 @@ class SurveyFindingsTest {
     }
 
     @Test
-    void whereNobodyCanTellWhoUsesTheStorageAPersonHasToKnow() {
+    void unknownNfsClientsNeedConsent() {
         survey.machines.put(at("e2"), read(new MachineListing(true, List.of(), unreachable())));
         says(FindingSeverity.NEEDS_CONSENT, "e2", "over NFS is not known", "no route");
+    }
 
-        survey.machines.put(at("e2"), read(new MachineListing(true, List.of())));
+    @Test
+    void aVolumedriverTooOldToListItsClientsInforms() {
         VolumeReport old = new VolumeReport(Set.of("vp1"), List.of(), List.of(), List.of(), Set.of("vp1"), Map.of());
         survey.volumes.put(at("e1"), read(old));
         survey.volumes.put(at("m1"), read(old));
