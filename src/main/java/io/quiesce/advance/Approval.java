@@ -15,10 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param backend whether the backend nodes are powered off too
  * @param until when the approval expires
- * @param approvedBy the second person; null until approved
- * @param approvedAt when the second person agreed; null until approved
- * @param withdrawnBy who withdrew the request; null unless withdrawn
- * @param withdrawnAt when the request was withdrawn; null unless withdrawn
+ * @param approvedBy the second person; null until approved, like {@code approvedAt}
+ * @param withdrawnBy null unless the request is withdrawn, like {@code withdrawnAt}
  */
 public record Approval(
         long no,

@@ -74,34 +74,33 @@ public final class Approvals {
 
     /** Returns the newest approvals that have expired or were withdrawn. */
     public List<Approval> past() {
-        return jdbc.sql(
-                        """
+        return select(
+                """
                         select * from approval_in_advance
                         where withdrawn_by is not null or until <= ?
-                        order by no desc fetch first 100 rows only""")
-                .param(time(Instant.now(clock)))
-                .query(Approvals::read)
-                .list();
+                        order by no desc fetch first 100 rows only""",
+                Instant.now(clock));
     }
 
     /** Returns the approvals that are valid now or wait for a second person. */
     public List<Approval> open() {
-        return jdbc.sql("select * from approval_in_advance where withdrawn_by is null and until > ? order by no")
-                .param(time(Instant.now(clock)))
-                .query(Approvals::read)
-                .list();
+        return select(
+                "select * from approval_in_advance where withdrawn_by is null and until > ? order by no",
+                Instant.now(clock));
     }
 
     /** Returns the approvals that covered the cluster when the power failed, newest request first. */
     List<Approval> of(String cluster, Instant failure) {
-        return jdbc
-                .sql("select * from approval_in_advance where withdrawn_by is null and until > ? order by no desc")
-                .param(time(failure))
-                .query(Approvals::read)
-                .list()
+        return select(
+                        "select * from approval_in_advance where withdrawn_by is null and until > ? order by no desc",
+                        failure)
                 .stream()
                 .filter(approval -> approval.covers(cluster, failure))
                 .toList();
+    }
+
+    private List<Approval> select(String sql, Instant moment) {
+        return jdbc.sql(sql).param(time(moment)).query(Approvals::read).list();
     }
 
     /** Returns the numbers of the requests that recently expired without being approved. */

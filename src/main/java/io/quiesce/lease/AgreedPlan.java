@@ -1,9 +1,4 @@
 package io.quiesce.lease;
 
-/**
- * An approved plan.
- *
- * @param body the plan, as JSON
- * @param by the approver
- */
+/** The JSON of an approved plan, and its approver. */
 public record AgreedPlan(String body, String by) {}

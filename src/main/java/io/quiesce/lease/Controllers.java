@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Controllers {
 
-    private static final RowMapper<StoredNodeIdentity> KNOWN = (row, index) -> new StoredNodeIdentity(
+    private static final RowMapper<StoredNodeIdentity> IDENTITY = (row, index) -> new StoredNodeIdentity(
             row.getString("cluster"),
             row.getString("node"),
             row.getString("node_address"),
@@ -53,7 +53,7 @@ public final class Controllers {
 
     public List<StoredNodeIdentity> all() {
         return jdbc.sql("select * from controller order by cluster, node")
-                .query(KNOWN)
+                .query(IDENTITY)
                 .list();
     }
 
@@ -66,15 +66,10 @@ public final class Controllers {
     public void answered(String cluster, String node, String address, String machineId, String systemUuid) {
         Optional<StoredNodeIdentity> before =
                 of(cluster, node).filter(known -> known.machineId().equals(ColumnText.cut(machineId)));
-        StoredNodeIdentity now = new StoredNodeIdentity(
-                cluster,
-                node,
-                address,
-                machineId,
-                systemUuid.isEmpty()
-                        ? before.map(StoredNodeIdentity::systemUuid).orElse("")
-                        : systemUuid,
-                before.map(StoredNodeIdentity::changed).orElse(ProvedController.NONE));
+        String earlierUuid = before.map(StoredNodeIdentity::systemUuid).orElse("");
+        String uuid = systemUuid.isEmpty() ? earlierUuid : systemUuid;
+        ProvedController proved = before.map(StoredNodeIdentity::changed).orElse(ProvedController.NONE);
+        StoredNodeIdentity now = new StoredNodeIdentity(cluster, node, address, machineId, uuid, proved);
         if (!before.equals(Optional.of(now))) {
             transcript.write(() -> replace(now));
         }
@@ -91,7 +86,7 @@ public final class Controllers {
     private Optional<StoredNodeIdentity> of(String cluster, String node) {
         return jdbc.sql("select * from controller where cluster = ? and node = ?")
                 .params(cluster, node)
-                .query(KNOWN)
+                .query(IDENTITY)
                 .optional();
     }
 

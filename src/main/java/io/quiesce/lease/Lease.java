@@ -12,7 +12,6 @@ import java.util.Map;
  * @param person who started the run
  * @param reason why, in the person's words
  * @param settings the validated start variables beside cluster and reason, by name
- * @param takenAt since when
  */
 public record Lease(
         String cluster,

@@ -8,7 +8,6 @@ package io.quiesce.lease;
  */
 public record ProvedController(String address, String uuid) {
 
-    /** No controller. */
     public static final ProvedController NONE = new ProvedController("", "");
 
     public ProvedController {

@@ -5,9 +5,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stored plan.
+ * The current plan of a run.
  *
- * @param rootId the run
  * @param hash the plan's fingerprint
  * @param body the plan, as JSON
  * @param madeAt when its survey ended

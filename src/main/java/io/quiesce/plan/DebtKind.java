@@ -1,6 +1,6 @@
 package io.quiesce.plan;
 
-/** The type of the affected objects, and their problem. */
+/** The type of the objects of a {@link Debt}, and their problem. */
 public enum DebtKind {
     UNFLUSHED("volume", "was not flushed", "were not flushed"),
     SNAPSHOTS("volume", "may hold a snapshot of this run", "may hold snapshots of this run"),

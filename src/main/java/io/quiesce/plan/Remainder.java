@@ -93,16 +93,9 @@ public record Remainder(String unit, long total, List<RemainingCount> looks, Lis
         List<String> users = new ArrayList<>();
         usersByType.forEach((type, ids) -> users.add(Naming.counted(ids.size(), type)));
         long all = things.stream().map(RemainingItem::what).distinct().count();
+        List<String> disks = things.stream().map(RemainingItem::name).distinct().toList();
         return "%s still %s %s"
-                .formatted(
-                        Naming.all(users),
-                        Naming.verb(all, "uses", "use"),
-                        Naming.firstFew(
-                                things.stream()
-                                        .map(RemainingItem::name)
-                                        .distinct()
-                                        .toList(),
-                                NAMED));
+                .formatted(Naming.all(users), Naming.verb(all, "uses", "use"), Naming.firstFew(disks, NAMED));
     }
 
     private String lastProgress(Instant now, String done) {

@@ -2,5 +2,5 @@ package io.quiesce.plan;
 
 import java.time.Instant;
 
-/** How many were left at one moment. */
+/** How many items of a drain were left at one moment. */
 public record RemainingCount(Instant at, long left) {}

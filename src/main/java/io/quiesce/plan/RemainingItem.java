@@ -3,7 +3,7 @@ package io.quiesce.plan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One item that is left.
+ * One item that a {@link Remainder} names.
  *
  * @param what the item's identifier
  * @param disk the item's display name, or the disk that it uses; empty if unknown, null to show {@code what}

@@ -1,8 +1,5 @@
 package io.quiesce.steps;
 
-import io.quiesce.inventory.Inventory;
-import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
 import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.DeployedDiagram;
 import io.quiesce.runbooks.rules.DrawnAct;
@@ -15,24 +12,21 @@ import org.springframework.stereotype.Component;
 @Component
 final class ActsOfDiagram implements DrawnActs {
 
-    private final Leases leases;
-    private final Inventory inventory;
+    private final ChosenNodes nodes;
     private final DeployedDiagram diagrams;
     private final RunValues values;
 
-    ActsOfDiagram(Leases leases, Inventory inventory, DeployedDiagram diagrams, RunValues values) {
-        this.leases = leases;
-        this.inventory = inventory;
+    ActsOfDiagram(ChosenNodes nodes, DeployedDiagram diagrams, RunValues values) {
+        this.nodes = nodes;
         this.diagrams = diagrams;
         this.values = values;
     }
 
     @Override
     public DrawnPlan of(String rootId, UnaryOperator<DrawnAct> given) {
-        Lease lease = leases.ofRun(rootId);
-        RunScope scope = RunScope.of(lease, inventory);
+        RunScope scope = nodes.scope(rootId);
         List<DrawnAct> acts = diagrams.of(rootId).acts().stream().map(given).toList();
-        DrawnPlan plan = DrawnPlanner.plan(acts, scope, values.of(lease, scope.cluster()));
+        DrawnPlan plan = DrawnPlanner.plan(acts, scope, values.of(rootId));
         List<Finding> findings = new ArrayList<>(plan.findings());
         for (DrawnAct act : acts) {
             if (act.bean().equals(StartApplications.BEAN)) {

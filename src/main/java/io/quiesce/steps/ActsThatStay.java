@@ -29,9 +29,9 @@ final class ActsThatStay {
         return sentence(rows, transcript.actLines(rootId));
     }
 
-    static Optional<String> sentence(List<DrawnRow> rows, Set<ActLine> told) {
+    static Optional<String> sentence(List<DrawnRow> rows, Set<ActLine> sentLines) {
         String steps = rows.stream()
-                .filter(row -> told.stream().anyMatch(one -> isOf(row, rows, one)))
+                .filter(row -> sentLines.stream().anyMatch(sent -> isOf(row, rows, sent)))
                 .map(DrawnRow::step)
                 .distinct()
                 .collect(Collectors.joining(", "));
@@ -41,10 +41,10 @@ final class ActsThatStay {
     }
 
     /** Calls of one phase share a task. They are told apart by the command line, up to its first unknown value. */
-    private static boolean isOf(DrawnRow row, List<DrawnRow> rows, ActLine told) {
+    private static boolean isOf(DrawnRow row, List<DrawnRow> rows, ActLine sent) {
         boolean isAlone =
                 rows.stream().filter(other -> other.task().equals(row.task())).count() == 1;
         String knownStart = row.what().split(DrawnPlan.GAP, 2)[0];
-        return told.task().equals(row.task()) && (isAlone || told.line().startsWith(knownStart));
+        return sent.task().equals(row.task()) && (isAlone || sent.line().startsWith(knownStart));
     }
 }

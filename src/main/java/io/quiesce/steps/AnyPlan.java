@@ -49,7 +49,7 @@ public final class AnyPlan {
         if (agreed.isEmpty()) {
             return;
         }
-        of(assignment.rootId());
+        of(assignment.rootId()); // throws unless the plan is approved
         List<DrawnRow> intended = intendedRows(assignment, bean);
         if (intended.stream().noneMatch(row -> agreed.get().stream().anyMatch(row::doesTheSameAs))) {
             String detail = intended.isEmpty()

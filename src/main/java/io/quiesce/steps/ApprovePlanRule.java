@@ -1,5 +1,6 @@
 package io.quiesce.steps;
 
+import io.quiesce.lease.NodeMachines;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Finding;
@@ -19,9 +20,9 @@ final class ApprovePlanRule implements DecisionRule {
     private static final String NO_PLAN = "There is no plan to approve; reject it and start again.";
 
     private final Plans plans;
-    private final SameMachines machines;
+    private final NodeMachines machines;
 
-    ApprovePlanRule(Plans plans, SameMachines machines) {
+    ApprovePlanRule(Plans plans, NodeMachines machines) {
         this.plans = plans;
         this.machines = machines;
     }

@@ -102,13 +102,13 @@ public final class ApprovedPlan {
             findings.insert(place, Json.treeOf(ShownFinding.of(finding)));
         });
         ArrayNode steps = form.withArray("steps");
-        boolean isAlone = steps.isEmpty();
+        boolean hasStackSteps = !steps.isEmpty();
         own.rows().stream().limit(MOST_ROWS).forEach(row -> {
             ObjectNode step = steps.addObject();
-            if (isAlone) {
+            if (!hasStackSteps) {
                 step.put("order", steps.size());
             }
-            step.put("node", row.where()).put("what", isAlone ? row.description() : row.descriptionWithPlace());
+            step.put("node", row.where()).put("what", row.description(hasStackSteps));
         });
     }
 

@@ -1,7 +1,7 @@
 package io.quiesce.steps;
 
 /**
- * One node.
+ * A node that was switched on and is not ready yet, as {@link NodesView} lists it.
  *
  * @param node the node's name, for forms that show an item beside its node
  * @param state the node's state, and what is missing

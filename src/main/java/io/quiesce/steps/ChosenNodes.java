@@ -3,7 +3,6 @@ package io.quiesce.steps;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -46,7 +45,7 @@ final class ChosenNodes {
      * @throws StepRefused if nothing is selected: an empty selection never means all
      */
     List<Target> of(Assignment assignment) {
-        RunScope scope = RunScope.of(leases.ofRun(assignment.rootId()), inventory);
+        RunScope scope = scope(assignment.rootId());
         String selector = assignment.inputs().getOrDefault("nodes", "");
         Optional<String> refusal = scope.refusal(selector);
         if (refusal.isPresent()) {
@@ -66,7 +65,10 @@ final class ChosenNodes {
 
     /** The applications of the cluster, without those that a person left out when the run was started. */
     List<Application> applications(String rootId) {
-        Lease lease = leases.ofRun(rootId);
-        return LeaveOut.of(lease).without(inventory.require(lease.cluster()).applications());
+        return scope(rootId).remainingApplications();
+    }
+
+    RunScope scope(String rootId) {
+        return RunScope.of(leases.ofRun(rootId), inventory);
     }
 }

@@ -29,14 +29,12 @@ import java.util.TreeMap;
  * while the step polls it, so it may take days.
  *
  * @param targets the nodes to run on; at least one, unless {@link #without} removed them all
- * @param line the command line, with placeholders
- * @param values the values of the placeholders
+ * @param line the command line, with placeholders for the {@code values}
  * @param within the time limit, retries included
  * @param success the expected exit codes
  * @param raises whether any other result fails the step; if false, the result is only noted
  * @param acts whether the command changes something; such a command is detached and started only once
  * @param pace how many nodes run it at a time, and the checks before and after
- * @param answer the part of the result that is the answer
  * @param keepAs the name under which the answer is stored, if it is stored
  */
 record CommandOrder(

@@ -29,21 +29,21 @@ record CommandPace(String atOnce, Optional<String> before, Optional<String> afte
     }
 
     /** The nodes whose turn it is; none when all had theirs. */
-    List<Target> turn(List<Target> targets, CommandProgress visit) {
+    List<Target> turn(List<Target> targets, CommandProgress progress) {
         if (isAny()) {
-            return visit.done().isEmpty() ? candidates(targets, visit) : List.of();
+            return progress.done().isEmpty() ? candidates(targets, progress) : List.of();
         }
         List<Target> left = targets.stream()
-                .filter(target -> !visit.done().contains(target.node()))
+                .filter(target -> !progress.done().contains(target.node()))
                 .toList();
         return atOnce.equals(ALL) ? left : left.subList(0, Math.min(left.size(), Integer.parseInt(atOnce)));
     }
 
     /** An act that may have begun on one node never moves to another, even if the first has left the inventory. */
-    private static List<Target> candidates(List<Target> targets, CommandProgress visit) {
-        return visit.begun().isEmpty()
+    private static List<Target> candidates(List<Target> targets, CommandProgress progress) {
+        return progress.begun().isEmpty()
                 ? targets
-                : visit.begun().stream()
+                : progress.begun().stream()
                         .map(node -> new Target(targets.get(0).cluster(), node))
                         .toList();
     }

@@ -62,13 +62,13 @@ final class CommandTurns {
             return new Round(Optional.empty(), Optional.of(failure), Map.of());
         }
 
-        private static Round over(CommandProgress visit) {
-            return new Round(Optional.empty(), Optional.empty(), visit.answers());
+        private static Round over(CommandProgress progress) {
+            return new Round(Optional.empty(), Optional.empty(), progress.answers());
         }
     }
 
     Round next(Assignment assignment, CommandOrder order) {
-        return new CurrentTurn(assignment, order, values.visit(assignment)).take();
+        return new CurrentTurn(assignment, order, values.progress(assignment)).take();
     }
 
     /** One round of work on the nodes whose turn it is. */
@@ -76,27 +76,27 @@ final class CommandTurns {
 
         private final Assignment assignment;
         private final CommandOrder order;
-        private final CommandProgress visit;
+        private final CommandProgress progress;
 
-        CurrentTurn(Assignment assignment, CommandOrder order, CommandProgress visit) {
+        CurrentTurn(Assignment assignment, CommandOrder order, CommandProgress progress) {
             this.assignment = assignment;
             this.order = order;
-            this.visit = visit;
+            this.progress = progress;
         }
 
         Round take() {
             CommandPace pace = order.pace();
-            List<Target> turn = pace.turn(order.targets(), visit);
+            List<Target> turn = pace.turn(order.targets(), progress);
             if (turn.isEmpty()) {
-                return Round.over(visit);
+                return Round.over(progress);
             }
             List<Target> fresh = turn.stream()
-                    .filter(target -> !visit.begun().contains(target.node()))
+                    .filter(target -> !progress.begun().contains(target.node()))
                     .toList();
             Map<Target, FailedCheck> refused = check("before", pace.before(), fresh);
             List<Target> allowed =
                     turn.stream().filter(target -> !refused.containsKey(target)).toList();
-            Duration waited = Duration.between(visit.since(), Instant.now(clock));
+            Duration waited = Duration.between(progress.since(), Instant.now(clock));
             boolean maySend = refused.isEmpty() || pace.isAny() && !allowed.isEmpty();
             return maySend ? sendAndJudge(allowed, waited) : heldBack(refused, waited);
         }
@@ -152,7 +152,7 @@ final class CommandTurns {
 
         /** Warns that skipping this failure also skips the nodes whose turn has not come. */
         private Round failed(Collection<Target> turn, Failure failure) {
-            CommandProgress after = visit.ended(visit.since(), names(turn), Map.of());
+            CommandProgress after = progress.ended(progress.since(), names(turn), Map.of());
             boolean isLast = order.pace().turn(order.targets(), after).isEmpty();
             return Round.failed(isLast ? failure : failure.skippedBy(failure.whatSkipMeans() + NOT_SENT_TO_OTHERS));
         }
@@ -165,7 +165,7 @@ final class CommandTurns {
 
         /** Ends the turn of these nodes and moves on to the next turn, if there is one. */
         private Round endTurn(Collection<Target> nodes, Map<String, List<String>> answers) {
-            CommandProgress after = visit.ended(Instant.now(clock), names(nodes), answers);
+            CommandProgress after = progress.ended(Instant.now(clock), names(nodes), answers);
             if (order.pace().turn(order.targets(), after).isEmpty()) {
                 return Round.over(after);
             }
@@ -191,15 +191,15 @@ final class CommandTurns {
             List<String> fresh = new ArrayList<>();
             if (order.acts()) {
                 targets.forEach(target -> fresh.add(target.node()));
-                fresh.removeAll(visit.begun());
+                fresh.removeAll(progress.begun());
             }
             if (!fresh.isEmpty()) {
-                values.keep(assignment, visit.sentTo(fresh));
+                values.keep(assignment, progress.sentTo(fresh));
             }
             Map<Target, CommandResult> results =
                     fanOut.over(targets, target -> assignment.runner().run(target, order.command(target, waited)));
             results.replaceAll(
-                    (target, result) -> visit.begun().contains(target.node()) && result instanceof NotStarted silent
+                    (target, result) -> progress.begun().contains(target.node()) && result instanceof NotStarted silent
                             ? asLostConnection(silent)
                             : result);
             List<String> idle = results.entrySet().stream()
@@ -207,7 +207,7 @@ final class CommandTurns {
                     .map(result -> result.getKey().node())
                     .toList();
             if (fresh.removeAll(idle)) {
-                values.keep(assignment, visit.sentTo(fresh));
+                values.keep(assignment, progress.sentTo(fresh));
             }
             return results;
         }

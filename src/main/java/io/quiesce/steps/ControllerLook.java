@@ -67,7 +67,7 @@ final class ControllerLook {
      *
      * @return all nodes of the inventory; those that were not asked carry only stored facts
      */
-    List<ControlledNode> look(Collection<Target> asked, CommandRunner runner) {
+    List<ControlledNode> at(Collection<Target> asked, CommandRunner runner) {
         Map<Target, NodeAndController> answers = fanOut.over(asked, target -> ask(target, runner));
         answers.forEach((target, each) -> keepIdentity(target, each.host()));
         Map<Target, StoredNodeIdentity> known = new HashMap<>();

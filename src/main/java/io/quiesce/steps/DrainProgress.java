@@ -72,18 +72,16 @@ record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter)
         return samples.stream().filter(sample -> !sample.at().isBefore(from)).toList();
     }
 
-    /** Returns the decrease per second over the last five minutes; empty if there was none. */
-    Optional<Double> perSecond() {
-        Sample latest = latest();
-        Sample first = recent().get(0);
-        double seconds = Duration.between(first.at(), latest.at()).toMillis() / 1000.0;
-        long gone = first.left() - latest.left();
-        return seconds <= 0 || gone <= 0 ? Optional.empty() : Optional.of(gone / seconds);
-    }
-
     /** How long the rest will take if it goes on as in the last five minutes; empty if nothing moves. */
     Optional<Duration> forecast() {
-        return perSecond().map(rate -> Duration.ofSeconds((long) Math.ceil(latest().left() / rate)));
+        Sample first = recent().get(0);
+        double seconds = Duration.between(first.at(), latest().at()).toMillis() / 1000.0;
+        long gone = first.left() - latest().left();
+        if (seconds <= 0 || gone <= 0) {
+            return Optional.empty();
+        }
+        double perSecond = gone / seconds;
+        return Optional.of(Duration.ofSeconds((long) Math.ceil(latest().left() / perSecond)));
     }
 
     /** Returns a copy that counts no time before this moment as lack of progress. */

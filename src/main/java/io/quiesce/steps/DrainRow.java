@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that is left.
+ * One thing that a drain still waits for, as samples store it and forms show it.
  *
  * @param percent how much of it is done; null if unknown
  * @param disk the disk name that people know, as in {@link RemainingItem}

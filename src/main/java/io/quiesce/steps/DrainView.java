@@ -33,6 +33,9 @@ record DrainView(
         Sample latest = progress.latest();
         boolean stuck = progress.verdict() == DrainVerdict.STUCK;
         String pace = outlook.moving() ? "moving" : "slow";
+        String forecast = outlook.forecast()
+                .map(left -> "about " + Durations.text(left) + " more, if it goes on like this")
+                .orElse("");
         return new DrainView(
                 Naming.unit(latest.total(), latest.unit()),
                 latest.left(),
@@ -40,17 +43,10 @@ record DrainView(
                 stuck ? "stuck" : "limit",
                 stuck ? "stuck" : pace,
                 trend(progress, rows),
-                forecast(outlook, stuck),
+                stuck ? "" : forecast,
                 Moments.text(progress.samples().get(0).at()),
                 Moments.text(latest.at()),
                 rows);
-    }
-
-    private static String forecast(Outlook outlook, boolean stuck) {
-        return outlook.forecast()
-                .filter(left -> !stuck)
-                .map(left -> "about " + Durations.text(left) + " more, if it goes on like this")
-                .orElse("");
     }
 
     private static String trend(DrainProgress progress, List<DrainRow> rows) {

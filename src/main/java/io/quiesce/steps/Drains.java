@@ -107,7 +107,7 @@ public final class Drains {
     }
 
     static Outlook byAmount(DrainProgress progress) {
-        return new Outlook(progress.forecast(), progress.perSecond().isPresent());
+        return new Outlook(progress.forecast(), progress.forecast().isPresent());
     }
 
     /** @param looks the rows of the recent samples */

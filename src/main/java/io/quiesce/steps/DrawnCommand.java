@@ -1,9 +1,6 @@
 package io.quiesce.steps;
 
 import io.quiesce.command.Target;
-import io.quiesce.inventory.Inventory;
-import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
 import io.quiesce.work.Outcome;
@@ -19,22 +16,14 @@ import org.springframework.stereotype.Component;
 @Component
 final class DrawnCommand {
 
-    private final Leases leases;
-    private final Inventory inventory;
+    private final ChosenNodes nodes;
     private final RunValues values;
     private final CommandTurns turns;
     private final AnyPlan plans;
     private final List<StackSupport> stacks;
 
-    DrawnCommand(
-            Leases leases,
-            Inventory inventory,
-            RunValues values,
-            CommandTurns turns,
-            AnyPlan plans,
-            List<StackSupport> stacks) {
-        this.leases = leases;
-        this.inventory = inventory;
+    DrawnCommand(ChosenNodes nodes, RunValues values, CommandTurns turns, AnyPlan plans, List<StackSupport> stacks) {
+        this.nodes = nodes;
         this.values = values;
         this.turns = turns;
         this.plans = plans;
@@ -43,9 +32,8 @@ final class DrawnCommand {
 
     /** @param bean the bean name of the step in the diagram */
     Outcome run(Assignment assignment, String bean) {
-        Lease lease = leases.ofRun(assignment.rootId());
-        RunScope scope = RunScope.of(lease, inventory);
-        CommandOrder order = CommandOrderReader.read(assignment, scope, values.of(lease, scope.cluster()))
+        RunScope scope = nodes.scope(assignment.rootId());
+        CommandOrder order = CommandOrderReader.read(assignment, scope, values.of(assignment.rootId()))
                 .without(scope.leaveOut());
         if (order.targets().isEmpty()) {
             return keepAnswer(assignment, order, List.of());

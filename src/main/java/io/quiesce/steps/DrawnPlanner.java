@@ -129,8 +129,7 @@ final class DrawnPlanner {
     }
 
     private String applicationsToHalt() {
-        List<Application> applications =
-                scope.leaveOut().without(scope.cluster().applications());
+        List<Application> applications = scope.remainingApplications();
         return applications.isEmpty()
                 ? "nothing, for there is no application to halt"
                 : applications.stream()

@@ -40,9 +40,9 @@ record DrawnRecord(
         return new DrawnRecord(all, visits, off, halted, started);
     }
 
-    DrawnRecord at(String workId, CommandProgress visit) {
+    DrawnRecord at(String workId, CommandProgress progress) {
         Map<String, CommandProgress> all = new HashMap<>(visits);
-        all.put(workId, visit);
+        all.put(workId, progress);
         return new DrawnRecord(values, all, off, halted, started);
     }
 

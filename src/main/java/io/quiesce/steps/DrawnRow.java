@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One command.
+ * One act of a diagram, as the plan lists it.
  *
  * @param element the process id and the task id, joined by a slash
  * @param step the name of its task
@@ -56,17 +56,8 @@ record DrawnRow(
         };
     }
 
-    /** Describes the command for a list that follows the order of the diagram. */
-    String description() {
-        return description(false);
-    }
-
-    /** Describes the command and names its predecessor, for a list in another order. */
-    String descriptionWithPlace() {
-        return description(true);
-    }
-
-    private String description(boolean withPlace) {
+    /** @param withPlace whether to name the preceding step, for a list that is not in the order of the diagram */
+    String description(boolean withPlace) {
         List<String> more = new ArrayList<>();
         if (withPlace && !after.isEmpty()) {
             more.add("after: " + after);

@@ -63,7 +63,7 @@ final class HaltApplications implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        plans.of(assignment.rootId());
+        plans.of(assignment.rootId()); // throws unless the plan is approved
         List<Target> chosen = nodes.of(assignment);
         if (chosen.isEmpty()) {
             return Outcome.done();
@@ -105,9 +105,12 @@ final class HaltApplications implements Step {
                                 + read.value().lastLine());
             }
         });
-        if (!refused.isEmpty()) {
-            return Outcome.failed(Failures.onNodes(name(), refused, SKIPPING));
-        }
+        return refused.isEmpty()
+                ? awaitHalt(assignment, application, running)
+                : Outcome.failed(Failures.onNodes(name(), refused, SKIPPING));
+    }
+
+    private Outcome awaitHalt(Assignment assignment, Application application, List<Target> running) {
         // applications halt one after the other, and each gets the full timeout
         Instant asked = transcript
                 .lastRequest(assignment.rootId(), assignment.step(), assignment.since())
@@ -116,7 +119,8 @@ final class HaltApplications implements Step {
         if (waited.compareTo(settings.downWithin()) < 0) {
             return Outcome.again(Pauses.after(waited, SHORTEST, LONGEST));
         }
-        running.forEach(target -> refused.put(target, application.name() + " still runs"));
-        return Outcome.failed(Failures.onNodes(name(), refused, SKIPPING));
+        Map<Target, String> overdue = new TreeMap<>();
+        running.forEach(target -> overdue.put(target, application.name() + " still runs"));
+        return Outcome.failed(Failures.onNodes(name(), overdue, SKIPPING));
     }
 }

@@ -6,7 +6,6 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.hosts.Identity;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Node;
 import io.quiesce.lease.NodeMachine;
 import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.rules.DrawnAct;
@@ -45,9 +44,7 @@ final class HostInspection {
 
     List<Finding> findings(Assignment assignment, RunScope scope, List<DrawnAct> acts, boolean mayBeOff) {
         Cluster cluster = scope.cluster();
-        List<Target> targets = scope.leaveOut()
-                .remainingTargets(
-                        scope.targets(cluster.nodes().stream().map(Node::name).toList()));
+        List<Target> targets = scope.leaveOut().remainingTargets(RunScope.allTargets(cluster));
         Map<Target, NodeMachine> up = new TreeMap<>();
         List<Finding> findings = new ArrayList<>();
         look.at(targets, programs(acts, scope), assignment.runner()).forEach((target, reading) -> {

@@ -70,31 +70,13 @@ final class KnownRunbooks implements Originals {
         return new RunbookStartVariables(required, optional);
     }
 
-    /** The variables that some runbook takes beside cluster and reason. */
-    Set<String> variables() {
-        Set<String> names = new TreeSet<>();
-        settings.values().forEach(ofRunbook -> names.addAll(ofRunbook.keySet()));
-        return names;
-    }
-
-    /**
-     * Returns the start variables without the extra fields that an editor added to the start form.
-     *
-     * @param asked the variables that the start form submits
-     */
-    Map<String, @Nullable Object> withoutThoseOfTheEditor(
-            String runbook, Map<String, @Nullable Object> given, Set<String> asked) {
-        Map<String, @Nullable Object> left = new TreeMap<>(given);
-        left.keySet().removeAll(ofTheEditor(runbook, given, asked).keySet());
-        return left;
-    }
-
-    /** Returns the start variables that come from the editor's extra fields. */
-    Map<String, @Nullable Object> ofTheEditor(String runbook, Map<String, @Nullable Object> given, Set<String> asked) {
+    /** Returns the start variables from the fields that an editor added to the start form. */
+    Map<String, @Nullable Object> furtherFields(
+            String runbook, Map<String, @Nullable Object> given, Set<String> formFields) {
         Set<String> known = new TreeSet<>(ALWAYS);
         settingsOf(runbook).ifPresent(its -> known.addAll(its.keySet()));
         Map<String, @Nullable Object> further = new TreeMap<>(given);
-        further.keySet().removeIf(name -> !asked.contains(name) || known.contains(name));
+        further.keySet().removeIf(name -> !formFields.contains(name) || known.contains(name));
         return further;
     }
 

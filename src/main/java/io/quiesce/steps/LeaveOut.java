@@ -97,12 +97,6 @@ public record LeaveOut(Set<String> names) {
         return names.contains(name);
     }
 
-    List<Application> without(List<Application> applications) {
-        return applications.stream()
-                .filter(application -> !has(application.name()))
-                .toList();
-    }
-
     /** Returns a finding that needs consent for each node and application left out, in any stack. */
     List<Finding> findings(Cluster cluster) {
         List<Finding> findings = new ArrayList<>();

@@ -48,7 +48,7 @@ final class MachineFindings {
     }
 
     /** Returns the other node whose name this machine bears, if any. */
-    static Optional<String> otherNode(NodeMachine machine, Collection<String> names) {
+    private static Optional<String> otherNode(NodeMachine machine, Collection<String> names) {
         return isCalled(machine.node(), machine.name())
                 ? Optional.empty()
                 : names.stream().filter(name -> isCalled(name, machine.name())).findFirst();

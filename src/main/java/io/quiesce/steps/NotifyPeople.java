@@ -1,7 +1,6 @@
 package io.quiesce.steps;
 
 import io.quiesce.command.FilledLine;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.work.Assignment;
@@ -49,13 +48,11 @@ import org.springframework.stereotype.Component;
 final class NotifyPeople implements Step {
 
     private final Leases leases;
-    private final Inventory inventory;
     private final RunValues values;
     private final Messenger messenger;
 
-    NotifyPeople(Leases leases, Inventory inventory, RunValues values, Messenger messenger) {
+    NotifyPeople(Leases leases, RunValues values, Messenger messenger) {
         this.leases = leases;
-        this.inventory = inventory;
         this.values = values;
         this.messenger = messenger;
     }
@@ -64,8 +61,7 @@ final class NotifyPeople implements Step {
     public Outcome run(Assignment assignment) {
         Lease lease = leases.ofRun(assignment.rootId());
         List<String> groups = List.of(assignment.input("groups").strip().split(" *, *"));
-        String text =
-                FilledLine.of(assignment.input("text")).asText(values.of(lease, inventory.require(lease.cluster())));
+        String text = FilledLine.of(assignment.input("text")).asText(values.of(assignment.rootId()));
         messenger.take(new RunbookMessage(
                 "message-" + assignment.workId(),
                 assignment.rootId(),

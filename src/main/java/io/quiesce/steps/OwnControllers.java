@@ -10,6 +10,7 @@ import io.quiesce.lease.ProvedController;
 import io.quiesce.plan.Finding;
 import io.quiesce.power.PowerState;
 import io.quiesce.power.SystemUuid;
+import io.quiesce.steps.PowerChange.ObservedPower;
 import io.quiesce.transcript.Transcript;
 import java.util.Collection;
 import java.util.List;
@@ -101,29 +102,29 @@ public final class OwnControllers {
             return;
         }
         Map<String, String> power = new TreeMap<>();
-        PowerChange.look(probe(target.cluster(), runner)).forEach((node, state) -> power.put(node, state.name()));
+        PowerChange.byNode(probe(target.cluster(), runner)).forEach((node, state) -> power.put(node, state.name()));
         controllers.keepBefore(rootId, power);
     }
 
     /** Probes again after a node has gone off. Records the proof if the change proves its controller. */
     public void wentOff(String rootId, Target target, CommandRunner runner) {
-        proveByChange(rootId, target, PowerChange.ObservedPower.ON, runner);
+        proveByChange(rootId, target, ObservedPower.ON, runner);
     }
 
     /** Probes again after a node has come up. Records the proof if the change proves its controller. */
     public void cameUp(String rootId, Target target, CommandRunner runner) {
-        proveByChange(rootId, target, PowerChange.ObservedPower.OFF, runner);
+        proveByChange(rootId, target, ObservedPower.OFF, runner);
     }
 
-    private void proveByChange(String rootId, Target target, PowerChange.ObservedPower was, CommandRunner runner) {
-        Map<String, PowerChange.ObservedPower> before = new TreeMap<>();
-        controllers.before(rootId).forEach((node, state) -> before.put(node, PowerChange.ObservedPower.valueOf(state)));
+    private void proveByChange(String rootId, Target target, ObservedPower was, CommandRunner runner) {
+        Map<String, ObservedPower> before = new TreeMap<>();
+        controllers.before(rootId).forEach((node, state) -> before.put(node, ObservedPower.valueOf(state)));
         if (before.get(target.node()) != was) {
             return;
         }
         controllers.keepBefore(rootId, Map.of());
         List<ControlledNode> now = probe(target.cluster(), runner);
-        if (leases.all().size() > 1 || !PowerChange.proves(target, before, PowerChange.look(now))) {
+        if (leases.all().size() > 1 || !PowerChange.proves(target, before, PowerChange.byNode(now))) {
             return;
         }
         now.stream().filter(node -> node.node().equals(target)).forEach(node -> keepProof(rootId, node));
@@ -140,11 +141,11 @@ public final class OwnControllers {
     }
 
     private boolean isProved(Target target, CommandRunner runner) {
-        return Ownership.of(look.look(List.of(target), runner)).get(target) instanceof Ownership.Own;
+        return Ownership.of(look.at(List.of(target), runner)).get(target) instanceof Ownership.Own;
     }
 
     private ControllerFindings findings(String cluster, Collection<Target> asked, CommandRunner runner) {
-        List<ControlledNode> seen = look.look(asked, runner);
+        List<ControlledNode> seen = look.at(asked, runner);
         Map<Target, Ownership> ownerships = Ownership.of(seen);
         ownerships.keySet().removeIf(target -> !target.cluster().equals(cluster));
         Map<Target, String> places = new TreeMap<>();
@@ -164,15 +165,13 @@ public final class OwnControllers {
     }
 
     private List<ControlledNode> probe(String cluster, CommandRunner runner) {
-        return look.look(nodes(cluster), runner).stream()
+        return look.at(nodes(cluster), runner).stream()
                 .filter(node -> node.node().cluster().equals(cluster))
                 .toList();
     }
 
     private List<Target> nodes(String cluster) {
-        return inventory.require(cluster).nodes().stream()
-                .map(node -> new Target(cluster, node.name()))
-                .toList();
+        return RunScope.allTargets(inventory.require(cluster));
     }
 
     private boolean hasController(Target target) {

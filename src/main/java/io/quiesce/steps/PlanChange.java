@@ -3,7 +3,6 @@ package io.quiesce.steps;
 /**
  * One difference between the approved plan and the plan of a later survey, as the form shows it.
  *
- * @param change the kind of difference
  * @param where a node, a volume or a cluster
  * @param what the act or the finding
  */

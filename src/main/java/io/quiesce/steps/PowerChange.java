@@ -24,10 +24,10 @@ final class PowerChange {
         UNCLEAR
     }
 
-    static Map<String, ObservedPower> look(Collection<ControlledNode> nodes) {
-        Map<String, ObservedPower> look = new TreeMap<>();
-        nodes.forEach(node -> look.put(node.node().node(), powerOf(node)));
-        return look;
+    static Map<String, ObservedPower> byNode(Collection<ControlledNode> nodes) {
+        Map<String, ObservedPower> powers = new TreeMap<>();
+        nodes.forEach(node -> powers.put(node.node().node(), powerOf(node)));
+        return powers;
     }
 
     private static ObservedPower powerOf(ControlledNode node) {

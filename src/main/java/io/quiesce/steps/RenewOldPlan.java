@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.basics.Durations;
 import io.quiesce.json.Json;
 import io.quiesce.lease.AgreedPlan;
+import io.quiesce.lease.NodeMachines;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Naming;
@@ -35,7 +36,7 @@ final class RenewOldPlan implements Step {
     private static final int MOST_ROWS = 200;
 
     private final Plans plans;
-    private final SameMachines machines;
+    private final NodeMachines machines;
     private final Map<String, PlanSurvey> surveys;
     private final PlanSettings settings;
     private final Transcript transcript;
@@ -43,7 +44,7 @@ final class RenewOldPlan implements Step {
 
     RenewOldPlan(
             Plans plans,
-            SameMachines machines,
+            NodeMachines machines,
             Map<String, PlanSurvey> surveys,
             PlanSettings settings,
             Transcript transcript,

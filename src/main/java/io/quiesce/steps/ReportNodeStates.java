@@ -57,19 +57,19 @@ final class ReportNodeStates implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
+        String rootId = assignment.rootId();
         Map<Target, Sighting> seen = look(assignment);
         Map<String, String> states = new TreeMap<>();
         transcript
-                .targets(assignment.rootId())
+                .targets(rootId)
                 .forEach(target -> states.put(
                         target.node(), "not in the inventory any more, so nobody was asked whether it is up"));
         seen.forEach((target, sighting) -> states.put(target.node(), sighting.state()));
-        states.forEach((node, state) -> transcript.note(assignment.rootId(), node + " is " + state));
+        states.forEach((node, state) -> transcript.note(rootId, node + " is " + state));
         Map<String, NodePresence> presences = presences(seen);
         keepDebts(assignment, presences);
-        stacks.forEach(stack -> stack.notPutBack(assignment.rootId())
-                .ifPresent(sentence -> transcript.note(assignment.rootId(), sentence)));
-        Set<String> asked = transcript.powerOffRequests(assignment.rootId()).keySet();
+        stacks.forEach(stack -> stack.notPutBack(rootId).ifPresent(sentence -> transcript.note(rootId, sentence)));
+        Set<String> asked = transcript.powerOffRequests(rootId).keySet();
         boolean mayBeOff = presences.entrySet().stream()
                 .anyMatch(node -> asked.contains(node.getKey()) && node.getValue() != NodePresence.UP);
         return Outcome.done(Map.of("mayBeOff", mayBeOff), Map.of("nodeStates", states));
@@ -87,9 +87,7 @@ final class ReportNodeStates implements Step {
     private Map<Target, Sighting> look(Assignment assignment) {
         List<Target> targets = leases.ofRunIfAny(assignment.rootId())
                 .flatMap(lease -> inventory.cluster(lease.cluster()))
-                .map(cluster -> cluster.nodes().stream()
-                        .map(node -> new Target(cluster.name(), node.name()))
-                        .toList())
+                .map(RunScope::allTargets)
                 .orElse(List.of());
         return targets.isEmpty() ? Map.of() : stillThere.ask(targets, assignment.runner());
     }

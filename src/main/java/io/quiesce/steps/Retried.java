@@ -32,11 +32,8 @@ public final class Retried {
         if (last.isEmpty() || !last.get(0).choice().equals("retry")) {
             return Set.of();
         }
-        return unclear(
-                Json.readTree(
-                        "what a decision was about",
-                        transcript.lastShown(rootId).orElse("{}")),
-                step);
+        String shown = transcript.lastShown(rootId).orElse("{}");
+        return unclear(Json.readTree("what a decision was about", shown), step);
     }
 
     static Set<String> unclear(JsonNode shown, String step) {

@@ -1,6 +1,7 @@
 package io.quiesce.steps;
 
 import io.quiesce.command.Target;
+import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
@@ -49,5 +50,17 @@ record RunScope(Cluster cluster, Optional<String> node, LeaveOut leaveOut) {
 
     List<Target> targets(List<String> nodes) {
         return nodes.stream().map(name -> new Target(cluster.name(), name)).toList();
+    }
+
+    List<Application> remainingApplications() {
+        return cluster.applications().stream()
+                .filter(application -> !leaveOut.has(application.name()))
+                .toList();
+    }
+
+    static List<Target> allTargets(Cluster cluster) {
+        return cluster.nodes().stream()
+                .map(node -> new Target(cluster.name(), node.name()))
+                .toList();
     }
 }

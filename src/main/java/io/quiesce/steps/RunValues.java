@@ -2,6 +2,7 @@ package io.quiesce.steps;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
 import io.quiesce.json.Json;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
@@ -29,22 +30,28 @@ final class RunValues {
     private static final int LOOKED_AT = 50;
 
     private final RunMemos rows;
+    private final Leases leases;
+    private final Inventory inventory;
     private final RecordPerRun<DrawnRecord> records;
 
-    RunValues(RunMemos rows, Leases leases) {
+    RunValues(RunMemos rows, Leases leases, Inventory inventory) {
         this.rows = rows;
+        this.leases = leases;
+        this.inventory = inventory;
         this.records = new RecordPerRun<>(rows, MemoKind.DRAWN, leases, DrawnRecord.EMPTY, DrawnRecord.class);
     }
 
     /** Returns all values by name. A start input overrides a cluster fact of the same name. */
-    Map<String, List<String>> of(Lease lease, Cluster cluster) {
+    Map<String, List<String>> of(String rootId) {
+        Lease lease = leases.ofRun(rootId);
+        Cluster cluster = inventory.require(lease.cluster());
         Map<String, List<String>> values = new HashMap<>(cluster.facts());
-        values.putAll(records.of(lease.rootId()).values());
+        values.putAll(records.of(rootId).values());
         lease.settings().forEach((name, value) -> values.put(name, List.of(value)));
         values.put("cluster", List.of(lease.cluster()));
         values.put("reason", List.of(lease.reason()));
         values.put("person", List.of(lease.person()));
-        values.put("run", List.of(lease.rootId()));
+        values.put("run", List.of(rootId));
         return values;
     }
 
@@ -53,14 +60,14 @@ final class RunValues {
         records.change(rootId, record -> record.with(Map.of(name, values)));
     }
 
-    CommandProgress visit(Assignment assignment) {
+    CommandProgress progress(Assignment assignment) {
         return records.of(assignment.rootId())
                 .visits()
                 .getOrDefault(assignment.workId(), CommandProgress.from(assignment.since()));
     }
 
-    void keep(Assignment assignment, CommandProgress visit) {
-        records.change(assignment.rootId(), record -> record.at(assignment.workId(), visit));
+    void keep(Assignment assignment, CommandProgress progress) {
+        records.change(assignment.rootId(), record -> record.at(assignment.workId(), progress));
     }
 
     /** The nodes that went off as the run had asked them to. */

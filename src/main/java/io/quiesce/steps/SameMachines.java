@@ -57,11 +57,6 @@ public final class SameMachines implements ActGuard {
         return findings;
     }
 
-    /** Marks the surveyed machines as approved along with the plan. */
-    void approve(String rootId) {
-        machines.approve(rootId);
-    }
-
     @Override
     public CommandRunner guarded(String rootId, CommandRunner runner) {
         return new Guarded(rootId, runner);
@@ -113,20 +108,19 @@ public final class SameMachines implements ActGuard {
                 return Optional.empty();
             }
             CommandResult result = runner.run(target, Command.read("which-machine", WHO, DEADLINE));
+            if (result instanceof NotStarted) {
+                return Optional.of(result);
+            }
             if (!(result instanceof Exited exited)) {
-                return Optional.of(
-                        result instanceof NotStarted
-                                ? result
-                                : new NotStarted(Reason.BROKEN, Reading.endingText(result)));
+                return Optional.of(new NotStarted(Reason.BROKEN, Reading.endingText(result)));
             }
             NodeMachine found = machine(target.node(), exited.out().lines());
-            return MachineFindings.isSame(found, meant)
-                    ? Optional.empty()
-                    : Optional.of(new NotStarted(
-                            Reason.WRONG_MACHINE,
-                            "another machine answers at this address: %s, expected %s"
-                                    .formatted(
-                                            MachineFindings.description(found), MachineFindings.description(meant))));
+            if (MachineFindings.isSame(found, meant)) {
+                return Optional.empty();
+            }
+            String why = "another machine answers at this address: %s, expected %s"
+                    .formatted(MachineFindings.description(found), MachineFindings.description(meant));
+            return Optional.of(new NotStarted(Reason.WRONG_MACHINE, why));
         }
     }
 

@@ -6,10 +6,6 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.FilledLine;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
-import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
 import io.quiesce.steps.AnswerForm.CommandAnswer;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -87,15 +83,11 @@ final class SampleCommand implements Step {
     private static final String SKIPPING = "The run goes on without knowing whether anything is left to wait for.";
     private static final Duration DEADLINE = Duration.ofMinutes(1);
 
-    private final Leases leases;
-    private final Inventory inventory;
     private final ChosenNodes nodes;
     private final RunValues values;
     private final Drains drains;
 
-    SampleCommand(Leases leases, Inventory inventory, ChosenNodes nodes, RunValues values, Drains drains) {
-        this.leases = leases;
-        this.inventory = inventory;
+    SampleCommand(ChosenNodes nodes, RunValues values, Drains drains) {
         this.nodes = nodes;
         this.values = values;
         this.drains = drains;
@@ -103,11 +95,9 @@ final class SampleCommand implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        Lease lease = leases.ofRun(assignment.rootId());
-        Cluster cluster = inventory.require(lease.cluster());
         String how = assignment.inputs().getOrDefault("left", AnswerForm.CODE);
         String line = assignment.input("command");
-        Map<String, List<String>> placeholders = values.of(lease, cluster);
+        Map<String, List<String>> placeholders = values.of(assignment.rootId());
         Map<Target, String> silent = new TreeMap<>();
         for (Target target : nodes.of(assignment)) {
             placeholders.put(CommandOrder.EACH, List.of(target.node()));

@@ -2,10 +2,5 @@ package io.quiesce.steps;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/**
- * A stored plan.
- *
- * @param hash its fingerprint
- * @param view the plan as its form shows it, including the fingerprint
- */
+/** The fingerprint of a plan that was just stored, and the view for its form, which includes that fingerprint. */
 public record ShownPlan(String hash, JsonNode view) {}

@@ -60,7 +60,7 @@ final class ShutDownHosts implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        plans.of(assignment.rootId());
+        plans.of(assignment.rootId()); // throws unless the plan is approved
         Set<String> off = records.off(assignment.rootId());
         List<Target> going = nodes.withoutSkipped(assignment, PHASE).stream()
                 .filter(target -> !off.contains(target.node()))

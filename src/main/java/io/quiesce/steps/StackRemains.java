@@ -3,12 +3,9 @@ package io.quiesce.steps;
 import java.util.List;
 
 /**
- * The result of a clean-up.
+ * The result of the clean-up of one stack.
  *
  * @param done one sentence for each thing that is clean
  * @param left one sentence for each thing that is not known to be clean
  */
-public record StackRemains(List<String> done, List<String> left) {
-
-    static final StackRemains NONE = new StackRemains(List.of(), List.of());
-}
+public record StackRemains(List<String> done, List<String> left) {}

@@ -41,7 +41,7 @@ public interface StackSupport {
 
     /** Removes the run's leftovers from its nodes, other than processes. Safe to repeat. */
     default StackRemains cleanUp(Assignment assignment) {
-        return StackRemains.NONE;
+        return new StackRemains(List.of(), List.of());
     }
 
     /**

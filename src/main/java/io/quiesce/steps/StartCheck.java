@@ -7,6 +7,7 @@ import io.quiesce.runbooks.DeployedStart;
 import io.quiesce.runbooks.rules.StartConditions;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.jspecify.annotations.Nullable;
@@ -33,13 +34,15 @@ final class StartCheck {
     CheckedStart check(ProcessDefinition definition, Map<String, @Nullable Object> given) {
         String runbook = definition.getKey();
         StartConditions conditions = deployed.of(definition);
-        StartVariables start =
-                runbooks.checkStart(runbook, runbooks.withoutThoseOfTheEditor(runbook, given, conditions.fields()));
+        Map<String, @Nullable Object> further = runbooks.furtherFields(runbook, given, conditions.fields());
+        Map<String, @Nullable Object> builtIn = new TreeMap<>(given);
+        builtIn.keySet().removeAll(further.keySet());
+        StartVariables start = runbooks.checkStart(runbook, builtIn);
         Optional<String> refusal = refusal(runbook, start, conditions);
         if (refusal.isPresent()) {
             throw new StartRefused(refusal.get(), definition, start.cluster());
         }
-        return new CheckedStart(start, runbooks.ofTheEditor(runbook, given, conditions.fields()));
+        return new CheckedStart(start, further);
     }
 
     private Optional<String> refusal(String runbook, StartVariables start, StartConditions conditions) {

@@ -9,20 +9,20 @@ public final class StartRefused extends ProcessEngineException implements ForWho
 
     private static final long serialVersionUID = 1L;
 
-    private final String wanted;
+    private final String requestDescription;
 
     StartRefused(String sentence) {
         super(sentence);
-        this.wanted = "";
+        this.requestDescription = "";
     }
 
     StartRefused(String sentence, ProcessDefinition runbook, String cluster) {
         super(sentence);
-        this.wanted = "%s, %s".formatted(runbook.getName(), cluster);
+        this.requestDescription = "%s, %s".formatted(runbook.getName(), cluster);
     }
 
     @Override
     public String requestDescription() {
-        return wanted;
+        return requestDescription;
     }
 }

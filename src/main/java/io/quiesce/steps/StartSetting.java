@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A start variable of a runbook, other than cluster and reason.
  *
- * @param defaultValue the default value, or null if the variable is required
+ * @param defaultValue null if the variable is required
  * @param check returns the value to store, or throws {@link StartRefused}
  */
 public record StartSetting(@Nullable String defaultValue, UnaryOperator<String> check) {

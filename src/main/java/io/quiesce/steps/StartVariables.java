@@ -48,10 +48,11 @@ record StartVariables(String cluster, String reason, Map<String, String> setting
 
     private static String setting(String name, StartSetting setting, Map<String, @Nullable Object> given) {
         String value = text(given.get(name));
-        if (value.isEmpty() && setting.defaultValue() == null) {
-            return required(name, given);
+        if (!value.isEmpty()) {
+            return setting.check().apply(value);
         }
-        return setting.check().apply(value.isEmpty() ? String.valueOf(setting.defaultValue()) : value);
+        String fallback = setting.defaultValue();
+        return fallback == null ? required(name, given) : setting.check().apply(fallback);
     }
 
     private static String required(String name, Map<String, @Nullable Object> given) {

@@ -8,7 +8,6 @@ import java.util.List;
 /**
  * The plan of a run whose acts all come from its diagram. {@link WholePlan} adds those acts.
  *
- * @param cluster the cluster's name
  * @param mayBeOff whether the survey was told that nodes may be off
  */
 record SurveyedDiagram(String cluster, boolean mayBeOff, List<Finding> findings) implements Surveyed {

@@ -45,7 +45,7 @@ final class SwitchOnHosts implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        plans.of(assignment.rootId());
+        plans.of(assignment.rootId()); // throws unless the plan is approved
         List<Target> chosen = nodes.withoutSkipped(assignment, PHASE);
         if (chosen.isEmpty()) {
             return Outcome.done();

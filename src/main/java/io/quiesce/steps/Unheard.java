@@ -20,17 +20,17 @@ record Unheard(Map<Target, String> reasons, List<String> unclearNodes) {
 
     /** @param lookedAt the {@link #unclearNodes} nodes of the previous try */
     static Unheard of(Map<Target, Sighting> nodes, Set<String> lookedAt) {
-        Map<Target, String> why = new TreeMap<>();
-        Set<String> told = new TreeSet<>();
+        Map<Target, String> reasons = new TreeMap<>();
+        Set<String> unclear = new TreeSet<>();
         nodes.forEach((target, seen) -> {
             if (!seen.isProvedOff()) {
-                told.add(target.node());
+                unclear.add(target.node());
                 if (!seen.isOutOfReach() || !lookedAt.contains(target.node())) {
-                    why.put(target, sentence(seen));
+                    reasons.put(target, sentence(seen));
                 }
             }
         });
-        return new Unheard(why, List.copyOf(told));
+        return new Unheard(reasons, List.copyOf(unclear));
     }
 
     private static String sentence(Sighting seen) {

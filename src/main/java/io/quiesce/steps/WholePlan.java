@@ -39,9 +39,8 @@ record WholePlan(Surveyed plan, List<DrawnRow> drawn) implements Surveyed {
 
     @Override
     public List<PlannedAct> acts() {
-        return Stream.concat(
-                        plan.acts().stream(), drawn.stream().map(row -> new PlannedAct(row.where(), row.description())))
-                .toList();
+        Stream<PlannedAct> ofDiagram = drawn.stream().map(row -> new PlannedAct(row.where(), row.description(false)));
+        return Stream.concat(plan.acts().stream(), ofDiagram).toList();
     }
 
     @Override

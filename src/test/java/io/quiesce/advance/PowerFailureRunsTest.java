@@ -3,13 +3,11 @@ package io.quiesce.advance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quiesce.lease.PlansInMemory;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.util.UUID;
-import org.flywaydb.core.Flyway;
-import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -19,13 +17,10 @@ class PowerFailureRunsTest {
     private static final Instant FIRST = Instant.parse("2026-03-14T03:00:00Z");
     private static final Instant LATER = FIRST.plusSeconds(600);
 
-    private final JdbcDataSource database = new JdbcDataSource();
-    private final JdbcClient jdbc = JdbcClient.create(database);
+    private final JdbcClient jdbc = JdbcClient.create(PlansInMemory.database());
 
     @BeforeEach
     void thePowerHasFailed() {
-        database.setURL("jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1".formatted(UUID.randomUUID()));
-        Flyway.configure().dataSource(database).load().migrate();
         at(FIRST).report("r1", "lab", true, "ups");
     }
 

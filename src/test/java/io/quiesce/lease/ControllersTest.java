@@ -78,6 +78,7 @@ class ControllersTest {
         assertThat(controllers.before("run 2")).isEqualTo(Map.of("m1", "OFF"));
     }
 
+    /** Neither the inventory nor a host limits these texts to the width of their columns. */
     @Test
     void anAddressOfAnyLengthIsKept() {
         ProvedController far = new ProvedController("h".repeat(300), "");

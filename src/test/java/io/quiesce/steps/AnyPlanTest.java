@@ -62,17 +62,9 @@ class AnyPlanTest {
 
     /** A step is about to run this line. */
     private void require(String step, String line) {
-        any.require(
-                new Assignment(
-                        RUN,
-                        "work",
-                        step,
-                        "olga",
-                        inputs(line, "yes", ""),
-                        0,
-                        Instant.EPOCH,
-                        new ScriptedCommandRunner()),
-                "runCommand");
+        Map<String, String> inputs = inputs(line, "yes", "");
+        ScriptedCommandRunner hosts = new ScriptedCommandRunner();
+        any.require(new Assignment(RUN, "work", step, "olga", inputs, 0, Instant.EPOCH, hosts), "runCommand");
     }
 
     @Test

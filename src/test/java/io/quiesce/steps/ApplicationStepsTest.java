@@ -28,11 +28,8 @@ class ApplicationStepsTest {
     void whatMayRunIsNotStarted() {
         run.records.halted(ApprovedRun.ID, new HaltedApplication("p1", "db"));
         run.records.halted(ApprovedRun.ID, new HaltedApplication("p2", "db"));
-        run.hosts
-                .when("p1", "db running")
-                .exits(127, "", "db: not found")
-                .when("p2", "db running")
-                .hangs();
+        run.hosts.when("p1", "db running").exits(127, "", "db: not found");
+        run.hosts.when("p2", "db running").hangs();
 
         Outcome.Failed failed = run.fails(new StartApplications(run.plans, run.nodes, run.records, run.fanOut));
 
@@ -53,13 +50,9 @@ class ApplicationStepsTest {
 
     @Test
     void eachApplicationHasItsOwnTimeToHalt() {
-        run.hosts
-                .when("db running")
-                .exits(1, "", "")
-                .when("web running")
-                .prints("")
-                .when("web halt")
-                .prints("");
+        run.hosts.when("db running").exits(1, "", "");
+        run.hosts.when("web running").prints("");
+        run.hosts.when("web halt").prints("");
         Assignment begunLongAgo = run.assignment(Instant.now().minus(Duration.ofMinutes(10)));
 
         assertThat(halt(Duration.ZERO).run(begunLongAgo)).isInstanceOf(Outcome.Again.class);

@@ -2,12 +2,10 @@ package io.quiesce.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.MachinesInMemory;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
 import java.time.Clock;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ApprovePlanRuleTest {
@@ -15,9 +13,7 @@ class ApprovePlanRuleTest {
     private static final String RUN = "run";
 
     private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
-    private final ApprovePlanRule rule = new ApprovePlanRule(
-            plans,
-            new SameMachines(MachinesInMemory.at(Clock.systemUTC()), new Inventory(List.of()), run -> List.of()));
+    private final ApprovePlanRule rule = new ApprovePlanRule(plans, MachinesInMemory.at(Clock.systemUTC()));
 
     private void planWithFinding(String kind) {
         plans.keep(

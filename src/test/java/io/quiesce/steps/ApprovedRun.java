@@ -1,5 +1,6 @@
 package io.quiesce.steps;
 
+import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.inventory.Application;
@@ -41,7 +42,7 @@ final class ApprovedRun {
             new DrainSettings(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1));
     final Inventory inventory = inventory();
     final ChosenNodes nodes = new ChosenNodes(kept.leases(), inventory, new Skipped(kept.transcript()));
-    final RunValues records = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
+    final RunValues records = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases(), inventory);
     final StillThere stillThere = new StillThere(fanOut, inventory, (target, presence) -> {});
     final OwnControllers controllers = new OwnControllers(
             new ControllerLook(kept.controllers(), inventory, fanOut),
@@ -78,15 +79,8 @@ final class ApprovedRun {
     /** A step that is for all nodes of the cluster. */
     Assignment assignment(Instant since) {
         Origin origin = new Origin(ID, "work", "Task_Step", "olga");
-        return new Assignment(
-                ID,
-                "work",
-                "Task_Step",
-                "olga",
-                Map.of("nodes", "all"),
-                0,
-                since,
-                kept.transcript().runner(hosts, origin, () -> true));
+        CommandRunner runner = kept.transcript().runner(hosts, origin, () -> true);
+        return new Assignment(ID, "work", "Task_Step", "olga", Map.of("nodes", "all"), 0, since, runner);
     }
 
     Outcome.Failed fails(Step step) {
@@ -95,14 +89,8 @@ final class ApprovedRun {
 
     /** Records a person's decision to skip the failure. */
     void skip(Failure failure) {
-        kept.transcript()
-                .recordDecision(
-                        ID,
-                        "Task_ResolveFailure",
-                        "Task_ResolveFailure",
-                        "olga",
-                        "skip",
-                        "as the test says",
-                        Json.write(Map.of("failure", failure)));
+        String task = "Task_ResolveFailure";
+        String shown = Json.write(Map.of("failure", failure));
+        kept.transcript().recordDecision(ID, task, task, "olga", "skip", "as the test says", shown);
     }
 }

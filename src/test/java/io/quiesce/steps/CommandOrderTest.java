@@ -95,6 +95,12 @@ class CommandOrderTest {
                         .command(M2, NOTHING)
                         .line())
                 .isEqualTo("mark 'ovs-m2' 'a b' 'c'");
+    }
+
+    @Test
+    void refusesAPlaceholderWithoutAValue() {
+        values = Map.of("pools", List.of("a"));
+
         assertThat(refusal(Map.of("command", "mark {{pool}}")))
                 .isEqualTo("Nothing was sent. The command is 'mark {{pool}}', and there is no value for 'pool'.");
     }
@@ -239,10 +245,8 @@ class CommandOrderTest {
 
     @Test
     void theOutputOfOneNodeLeavesRoomForThatOfTheOthers() {
-        nodes.when("ovs-m1", ".*")
-                .exits(1, "x".repeat(5000), "")
-                .when("ovs-m2", ".*")
-                .exits(1, "here", "");
+        nodes.when("ovs-m1", ".*").exits(1, "x".repeat(5000), "");
+        nodes.when("ovs-m2", ".*").exits(1, "here", "");
         CommandOrder order = order(Map.of());
 
         assertThat(order.failure(send(order)).output())
@@ -261,10 +265,8 @@ class CommandOrderTest {
 
     @Test
     void aNodeThatDoesNotAnswerIsTriedAgainWhileThereIsTime() {
-        nodes.when("ovs-m1", ".*")
-                .isNotStarted(Reason.UNREACHABLE)
-                .when("ovs-m2", ".*")
-                .prints("");
+        nodes.when("ovs-m1", ".*").isNotStarted(Reason.UNREACHABLE);
+        nodes.when("ovs-m2", ".*").prints("");
         CommandOrder order = order(Map.of());
 
         assertThat(order.isOpen(send(order), Duration.ofSeconds(59))).isTrue();

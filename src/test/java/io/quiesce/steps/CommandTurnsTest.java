@@ -11,6 +11,7 @@ import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
+import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.steps.CommandTurns.Round;
 import io.quiesce.transcript.RunMemosInMemory;
@@ -38,7 +39,8 @@ class CommandTurnsTest {
     private static final Exited NO = new Exited(1, Output.EMPTY, Output.EMPTY);
 
     private final ControllersInMemory kept = new ControllersInMemory();
-    private final RunValues values = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
+    private final RunValues values =
+            new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases(), new Inventory(List.of(TEST_OVS)));
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
     private String work = "work";
 
@@ -74,6 +76,10 @@ class CommandTurnsTest {
             round = next(inputs);
         }
         return round;
+    }
+
+    private static String failureText(Round round) {
+        return round.failure().orElseThrow().text();
     }
 
     private static String skipping(Round round) {
@@ -141,16 +147,11 @@ class CommandTurnsTest {
     /** Otherwise the check would refuse a node that is already going down, and the run would not await the act. */
     @Test
     void anActThatMayHaveBegunIsFollowedWhileAnotherNodeIsLeftAlone() {
-        nodes.when("go")
-                .prints("")
-                .when("n1", "go")
-                .answers(LOST, DONE)
-                .when("n2", "go")
-                .answers(SILENT)
-                .when("may 'n1'|may 'n3'")
-                .answers(DONE, DONE, NO)
-                .when("may 'n2'")
-                .answers(DONE, NO);
+        nodes.when("go").prints("");
+        nodes.when("n1", "go").answers(LOST, DONE);
+        nodes.when("n2", "go").answers(SILENT);
+        nodes.when("may 'n1'|may 'n3'").answers(DONE, DONE, NO);
+        nodes.when("may 'n2'").answers(DONE, NO);
         String[] stop = {"acts", "yes", "before", "may {{each}}", "onFailure", "note"};
 
         next(stop);
@@ -188,20 +189,15 @@ class CommandTurnsTest {
         String[] stop = {"nodes", "n1", "acts", "yes", "before", "may"};
 
         assertThat(next(stop).again()).isPresent();
-        assertThat(next(Duration.ofHours(1), stop).failure())
-                .map(Failure::text)
-                .hasValueSatisfying(text -> assertThat(text).contains("nobody could say whether 'may' holds"));
+        assertThat(failureText(next(Duration.ofHours(1), stop))).contains("nobody could say whether 'may' holds");
         assertThat(next(stop).answers()).containsOnlyKeys("n1");
     }
 
     @Test
     void aNoIsFinalWhereOneNodeIsEnough() {
-        nodes.when("go")
-                .prints("")
-                .when("n1", "go")
-                .answers(SILENT)
-                .when("n2", "go")
-                .exits(16, "", "unsafe to stop");
+        nodes.when("go").prints("");
+        nodes.when("n1", "go").answers(SILENT);
+        nodes.when("n2", "go").exits(16, "", "unsafe to stop");
 
         Round round = next("atOnce", "any");
 
@@ -209,6 +205,7 @@ class CommandTurnsTest {
         assertThat(nodes.lines("n3")).isEmpty();
     }
 
+    /** The codes of timeout(1), of a program that cannot be run, of a missing one, and of a killed one. */
     @ParameterizedTest
     @ValueSource(ints = {124, 126, 127, 137})
     void anotherNodeIsAskedWhereAProgramDidNotAnswer(int code) {
@@ -238,16 +235,15 @@ class CommandTurnsTest {
         assertThat(last("atOnce", "1").failure()).isEmpty();
         work = "another";
         assertThat(next("answer", "code", "keepAs", "code").answers()).containsEntry("n1", List.of("0"));
-        assertThat(next("keepAs", "all").failure()).map(Failure::text).hasValueSatisfying(text -> assertThat(text)
-                .contains("its answer of 2000000 bytes is longer than what is kept of it"));
+        assertThat(failureText(next("keepAs", "all")))
+                .contains("its answer of 2000000 bytes is longer than what is kept of it");
     }
 
     @Test
     void anAnswerIsNoLongerThanWhatAGatewayCanRead() {
         nodes.when("go").prints("x".repeat(4001));
 
-        assertThat(next("keepAs", "all").failure()).map(Failure::text).hasValueSatisfying(text -> assertThat(text)
-                .contains("has 4001 characters, expected 4000 at the most"));
+        assertThat(failureText(next("keepAs", "all"))).contains("has 4001 characters, expected 4000 at the most");
     }
 
     @Test
@@ -265,9 +261,7 @@ class CommandTurnsTest {
 
         Round round = last("acts", "yes", "atOnce", "1", "before", "may {{each}}");
 
-        assertThat(round.failure()).map(Failure::text).hasValueSatisfying(text -> assertThat(text)
-                .startsWith("n2: ")
-                .contains("exit code 16: 2 groups would stop"));
+        assertThat(failureText(round)).startsWith("n2: ").contains("exit code 16: 2 groups would stop");
         assertThat(nodes.lines()).containsExactly("may 'n1'", "go", "may 'n2'");
     }
 

@@ -68,6 +68,7 @@ class ConfirmedForceTest {
         return ConfirmedForce.wasConfirmed(List.of(latestFirst), "proceed", Instant.ofEpochSecond(3));
     }
 
+    /** A drain shows its first 100 rows, so a list of 100 may be incomplete. */
     @Test
     void onlyACompleteListLimitsTheForce() {
         assertThat(ConfirmedForce.listedNames(confirmationOfGuests(2))).contains(Set.of("vm0", "vm1"));

@@ -47,6 +47,10 @@ class DrainsTest {
                 .isEmpty();
         assertThat(byAmount(sample(0, 2, 2, "[]"), sample(700, 2, 2, "[]")).forecast())
                 .isEmpty();
+    }
+
+    @Test
+    void forecastsFromTheAmountThatIsGone() {
         assertThat(byAmount(sample(0, 4, 4, "[]"), sample(40, 2, 4, "[]")).forecast())
                 .isEqualTo("about 40 s more, if it goes on like this");
     }

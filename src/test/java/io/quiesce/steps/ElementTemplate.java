@@ -9,11 +9,6 @@ record ElementTemplate(StepDescription step) {
     /** The only step that runs in the transaction that starts the run. */
     private static final String TAKE_LEASE = "takeLease";
 
-    /** Returns the text of the template's file. */
-    String json() {
-        return TemplateDraft.json(tree());
-    }
-
     ObjectNode tree() {
         TemplateDraft draft = new TemplateDraft(
                         step.template(), step.version(), step.name(), description(), "bpmn:Task")

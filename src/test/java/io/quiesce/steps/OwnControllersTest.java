@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class OwnControllersTest {
@@ -59,6 +58,11 @@ class OwnControllersTest {
 
         private static String uuid(String machine) {
             return "9f1c2d3e-4a5b-4c6d-8e7f-%012x".formatted(machine.hashCode());
+        }
+
+        void hang(String machine) {
+            serves.put(machine, false);
+            hangs.put(machine, true);
         }
 
         private boolean isOn(String machine) {
@@ -94,16 +98,7 @@ class OwnControllersTest {
 
     private final ControllersInMemory kept = new ControllersInMemory();
     private final Rack rack = new Rack();
-    private OwnControllers own;
-
-    @BeforeEach
-    void aClusterWithAControllerForEachNode() {
-        own = with("https://bmc-");
-    }
-
-    private OwnControllers with(String controllers) {
-        return with("", controllers);
-    }
+    private final OwnControllers own = with("", "https://bmc-");
 
     private OwnControllers with(String domain, String controllers) {
         SshAccess ssh =
@@ -149,8 +144,7 @@ class OwnControllersTest {
     @Test
     void aControllerThatShowedItsNodeMayCutItWhenItHangs() {
         own.beforeShutdown(CLUSTER, rack);
-        rack.serves.put("e1", false);
-        rack.hangs.put("e1", true);
+        rack.hang("e1");
 
         assertThat(notToCut(E1)).isEmpty();
     }
@@ -159,16 +153,14 @@ class OwnControllersTest {
     void aHealthCheckIsEnoughToProveItLater() {
         own.remember(CLUSTER, rack);
         assertThat(rack.asked).isEqualTo(NODES.size());
-        rack.serves.put("e1", false);
-        rack.hangs.put("e1", true);
+        rack.hang("e1");
 
         assertThat(notToCut(E1)).isEmpty();
     }
 
     @Test
     void aNodeThatNeverAnsweredIsCutOffByHand() {
-        rack.serves.put("e1", false);
-        rack.hangs.put("e1", true);
+        rack.hang("e1");
 
         assertThat(notToCut(E1))
                 .containsOnlyKeys(E1)
@@ -181,8 +173,7 @@ class OwnControllersTest {
     void noPowerIsCutThroughTheControllerOfAnother() {
         exchangeControllers();
         own.beforeShutdown(CLUSTER, rack);
-        rack.serves.put("e1", false);
-        rack.hangs.put("e1", true);
+        rack.hang("e1");
 
         assertThat(notToCut(E1).get(E1)).startsWith("the controller at https://bmc-e1 belongs to m1.");
         assertThat(own.notToSwitchOn(List.of(E1), rack))
@@ -192,8 +183,7 @@ class OwnControllersTest {
     @Test
     void aContradictionElsewhereInTheClusterIsEnough() {
         own.beforeShutdown(CLUSTER, rack);
-        rack.serves.put("e1", false);
-        rack.hangs.put("e1", true);
+        rack.hang("e1");
         rack.controllers.put("m1", "m2");
         rack.controllers.put("m2", "m1");
         rack.serves.put("m2", false);
@@ -211,7 +201,7 @@ class OwnControllersTest {
         rack.hangs.put("m1", true);
 
         assertThat(notToCut(M1)).isEmpty();
-        assertThat(with("https://moved-").notToCut(List.of(M1), rack)).containsOnlyKeys(M1);
+        assertThat(with("", "https://moved-").notToCut(List.of(M1), rack)).containsOnlyKeys(M1);
     }
 
     @Test

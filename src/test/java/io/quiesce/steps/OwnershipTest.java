@@ -13,6 +13,7 @@ import io.quiesce.steps.Ownership.Unproved;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -113,10 +114,9 @@ class OwnershipTest {
             for (String other : NODES) {
                 if (!one.equals(other)) {
                     pairs++;
+                    Map<String, String> swapped = Map.of(one, other, other, one);
                     List<ControlledNode> all = NODES.stream()
-                            .map(node -> node.equals(one)
-                                    ? new Pair(one).controllerOf(other)
-                                    : node.equals(other) ? new Pair(other).controllerOf(one) : new Pair(node))
+                            .map(node -> new Pair(node).controllerOf(swapped.getOrDefault(node, node)))
                             .map(Pair::seen)
                             .toList();
 

@@ -3,6 +3,7 @@ package io.quiesce.steps;
 import static io.quiesce.plan.Finding.blocks;
 import static io.quiesce.plan.Finding.informs;
 import static io.quiesce.plan.Finding.needsConsent;
+import static io.quiesce.steps.PlanChanges.between;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.plan.Finding;
@@ -30,10 +31,6 @@ class PlanChangesTest {
 
     private static Plan finding(Finding... findings) {
         return new Plan("same", List.of(), List.of(findings));
-    }
-
-    private static List<PlanChange> between(Plan agreed, Plan now) {
-        return PlanChanges.between(agreed, now);
     }
 
     @Test

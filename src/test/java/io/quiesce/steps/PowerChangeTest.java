@@ -48,7 +48,7 @@ class PowerChangeTest {
                     Optional.empty(),
                     false));
         }
-        return PowerChange.look(nodes);
+        return PowerChange.byNode(nodes);
     }
 
     private static List<List<Integer>> exchanges(List<Integer> begun) {

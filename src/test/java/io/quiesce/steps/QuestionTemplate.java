@@ -29,10 +29,10 @@ record QuestionTemplate(
         String answer,
         String commentFor,
         String forceful,
-        List<Said> shown) {
+        List<EditorText> shown) {
 
     /** A text of the editor. */
-    record Said(Binding where, StepInput what) {}
+    record EditorText(Binding where, StepInput what) {}
 
     static final List<QuestionTemplate> ALL = List.of(
             new QuestionTemplate(
@@ -55,14 +55,14 @@ record QuestionTemplate(
                     "proceed,abandon",
                     "proceed",
                     List.of(
-                            new Said(
+                            new EditorText(
                                     Binding.EXTENSION,
                                     text(
                                             "question",
                                             "What is to be confirmed?",
                                             "The second person reads this question after proceed.",
                                             "Go on although not everything is done?")),
-                            new Said(
+                            new EditorText(
                                     Binding.EXTENSION,
                                     text(
                                             "cost",
@@ -100,7 +100,7 @@ record QuestionTemplate(
                     "personDecision",
                     "",
                     "",
-                    List.of(new Said(
+                    List.of(new EditorText(
                             Binding.INPUT,
                             text(
                                     "question",
@@ -155,7 +155,7 @@ record QuestionTemplate(
         draft.fixed(Binding.INPUT, "decision", "")
                 .fixed(Binding.INPUT, "comment", "")
                 .fixed(Binding.INPUT, "cluster", "${execution.processBusinessKey}");
-        said(draft, Binding.INPUT);
+        addFields(draft, Binding.INPUT);
         draft.field(
                         Binding.OUTPUT,
                         "${decision}",
@@ -176,14 +176,14 @@ record QuestionTemplate(
         if (!forceful.isEmpty()) {
             draft.fixed(Binding.EXTENSION, "forceful", forceful);
         }
-        said(draft, Binding.EXTENSION);
+        addFields(draft, Binding.EXTENSION);
         return draft.tree();
     }
 
-    private void said(TemplateDraft draft, Binding where) {
+    private void addFields(TemplateDraft draft, Binding where) {
         shown.stream()
-                .filter(said -> said.where() == where)
-                .forEach(said -> draft.field(where, said.what().name(), said.what()));
+                .filter(field -> field.where() == where)
+                .forEach(field -> draft.field(where, field.what().name(), field.what()));
     }
 
     private List<String> choices() {

@@ -32,8 +32,8 @@ class QuestionTemplateTest {
                 .getModelElementById("Task_Chosen");
         ChosenTemplate.choose(template, chosen, Map.of());
 
-        assertThat(shipped(chosen.getCamundaFormRef())).isNotEmpty().allSatisfy(task -> assertThat(said(task))
-                .containsAllEntriesOf(said(chosen)));
+        assertThat(shipped(chosen.getCamundaFormRef())).isNotEmpty().allSatisfy(task -> assertThat(settings(task))
+                .containsAllEntriesOf(settings(chosen)));
     }
 
     private static List<UserTask> shipped(String form) throws IOException {
@@ -49,22 +49,22 @@ class QuestionTemplateTest {
     }
 
     /** Returns the task's settings, without the texts that differ between diagrams. */
-    private static Map<String, String> said(UserTask task) {
-        Map<String, String> said = new TreeMap<>();
-        said.put("binding", task.getCamundaFormRefBinding());
-        said.put("groups", task.getCamundaCandidateGroups());
+    private static Map<String, String> settings(UserTask task) {
+        Map<String, String> settings = new TreeMap<>();
+        settings.put("binding", task.getCamundaFormRefBinding());
+        settings.put("groups", task.getCamundaCandidateGroups());
         task.getExtensionElements().getElementsQuery().list().forEach(extension -> {
             extension
                     .getChildElementsByType(CamundaInputParameter.class)
-                    .forEach(input -> said.put("input " + input.getCamundaName(), input.getTextContent()));
+                    .forEach(input -> settings.put("input " + input.getCamundaName(), input.getTextContent()));
             extension
                     .getChildElementsByType(CamundaOutputParameter.class)
-                    .forEach(output -> said.put("output " + output.getCamundaName(), output.getTextContent()));
+                    .forEach(output -> settings.put("output " + output.getCamundaName(), output.getTextContent()));
             extension
                     .getChildElementsByType(CamundaProperty.class)
-                    .forEach(property -> said.put(property.getCamundaName(), property.getCamundaValue()));
+                    .forEach(property -> settings.put(property.getCamundaName(), property.getCamundaValue()));
         });
-        said.keySet().removeAll(List.of("question", "cost"));
-        return said;
+        settings.keySet().removeAll(List.of("question", "cost"));
+        return settings;
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.lease.Leases;
 import io.quiesce.lease.NodeMachine;
+import io.quiesce.lease.NodeMachines;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.plan.Finding;
@@ -24,7 +24,6 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
@@ -39,13 +38,12 @@ class RenewOldPlanTest {
     private final InstantSource time = () -> now;
     private final Clock clock = time.withZone(ZoneOffset.UTC);
     private final Plans plans = PlansInMemory.plans(database, clock);
-    private final SameMachines machines =
-            new SameMachines(PlansInMemory.machines(database, clock), new Inventory(List.of()), run -> List.of());
-    private final ApprovedPlan approved = new ApprovedPlan(
-            new StaticListableBeanFactory().getBeanProvider(Leases.class).getIfAvailable(),
-            plans,
-            new StaticListableBeanFactory().getBeanProvider(org.camunda.bpm.engine.RuntimeService.class),
-            (run, given) -> this.drawn);
+    private final NodeMachines machines = PlansInMemory.machines(database, clock);
+    private final SameMachines same = new SameMachines(machines, new Inventory(List.of()), run -> List.of());
+
+    /** Storing a plan needs neither leases nor an engine. */
+    private final ApprovedPlan approved = new ApprovedPlan(null, plans, null, (run, given) -> this.drawn);
+
     private final Look look = new Look();
 
     /** The acts that the diagram itself defines. */
@@ -67,7 +65,7 @@ class RenewOldPlanTest {
         @Override
         public Outcome run(Assignment assignment) {
             times++;
-            List<Finding> findings = machines.look("run", "ovs", List.of(new NodeMachine("e1", id, "e1")));
+            List<Finding> findings = same.look("run", "ovs", List.of(new NodeMachine("e1", id, "e1")));
             ShownPlan shown = approved.keep("run", new StopPlan(machine, findings), this, Map.of("title", machine));
             return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
         }

@@ -20,7 +20,6 @@ import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
-import org.camunda.bpm.model.bpmn.instance.ExtensionElements;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperty;
@@ -166,16 +165,10 @@ class RetryOnceMendedIT {
 
     private void start(Failure failure, String choices) {
         told.tell(SCRIPT, assignment -> Outcome.failed(failure));
-        told.tellDelegate(
-                SCRIPT,
-                execution -> leases.take(new Lease(
-                        "test-ovs",
-                        execution.getProcessInstanceId(),
-                        "fails",
-                        "anna",
-                        "a test",
-                        Map.of(),
-                        Instant.now())));
+        told.tellDelegate(SCRIPT, execution -> {
+            String rootId = execution.getProcessInstanceId();
+            leases.take(new Lease("test-ovs", rootId, "fails", "anna", "a test", Map.of(), Instant.now()));
+        });
         BpmnModelInstance diagram = Bpmn.createExecutableProcess("failsAgainAndAgain")
                 .startEvent()
                 .serviceTask("Task_Hold")
@@ -196,10 +189,8 @@ class RetryOnceMendedIT {
         property.setCamundaValue(choices);
         CamundaProperties properties = diagram.newInstance(CamundaProperties.class);
         properties.getCamundaProperties().add(property);
-        ExtensionElements extensions = diagram.newInstance(ExtensionElements.class);
         UserTask question = diagram.getModelElementById(QUESTION);
-        question.setExtensionElements(extensions);
-        extensions.addChildElement(properties);
+        question.builder().addExtensionElement(properties);
         run = runs.start(diagram, SCRIPT);
     }
 }

@@ -13,7 +13,6 @@ import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.ScriptedCommandRunner.Asked;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.work.Failure;
@@ -61,9 +60,6 @@ class RunCommandIT {
 
     @Autowired
     RunValues values;
-
-    @Autowired
-    Inventory inventory;
 
     private final List<String> started = new ArrayList<>();
 
@@ -138,10 +134,8 @@ class RunCommandIT {
 
     @Test
     void raisesStepFailedWithNodeCommandAndOutput() {
-        nodes.when("n1", "look --closely")
-                .prints("")
-                .when("n2", "look --closely")
-                .exits(4, "", "it is broken\n");
+        nodes.when("n1", "look --closely").prints("");
+        nodes.when("n2", "look --closely").exits(4, "", "it is broken\n");
 
         String run = start(Map.of("nodes", "n1,n2", "command", "look --closely"), Map.of());
 
@@ -184,13 +178,8 @@ class RunCommandIT {
     @Test
     void anActIsAnotherWhenTheTaskIsReachedAgain() {
         nodes.when("change --twice").prints("");
-        BpmnModelInstance diagram = task(
-                        Bpmn.createExecutableProcess("runCommandTwice")
-                                .startEvent()
-                                .serviceTask("Task_Hold")
-                                .camundaDelegateExpression("${delegateAsTold}")
-                                .serviceTask("Task_RunCommand"),
-                        Map.of("nodes", "n1", "command", "change --twice", "acts", "yes"))
+        BpmnModelInstance diagram = holdAndRun(
+                        "runCommandTwice", Map.of("nodes", "n1", "command", "change --twice", "acts", "yes"))
                 .userTask("Task_After")
                 .connectTo("Task_RunCommand")
                 .done();
@@ -211,12 +200,9 @@ class RunCommandIT {
 
     @Test
     void goesFromNodeToNodeWhileTheChecksHold() {
-        nodes.when("change --each")
-                .prints("")
-                .when("may .*")
-                .prints("")
-                .when("is-back .*")
-                .prints("");
+        nodes.when("change --each").prints("");
+        nodes.when("may .*").prints("");
+        nodes.when("is-back .*").prints("");
 
         String run = start(
                 Map.of(
@@ -257,8 +243,7 @@ class RunCommandIT {
 
         runs.awaitTask(run, "Task_After");
         assertThat(runtime.getVariable(run, "osds")).isEqualTo("0 3 4");
-        assertThat(values.of(leases.ofRun(run), inventory.require("test-ovs")))
-                .containsEntry("osds", List.of("0", "3 4"));
+        assertThat(values.of(run)).containsEntry("osds", List.of("0", "3 4"));
         assertThat(asked("count --json"))
                 .extracting(asked -> asked.target().node())
                 .containsExactly("n1", "n2");
@@ -275,7 +260,7 @@ class RunCommandIT {
 
         runs.awaitTask(run, next);
         assertThat(runtime.getVariable(run, "osds")).isEqualTo("");
-        assertThat(values.of(leases.ofRun(run), inventory.require("test-ovs"))).containsEntry("osds", List.of());
+        assertThat(values.of(run)).containsEntry("osds", List.of());
     }
 
     @Test
@@ -288,10 +273,7 @@ class RunCommandIT {
                 .camundaDelegateExpression("${sampleCommand}")
                 .endEvent()
                 .done());
-        BpmnModelInstance diagram = Bpmn.createExecutableProcess("waitTwice")
-                .startEvent()
-                .serviceTask("Task_Hold")
-                .camundaDelegateExpression("${delegateAsTold}")
+        BpmnModelInstance diagram = hold("waitTwice")
                 .callActivity("Call_Wait")
                 .calledElement("waitOnce")
                 .userTask("Task_After")
@@ -331,13 +313,7 @@ class RunCommandIT {
     /** Takes the cluster, runs the command, and comes to Task_After, or to Task_ResolveFailure. */
     private String start(Map<String, String> inputs, Map<String, Object> variables) {
         return started(
-                task(
-                                Bpmn.createExecutableProcess("runCommandOnce")
-                                        .startEvent()
-                                        .serviceTask("Task_Hold")
-                                        .camundaDelegateExpression("${delegateAsTold}")
-                                        .serviceTask("Task_RunCommand"),
-                                inputs)
+                holdAndRun("runCommandOnce", inputs)
                         .boundaryEvent("Failed")
                         .error(Failure.CODE)
                         .userTask("Task_ResolveFailure")
@@ -349,23 +325,25 @@ class RunCommandIT {
                 variables);
     }
 
-    private static ServiceTaskBuilder task(ServiceTaskBuilder task, Map<String, String> inputs) {
+    private static ServiceTaskBuilder holdAndRun(String process, Map<String, String> inputs) {
+        ServiceTaskBuilder task = hold(process).serviceTask("Task_RunCommand");
         task.camundaAsyncBefore().camundaDelegateExpression("${runCommand}");
         inputs.forEach(task::camundaInputParameter);
         return task;
     }
 
+    private static ServiceTaskBuilder hold(String process) {
+        return Bpmn.createExecutableProcess(process)
+                .startEvent()
+                .serviceTask("Task_Hold")
+                .camundaDelegateExpression("${delegateAsTold}");
+    }
+
     private String started(BpmnModelInstance diagram, Map<String, Object> variables) {
         told.tellDelegate(SCRIPT, execution -> {
             leases.of("test-ovs").map(Lease::rootId).ifPresent(leases::release);
-            leases.take(new Lease(
-                    "test-ovs",
-                    execution.getProcessInstanceId(),
-                    "run-command",
-                    "anna",
-                    "a test",
-                    settings,
-                    Instant.now()));
+            String rootId = execution.getProcessInstanceId();
+            leases.take(new Lease("test-ovs", rootId, "run-command", "anna", "a test", settings, Instant.now()));
         });
         String run = runs.start(diagram, SCRIPT, variables);
         started.add(run);

@@ -15,6 +15,7 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.MachinesInMemory;
 import io.quiesce.lease.NodeMachine;
+import io.quiesce.lease.NodeMachines;
 import io.quiesce.steps.HostLook.InspectedHost;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -33,21 +34,17 @@ class SameMachinesTest {
 
     private final ScriptedCommandRunner nodes =
             new ScriptedCommandRunner().when("service .*").prints("");
-    private final SameMachines machines =
-            new SameMachines(MachinesInMemory.at(Clock.systemUTC()), new Inventory(List.of()), rootId -> List.of());
+    private final NodeMachines stored = MachinesInMemory.at(Clock.systemUTC());
+    private final SameMachines machines = new SameMachines(stored, new Inventory(List.of()), rootId -> List.of());
 
     @BeforeEach
     void aPlanForOneMachine() {
         machines.look("run", "ovs", List.of(new NodeMachine("m1", "id-1", "storage1")));
-        machines.approve("run");
+        stored.approve("run");
     }
 
     private CommandRunner guarded() {
         return machines.guarded("run", nodes);
-    }
-
-    private List<String> lines() {
-        return nodes.asked().stream().map(ScriptedCommandRunner.Asked::line).toList();
     }
 
     @Test
@@ -58,7 +55,7 @@ class SameMachinesTest {
         assertThat(runner.run(M1, ACT)).isInstanceOf(Exited.class);
         assertThat(runner.run(M1, ACT)).isInstanceOf(Exited.class);
 
-        assertThat(lines())
+        assertThat(nodes.lines())
                 .filteredOn(line -> line.startsWith("uname"))
                 .as("one look")
                 .hasSize(1);
@@ -74,7 +71,7 @@ class SameMachinesTest {
                 .isEqualTo(new NotStarted(
                         Reason.WRONG_MACHINE,
                         "another machine answers at this address: storage2 (id-2), expected storage1 (id-1)"));
-        assertThat(lines()).noneMatch(line -> line.startsWith("service"));
+        assertThat(nodes.lines()).noneMatch(line -> line.startsWith("service"));
     }
 
     @Test
@@ -83,14 +80,14 @@ class SameMachinesTest {
 
         assertThat(guarded().run(M1, ACT)).isInstanceOfSatisfying(NotStarted.class, n -> assertThat(n.reason())
                 .isEqualTo(Reason.UNREACHABLE));
-        assertThat(lines()).noneMatch(line -> line.startsWith("service"));
+        assertThat(nodes.lines()).noneMatch(line -> line.startsWith("service"));
     }
 
     @Test
     void readsWithoutAsking() {
         guarded().run(M1, READ);
 
-        assertThat(lines()).containsExactly("service nginx status");
+        assertThat(nodes.lines()).containsExactly("service nginx status");
     }
 
     /** An Open vStorage node has an id of its own besides the operating system's machine id. */
@@ -107,7 +104,7 @@ class SameMachinesTest {
                 .asOptional()
                 .orElseThrow();
         machines.look("survey", "ovs", List.of(seen.machine()));
-        machines.approve("survey");
+        stored.approve("survey");
 
         assertThat(seen.machine().id()).isEqualTo("3K6zCllKaoL5gXUY");
         assertThat(machines.guarded("survey", host).run(M1, ACT)).isInstanceOf(Exited.class);
@@ -117,6 +114,6 @@ class SameMachinesTest {
     void aRunWithoutAPlanHasNoMachineToCompareWith() {
         machines.guarded("another run", nodes).run(M1, ACT);
 
-        assertThat(lines()).containsExactly("service nginx stop");
+        assertThat(nodes.lines()).containsExactly("service nginx stop");
     }
 }

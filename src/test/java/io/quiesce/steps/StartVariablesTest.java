@@ -9,6 +9,7 @@ import io.quiesce.runbooks.rules.RunbookStartVariables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ class StartVariablesTest {
         Map<String, Object> given =
                 Map.of("cluster", "c1", "reason", "r", "drainLimit", "PT2H", "powerOffBackend", true);
 
-        assertThat(RUNBOOKS.checkStart(RUNBOOK, given).settings())
+        assertThat(settings(RUNBOOK, given))
                 .containsEntry("drainLimit", "PT2H")
                 .containsEntry("powerOffBackend", "true");
     }
@@ -108,14 +109,14 @@ class StartVariablesTest {
         Map<String, Object> given = new HashMap<>(Map.of("cluster", "c1", "reason", "r", "drainLimit", " "));
         given.put("powerOffBackend", null);
 
-        assertThat(RUNBOOKS.checkStart(RUNBOOK, given).settings())
+        assertThat(settings(RUNBOOK, given))
                 .containsEntry("drainLimit", "PT30M")
                 .containsEntry("powerOffBackend", "false");
     }
 
     @Test
     void refusesAReasonThatIsTooLongToKeep() {
-        refuses(Map.of("cluster", "c1", "reason", "x".repeat(2001)), "2001 characters, expected 2000");
+        refuses(RUNBOOK, Map.of("cluster", "c1", "reason", "x".repeat(2001)), "2001 characters, expected 2000");
     }
 
     /** The form does not check the format of the limit, so this message is the only feedback. */
@@ -123,6 +124,7 @@ class StartVariablesTest {
     @ValueSource(strings = {"P", "PT", "30", "30 fortnights", "P1H", "P1DT", "PT5M; reboot", "tomorrow"})
     void refusesALimitThatIsNoDurationAndSaysHowToWriteOne(String limit) {
         refuses(
+                RUNBOOK,
                 Map.of("cluster", "c1", "reason", "r", "drainLimit", limit),
                 "(drainLimit) is '%s', expected a time such as 30 minutes, 2h or 1:30.".formatted(limit));
     }
@@ -130,41 +132,38 @@ class StartVariablesTest {
     @ParameterizedTest
     @ValueSource(strings = {"PT30M", "PT2H", "PT1H30M", "PT45S", "P1D", "P1DT2H"})
     void takesALimitInDaysHoursMinutesAndSeconds(String limit) {
-        assertThat(RUNBOOKS.checkStart(RUNBOOK, Map.of("cluster", "c1", "reason", "r", "drainLimit", limit))
-                        .settings())
-                .containsEntry("drainLimit", java.time.Duration.parse(limit).toString());
+        assertThat(settings(RUNBOOK, Map.of("cluster", "c1", "reason", "r", "drainLimit", limit)))
+                .containsEntry("drainLimit", Duration.parse(limit).toString());
     }
 
     @ParameterizedTest
     @CsvSource({"30m, PT30M", "48h, PT48H", "90s, PT1M30S", "30 minutes, PT30M", "1:30, PT1H30M"})
     void takesALimitAsPeopleWriteIt(String limit, String kept) {
-        assertThat(RUNBOOKS.checkStart(RUNBOOK, Map.of("cluster", "c1", "reason", "r", "drainLimit", limit))
-                        .settings())
+        assertThat(settings(RUNBOOK, Map.of("cluster", "c1", "reason", "r", "drainLimit", limit)))
                 .containsEntry("drainLimit", kept);
     }
 
     @Test
     void refusesANegativeLimit() {
-        refuses(Map.of("cluster", "c1", "reason", "r", "drainLimit", "-PT1M"), "'-PT1M', expected 1 second to 7 days.");
+        refuses(
+                RUNBOOK,
+                Map.of("cluster", "c1", "reason", "r", "drainLimit", "-PT1M"),
+                "'-PT1M', expected 1 second to 7 days.");
     }
 
     @Test
     void refusesARunbookItDoesNotKnow() {
-        assertThatThrownBy(() -> RUNBOOKS.checkStart("make-coffee", Map.of()))
-                .isInstanceOf(StartRefused.class)
-                .hasMessageContaining("make-coffee");
+        refuses("make-coffee", Map.of(), "make-coffee");
     }
 
     @Test
     void needsTheServerThatIsStopped() {
         Map<String, Object> given = new HashMap<>(Map.of("cluster", "c1", "reason", "r"));
-        assertThatThrownBy(() -> RUNBOOKS.checkStart("open-vstorage-stop-server", given))
-                .isInstanceOf(StartRefused.class)
-                .hasMessageContaining("'node' is missing");
+        refuses("open-vstorage-stop-server", given, "'node' is missing");
 
         given.put("node", "m1");
 
-        assertThat(RUNBOOKS.checkStart("open-vstorage-stop-server", given).settings())
+        assertThat(settings("open-vstorage-stop-server", given))
                 .isEqualTo(Map.of("node", "m1", "vms", "stop", "drainLimit", "PT30M"));
     }
 
@@ -172,71 +171,66 @@ class StartVariablesTest {
     void refusesAnUnknownWordForVirtualMachines() {
         Map<String, Object> given = Map.of("cluster", "c1", "reason", "r", "node", "m1", "vms", "kill");
 
-        assertThatThrownBy(() -> RUNBOOKS.checkStart("open-vstorage-stop-server", given))
-                .hasMessageContaining("'vms' is 'kill', expected stop or refuse");
+        refuses("open-vstorage-stop-server", given, "'vms' is 'kill', expected stop or refuse");
     }
 
     @Test
     void switchesServiceGroupsUnlessSomebodySaysOtherwise() {
         Map<String, Object> given = new HashMap<>(Map.of("cluster", "vx", "reason", "r", "node", "vx-3"));
 
-        assertThat(RUNBOOKS.checkStart("vxvm-clean-leave", given).settings())
+        assertThat(settings("vxvm-clean-leave", given))
                 .isEqualTo(Map.of("node", "vx-3", "serviceGroups", "switch", "drainLimit", "PT30M"));
 
         given.put("serviceGroups", "offline");
 
-        assertThat(RUNBOOKS.checkStart("vxvm-clean-leave", given).settings()).containsEntry("serviceGroups", "offline");
+        assertThat(settings("vxvm-clean-leave", given)).containsEntry("serviceGroups", "offline");
     }
 
     @Test
     void refusesAnUnknownWordForServiceGroups() {
         Map<String, Object> given = Map.of("cluster", "vx", "reason", "r", "node", "vx-3", "serviceGroups", "evacuate");
 
-        assertThatThrownBy(() -> RUNBOOKS.checkStart("vxvm-clean-leave", given))
-                .isInstanceOf(StartRefused.class)
-                .hasMessageContaining("'serviceGroups' is 'evacuate', expected switch or offline");
+        refuses("vxvm-clean-leave", given, "'serviceGroups' is 'evacuate', expected switch or offline");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"vxvm-clean-leave", "vxvm-rejoin"})
     void needsTheNodeThatLeavesOrJoins(String runbook) {
-        assertThatThrownBy(() -> RUNBOOKS.checkStart(runbook, Map.of("cluster", "vx", "reason", "r", "node", " ")))
-                .isInstanceOf(StartRefused.class)
-                .hasMessageContaining("'node' is missing");
+        refuses(runbook, Map.of("cluster", "vx", "reason", "r", "node", " "), "'node' is missing");
     }
 
     @Test
     void aRejoinTakesWhatItPutsBackFromTheRecordAndFromNobodyElse() {
         Map<String, Object> given = new HashMap<>(Map.of("cluster", "vx", "reason", "r", "node", "vx-3"));
 
-        assertThat(RUNBOOKS.checkStart("vxvm-rejoin", given).settings())
-                .isEqualTo(Map.of("node", "vx-3", "drainLimit", "PT30M"));
+        assertThat(settings("vxvm-rejoin", given)).isEqualTo(Map.of("node", "vx-3", "drainLimit", "PT30M"));
 
         given.put("serviceGroups", "switch");
 
-        assertThatThrownBy(() -> RUNBOOKS.checkStart("vxvm-rejoin", given))
-                .isInstanceOf(StartRefused.class)
-                .hasMessageContaining(
-                        "does not know the variable 'serviceGroups'; it takes cluster, reason, drainLimit, node");
+        refuses(
+                "vxvm-rejoin",
+                given,
+                "does not know the variable 'serviceGroups'; it takes cluster, reason, drainLimit, node");
     }
 
     @Test
     void anAssessmentIsAboutAWholeCluster() {
         Map<String, Object> given = new HashMap<>(Map.of("cluster", "vx", "reason", "vx-3 has crashed"));
 
-        assertThat(RUNBOOKS.checkStart("vxvm-assess-recovery", given).settings())
-                .isEqualTo(Map.of("drainLimit", "PT30M"));
+        assertThat(settings("vxvm-assess-recovery", given)).isEqualTo(Map.of("drainLimit", "PT30M"));
 
         given.put("node", "vx-3");
 
-        assertThatThrownBy(() -> RUNBOOKS.checkStart("vxvm-assess-recovery", given))
-                .isInstanceOf(StartRefused.class)
-                .hasMessageContaining("does not know the variable 'node'");
+        refuses("vxvm-assess-recovery", given, "does not know the variable 'node'");
     }
 
-    private static void refuses(Map<String, Object> given, String sentence) {
-        assertThatThrownBy(() -> RUNBOOKS.checkStart(RUNBOOK, given))
+    private static void refuses(String runbook, Map<String, Object> given, String sentence) {
+        assertThatThrownBy(() -> RUNBOOKS.checkStart(runbook, given))
                 .isInstanceOf(StartRefused.class)
                 .hasMessageContaining(sentence);
+    }
+
+    private static Map<String, String> settings(String runbook, Map<String, Object> given) {
+        return RUNBOOKS.checkStart(runbook, given).settings();
     }
 }

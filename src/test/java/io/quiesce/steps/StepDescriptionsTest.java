@@ -1,5 +1,6 @@
 package io.quiesce.steps;
 
+import static java.beans.Introspector.decapitalize;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -41,8 +42,6 @@ class StepDescriptionsTest {
 
     /** The packages of the shared steps and of each stack's steps. */
     private static final String STEPS = "io.quiesce.**.steps";
-
-    private static final KnownRunbooks RUNBOOKS = OurRunbooks.with();
 
     private static final StepCatalogue CATALOGUE = StepCatalogue.in(STEPS);
 
@@ -101,7 +100,7 @@ class StepDescriptionsTest {
                 .filter(type -> type.getPackageName().endsWith(".steps"))
                 .filter(type -> type.isAssignableTo(Step.class) || type.isAssignableTo(JavaDelegate.class))
                 .filter(type -> type.isAnnotatedWith(Component.class))
-                .map(type -> bean(type.getSimpleName()))
+                .map(type -> decapitalize(type.getSimpleName()))
                 .collect(Collectors.toCollection(TreeSet::new));
 
         Set<String> described = new TreeSet<>(CATALOGUE.names());
@@ -147,7 +146,7 @@ class StepDescriptionsTest {
         Set<String> read = SOURCES.reads(reached(bean));
         if (read.remove(StepSources.ALL)) {
             assertThat(bean).isEqualTo("takeLease");
-            read.addAll(RUNBOOKS.variables());
+            read.addAll(startSettings());
             read.addAll(Set.of("cluster", "reason"));
         }
 
@@ -165,7 +164,7 @@ class StepDescriptionsTest {
         Set<String> set = SOURCES.sets(reached(bean));
         if (set.remove(StepSources.ALL)) {
             assertThat(bean).isEqualTo("takeLease");
-            set.addAll(RUNBOOKS.variables());
+            set.addAll(startSettings());
         }
         if (step(bean).raisesStepFailed() && isStep(bean)) {
             set.add("failure");
@@ -205,6 +204,16 @@ class StepDescriptionsTest {
         }
     }
 
+    private static Set<String> startSettings() {
+        Set<String> names = new TreeSet<>();
+        OurRunbooks.with().starts().values().forEach(start -> {
+            names.addAll(start.required());
+            names.addAll(start.optional());
+        });
+        names.removeAll(Set.of("cluster", "reason"));
+        return names;
+    }
+
     private static StepDescription step(String bean) {
         return CATALOGUE.find(bean).orElseThrow();
     }
@@ -216,13 +225,9 @@ class StepDescriptionsTest {
     private static JavaClass type(String bean) {
         return PRODUCT.stream()
                 .filter(type -> type.isAnnotatedWith(Described.class))
-                .filter(type -> bean(type.getSimpleName()).equals(bean))
+                .filter(type -> decapitalize(type.getSimpleName()).equals(bean))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static String bean(String className) {
-        return Character.toLowerCase(className.charAt(0)) + className.substring(1);
     }
 
     // ---- reach

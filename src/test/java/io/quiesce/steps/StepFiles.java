@@ -1,8 +1,7 @@
 package io.quiesce.steps;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import io.quiesce.work.StepCatalogue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,8 +29,6 @@ import java.util.stream.Stream;
 record StepFiles(Path root, StepCatalogue catalogue) {
 
     static final String COMMAND = "mvn test -Dtest=StepFilesTest -Dstep.files=write";
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private Path templates() {
         return root.resolve(".camunda/element-templates");
@@ -76,18 +73,20 @@ record StepFiles(Path root, StepCatalogue catalogue) {
     /** Templates that have changed without a higher number, or whose number is not the next one. */
     List<String> misnumbered() {
         List<String> faults = new ArrayList<>();
-        offered().forEach((name, now) -> read(file(name)).map(StepFiles::parsed).ifPresent(before -> {
-            int version = now.path("version").asInt();
-            int number = before.path("version").asInt();
-            boolean changed = !TemplateDraft.content(now).equals(TemplateDraft.content(before));
-            int expected = changed ? number + 1 : number;
-            if (version != expected) {
-                faults.add(
-                        "the template of %s is published as version %d and has %s: its description says version = %d,"
-                                        .formatted(name, number, changed ? "changed" : "not changed", version)
-                                + " expected %d".formatted(expected));
-            }
-        }));
+        offered().forEach((name, now) -> read(file(name))
+                .map(text -> Json.readTree(name, text))
+                .ifPresent(before -> {
+                    int version = now.path("version").asInt();
+                    int number = before.path("version").asInt();
+                    boolean changed = !TemplateDraft.content(now).equals(TemplateDraft.content(before));
+                    int expected = changed ? number + 1 : number;
+                    if (version != expected) {
+                        faults.add(
+                                "the template of %s is published as version %d and has %s: its description says version = %d,"
+                                                .formatted(name, number, changed ? "changed" : "not changed", version)
+                                        + " expected %d".formatted(expected));
+                    }
+                }));
         return faults;
     }
 
@@ -133,14 +132,6 @@ record StepFiles(Path root, StepCatalogue catalogue) {
         try {
             return Files.exists(file) ? Optional.of(Files.readString(file, StandardCharsets.UTF_8)) : Optional.empty();
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static JsonNode parsed(String text) {
-        try {
-            return JSON.readTree(text);
-        } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);
         }
     }

@@ -117,7 +117,7 @@ class StepFilesTest {
     @Test
     void onlyTakingTheLeaseIsNotAsynchronous() {
         assertThat(CATALOGUE.all())
-                .filteredOn(step -> !new ElementTemplate(step).json().contains("camunda:asyncBefore"))
+                .filteredOn(step -> !new ElementTemplate(step).tree().toString().contains("camunda:asyncBefore"))
                 .extracting(StepDescription::bean)
                 .containsExactly("takeLease");
     }

@@ -6,6 +6,7 @@ import io.quiesce.work.StepDescription;
 import io.quiesce.work.StepInput;
 import io.quiesce.work.StepOrder;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -40,7 +41,7 @@ record StepsPage(StepCatalogue catalogue) {
         StringBuilder page = new StringBuilder(HEAD.formatted(StepFiles.COMMAND));
         page.append("| step | bean | acts on hosts | `StepFailed` |\n|---|---|---|---|\n");
         List<StepDescription> steps = catalogue.all().stream()
-                .sorted(java.util.Comparator.comparing(StepDescription::name))
+                .sorted(Comparator.comparing(StepDescription::name))
                 .toList();
         steps.forEach(step -> page.append("| [%s](#%s) | `%s` | %s | %s |\n"
                 .formatted(
@@ -108,10 +109,7 @@ record StepsPage(StepCatalogue catalogue) {
 
     private static String kind(StepInput input) {
         String kind = input.kind() == InputKind.CHOICE
-                ? input.choices().stream()
-                        .map(choice -> "`" + choice + "`")
-                        .reduce((a, b) -> a + ", " + b)
-                        .orElse("")
+                ? input.choices().stream().map(choice -> "`" + choice + "`").collect(Collectors.joining(", "))
                 : input.kind().name().toLowerCase(Locale.ROOT);
         return input.kind() == InputKind.TEXT && !input.pattern().isEmpty()
                 ? kind + " that matches " + code(input.pattern())

@@ -76,7 +76,10 @@ final class TemplateDraft {
             constraints.put("notEmpty", true);
         }
         if (!input.pattern().isEmpty()) {
-            constraints.putObject("pattern").put("value", pattern(input)).put("message", message(input));
+            constraints
+                    .putObject("pattern")
+                    .put("value", pattern(input))
+                    .put("message", "The value " + input.message());
         }
         if (!constraints.isEmpty()) {
             field.set("constraints", constraints);
@@ -126,11 +129,6 @@ final class TemplateDraft {
         String value = input.mayBeExpression() ? "%s|%s".formatted(input.pattern(), EXPRESSION) : input.pattern();
         boolean mayBeEmpty = !input.required() && input.defaultValue().isEmpty();
         return "^(?:%s)%s$".formatted(value, mayBeEmpty ? "?" : "");
-    }
-
-    /** "is no duration" becomes "The value is no duration". */
-    private static String message(StepInput input) {
-        return "The value " + input.message();
     }
 
     /** Returns the text of the template's file. */
