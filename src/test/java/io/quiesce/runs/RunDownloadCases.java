@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.zip.ZipInputStream;
 import org.camunda.bpm.engine.RepositoryService;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,17 @@ interface RunDownloadCases extends TidyUpRuns {
                 .contains("definitions"));
         assertThat(file.headers().firstValue("Content-Disposition").orElse(""))
                 .isEqualTo("attachment; filename=\"tidy-up-ovs-lab-%s.json\"".formatted(run));
+    }
+
+    @Test
+    default void theRecordHoldsTheCommandsOfAllBatchesInOrder() {
+        String run = start("because");
+        var lines = IntStream.range(0, 20).mapToObj(number -> "show" + number).toList();
+        lines.forEach(line -> recordOutput(run, line, "done"));
+
+        JsonNode record = json("aude", "/runs/" + run + "/record.json");
+
+        assertThat(record.at("/commands").findValuesAsText("line")).isEqualTo(lines);
     }
 
     @Test
