@@ -38,6 +38,11 @@ public sealed interface Reading<T> {
         return this instanceof Read<T> read ? Optional.of(read.value()) : Optional.empty();
     }
 
+    /** Returns the value, for a caller that has ruled out {@link NotRead}. */
+    default T orElseThrow() {
+        return asOptional().orElseThrow();
+    }
+
     /** Transforms the value. A failed reading keeps its reason and result. */
     default <U> Reading<U> map(Function<T, U> part) {
         if (this instanceof NotRead<T> failed) {

@@ -55,7 +55,7 @@ public record Broker(Target node, Reading<RabbitState> state, Optional<Duration>
         if (state instanceof NotRead<RabbitState> failed) {
             return "not known: " + failed.why();
         }
-        RabbitState answer = state.asOptional().orElseThrow();
+        RabbitState answer = state.orElseThrow();
         if (answer instanceof Down down) {
             return "down: " + down.why();
         }

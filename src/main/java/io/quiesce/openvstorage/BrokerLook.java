@@ -30,7 +30,7 @@ public final class BrokerLook {
             return new Broker(node, new Reading.NotRead<>(silent.why(), silent.result()), Optional.empty());
         }
         Reading<RabbitState> state = Reading.readable(() -> new RabbitMq(runner).status(node));
-        return new Broker(node, state, up.asOptional().orElseThrow());
+        return new Broker(node, state, up.orElseThrow());
     }
 
     private Reading<Optional<Duration>> uptime(Target node) {

@@ -102,7 +102,7 @@ public final class Comparison {
         } else if (reading instanceof NotRead<NodeFacts> silent) {
             addUnlessKnown(node, "node", wasUp(node) ? "up" : "not in the record", silence(silent));
         } else if (wasUp(node)) {
-            NodeFacts facts = reading.asOptional().orElseThrow();
+            NodeFacts facts = reading.orElseThrow();
             compareRole(node, facts);
             compareServices(node, facts);
             compareMachines(target, facts);
@@ -156,7 +156,7 @@ public final class Comparison {
         } else if (reading instanceof NotRead<MachineListing> silent) {
             add(node, "virtual machines", runningText(ran), "not known: " + silent.why());
         } else if (reading != null) {
-            compareMachines(node, ran, reading.asOptional().orElseThrow());
+            compareMachines(node, ran, reading.orElseThrow());
         }
     }
 

@@ -56,7 +56,7 @@ public final class ForcedBoot {
         if (before instanceof NotRead<RabbitState> failed) {
             return new NotRead<>("nothing was forced: " + failed.why(), failed.result());
         }
-        RabbitState state = before.asOptional().orElseThrow();
+        RabbitState state = before.orElseThrow();
         if (state instanceof Answering) {
             return new Read<>(new BootOutcome.BrokerRanAlready());
         }

@@ -65,7 +65,7 @@ public final class Inquiry {
             String init = answer.isPresent() ? answer.get().init().name().toLowerCase(Locale.ROOT) : "not known";
             InstalledSoftware software = installed instanceof NotRead<InstalledSoftware> failed
                     ? new InstalledSoftware(Optional.empty(), Optional.empty(), Map.of(), Optional.of(failed.why()))
-                    : installed.asOptional().orElseThrow();
+                    : installed.orElseThrow();
             return new BugReportHost(node.name(), role, release, init, software);
         }
 
@@ -147,7 +147,7 @@ public final class Inquiry {
             Map<String, String> missing = wanted.concerned() ? Map.of(folder(target.node()), failed.why()) : Map.of();
             return new NodeDossier(facts, new NotRead<>(failed.why(), failed.result()), Map.of(), missing);
         }
-        NodeFacts answer = facts.asOptional().orElseThrow();
+        NodeFacts answer = facts.orElseThrow();
         Reading<InstalledSoftware> installed = new Versions(runner).look(target);
         Set<String> services = wanted.servicesOn(answer);
         if (!wanted.concerned() && services.isEmpty()) {
@@ -157,7 +157,7 @@ public final class Inquiry {
         if (logs instanceof NotRead<Collected> failed) {
             return new NodeDossier(facts, installed, Map.of(), Map.of(folder(target.node()), failed.why()));
         }
-        return withLogs(target.node(), facts, installed, logs.asOptional().orElseThrow());
+        return withLogs(target.node(), facts, installed, logs.orElseThrow());
     }
 
     private static NodeDossier withLogs(

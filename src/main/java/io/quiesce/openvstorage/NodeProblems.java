@@ -36,7 +36,7 @@ final class NodeProblems {
             } else if (ofNode.basics() instanceof NotRead<NodeBasics> failed) {
                 problems.add(unknown(target.node(), Subject.NODE, "silent: " + failed.why(), "an answer"));
             } else {
-                NodeBasics basics = ofNode.basics().asOptional().orElseThrow();
+                NodeBasics basics = ofNode.basics().orElseThrow();
                 problems.addAll(new NodeProblems(target.node()).judge(basics));
             }
         }

@@ -68,7 +68,7 @@ final class RabbitProblems {
         } else if (reading instanceof NotRead<RabbitState> failed) {
             problems.add(unknown(target.node(), Subject.RABBITMQ, "silent: " + failed.why(), "an answer"));
         } else {
-            checkState(target, reading.asOptional().orElseThrow());
+            checkState(target, reading.orElseThrow());
         }
     }
 

@@ -7,6 +7,7 @@ import io.quiesce.inventory.Role;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.PlannedAct;
 import io.quiesce.plan.PlannedPower;
+import io.quiesce.plan.StackPlan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +35,8 @@ public record RestartPlan(
         List<String> extras,
         List<String> leftAlone,
         List<MachineToStart> machines,
-        List<String> known) {
+        List<String> known)
+        implements StackPlan {
 
     public RestartPlan {
         backends = List.copyOf(backends);
@@ -108,6 +110,7 @@ public record RestartPlan(
     }
 
     /** Returns the plan as rows, one for each node and each virtual machine. */
+    @Override
     public List<PlannedAct> acts() {
         List<PlannedAct> acts = new ArrayList<>();
         backends.forEach(node -> acts.add(new PlannedAct(node, "switch on, or wait until it is on", PlannedPower.ON)));
@@ -122,6 +125,7 @@ public record RestartPlan(
     }
 
     /** SHA-256 over everything in the plan, in lower-case hexadecimal: two plans with the same hash do the same. */
+    @Override
     public String hash() {
         Canonical text = new Canonical("quiesce open-vstorage restart plan 1")
                 .add(cluster)

@@ -47,7 +47,7 @@ public final class ServiceStarter {
         if (before instanceof NotRead<ServiceStatus> failed) {
             return new NotRead<>("nothing was done: " + failed.why(), failed.result());
         }
-        ServiceStatus status = before.asOptional().orElseThrow();
+        ServiceStatus status = before.orElseThrow();
         if (status.state() == ServiceState.NOT_INSTALLED) {
             return new Read<>(new RepairOutcome.NotInstalled(status.statusLine()));
         }
@@ -74,7 +74,7 @@ public final class ServiceStarter {
         if (after instanceof NotRead<ServiceStatus> failed) {
             return new NotRead<>("what came of it is not known: " + failed.why(), failed.result());
         }
-        return new Read<>(outcome(after.asOptional().orElseThrow(), output(result)));
+        return new Read<>(outcome(after.orElseThrow(), output(result)));
     }
 
     private static RepairOutcome outcome(ServiceStatus status, String start) {

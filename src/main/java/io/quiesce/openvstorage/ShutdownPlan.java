@@ -5,6 +5,7 @@ import io.quiesce.command.Target;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.PlannedAct;
 import io.quiesce.plan.PlannedPower;
+import io.quiesce.plan.StackPlan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,7 +41,8 @@ public record ShutdownPlan(
         List<NodeToPowerOff> backends,
         List<String> unknown,
         Map<String, String> disks,
-        List<String> leftOut) {
+        List<String> leftOut)
+        implements StackPlan {
 
     public ShutdownPlan {
         machines = List.copyOf(machines);
@@ -233,6 +235,7 @@ public record ShutdownPlan(
     }
 
     /** Returns the plan as rows, one for each virtual machine, volume and node. */
+    @Override
     public List<PlannedAct> acts() {
         List<PlannedAct> acts = new ArrayList<>();
         machines.forEach(machine -> acts.add(new PlannedAct(
@@ -252,6 +255,7 @@ public record ShutdownPlan(
     }
 
     /** SHA-256 over the plan except {@code disks}, in lower-case hexadecimal. Plans with equal hashes do the same. */
+    @Override
     public String hash() {
         Canonical text = new Canonical("quiesce open-vstorage shutdown plan 2")
                 .add(cluster)

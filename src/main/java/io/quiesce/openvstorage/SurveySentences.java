@@ -108,7 +108,7 @@ final class SurveySentences {
         if (reading instanceof NotRead<RabbitState> failed) {
             return List.of("RabbitMQ did not answer: " + failed.why() + ".");
         }
-        RabbitState state = reading.asOptional().orElseThrow();
+        RabbitState state = reading.orElseThrow();
         if (state instanceof BrokerStopped stopped) {
             return List.of("The broker of RabbitMQ is stopped: " + stopped.why());
         }

@@ -114,7 +114,7 @@ final class HostInspection {
             String text = "The node does not answer: %s.".formatted(silent.why());
             return List.of(mayBeOff ? Finding.informs(node, text) : Finding.blocks(node, text));
         }
-        InspectedHost seen = reading.asOptional().orElseThrow();
+        InspectedHost seen = reading.orElseThrow();
         List<Finding> findings = new ArrayList<>();
         if (seen.skew().compareTo(CLOCK_LIMIT) > 0) {
             String text =

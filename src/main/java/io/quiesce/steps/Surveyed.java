@@ -2,20 +2,33 @@ package io.quiesce.steps;
 
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedAct;
+import io.quiesce.plan.StackPlan;
 import java.util.List;
 
-/** The result of a survey, stored as the plan of a run. */
-public interface Surveyed {
-
-    /** The cluster that the plan is for. */
-    String cluster();
-
-    /** The fingerprint of what is going to be done. */
-    String hash();
-
-    /** Returns the planned acts, one row each, for comparing two plans. */
-    List<PlannedAct> acts();
+/** The result of a survey, stored as the plan of a run. Each implementing record is a stored format. */
+public interface Surveyed extends StackPlan {
 
     /** Returns the findings that a person should read before approving. */
     List<Finding> findings();
+
+    /** A survey that wraps the plan of its stack. */
+    interface WithPlan extends Surveyed {
+
+        StackPlan plan();
+
+        @Override
+        default String cluster() {
+            return plan().cluster();
+        }
+
+        @Override
+        default String hash() {
+            return plan().hash();
+        }
+
+        @Override
+        default List<PlannedAct> acts() {
+            return plan().acts();
+        }
+    }
 }

@@ -47,7 +47,7 @@ final class ClusterFindings {
             } else if (look instanceof NotRead<Member> failed) {
                 silent.put(each.name(), failed.why());
             } else {
-                answers.put(each.name(), look.asOptional().orElseThrow());
+                answers.put(each.name(), look.orElseThrow());
             }
         }
     }

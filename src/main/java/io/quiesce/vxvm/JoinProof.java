@@ -61,7 +61,7 @@ public final class JoinProof {
         if (node instanceof NotRead<Member> failed) {
             return new JoinUnproven("The node could not be read: " + failed.why());
         }
-        Member view = node.asOptional().orElseThrow();
+        Member view = node.orElseThrow();
         return switch (view.membership().state()) {
             case MEMBER -> ofMember(host, view, Witnesses.of(others));
             case JOINING, ABORTING ->

@@ -58,7 +58,7 @@ public final class LeaveFindings {
         } else if (later instanceof NotRead<Membership> failed) {
             findings.add(blocks(name, LeaveSentences.silentAtSecondLook(failed.why())));
         } else {
-            checkUnchanged(name, member.membership(), later.asOptional().orElseThrow());
+            checkUnchanged(name, member.membership(), later.orElseThrow());
         }
     }
 

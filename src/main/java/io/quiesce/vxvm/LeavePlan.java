@@ -6,6 +6,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.PlannedAct;
+import io.quiesce.plan.StackPlan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -45,7 +46,8 @@ public record LeavePlan(
         String newMaster,
         List<String> survivors,
         String reasonBefore,
-        List<String> recovering) {
+        List<String> recovering)
+        implements StackPlan {
 
     /**
      * The least cluster protocol that can hand the master role on. Source: "Changing the CVM master manually" in the
@@ -188,6 +190,7 @@ public record LeavePlan(
     }
 
     /** Returns the plan as rows, in the order in which they run. */
+    @Override
     public List<PlannedAct> acts() {
         return LeaveActs.of(this);
     }
@@ -197,6 +200,7 @@ public record LeavePlan(
     }
 
     /** SHA-256 over everything in the plan, in lower-case hexadecimal: two plans with the same hash do the same. */
+    @Override
     public String hash() {
         Canonical text = new Canonical("quiesce vxvm leave plan 1")
                 .add(cluster)

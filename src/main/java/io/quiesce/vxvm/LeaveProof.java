@@ -61,7 +61,7 @@ public final class LeaveProof {
         if (node instanceof NotRead<Member> failed) {
             return proof.ofSilentNode(failed.why());
         }
-        Member view = node.asOptional().orElseThrow();
+        Member view = node.orElseThrow();
         return view.membership().state() == MembershipState.OUT
                 ? proof.ofNodeThatIsOut(view)
                 : proof.ofNodeThatIsIn(view);

@@ -47,7 +47,7 @@ public final class LeaveWait {
             reasons.add("which shared volumes are open on the node cannot be read: " + failed.why());
             return;
         }
-        Openness volumes = openness.asOptional().orElseThrow();
+        Openness volumes = openness.orElseThrow();
         List<String> open = volumes.open().stream()
                 .map(volume -> volume.key() + " is open (" + volumes.holdersText(volume.key()) + ")")
                 .sorted()

@@ -54,7 +54,7 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silentNodes
         if (reading instanceof NotRead<Member> failed) {
             return Optional.of(failed.why());
         }
-        Member member = reading.asOptional().orElseThrow();
+        Member member = reading.orElseThrow();
         if (!member.membership().isMember()) {
             return Optional.of("it is " + member.membership().stateText());
         }

@@ -32,7 +32,7 @@ record Witnesses(List<Witness> fit, List<String> excuses) {
             if (reading instanceof NotRead<Member> failed) {
                 excuses.add(name + " could not be read: " + failed.why());
             } else {
-                Witness witness = new Witness(name, reading.asOptional().orElseThrow());
+                Witness witness = new Witness(name, reading.orElseThrow());
                 witness.reasonToDistrust().ifPresentOrElse(excuses::add, () -> fit.add(witness));
             }
         });

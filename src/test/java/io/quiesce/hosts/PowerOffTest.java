@@ -42,7 +42,7 @@ class PowerOffTest {
     }
 
     private PowerOffAnswer request(String id) {
-        return new PowerOff(host).request(N1, id).asOptional().orElseThrow();
+        return new PowerOff(host).request(N1, id).orElseThrow();
     }
 
     @Test

@@ -34,7 +34,7 @@ class ArakoonTest {
 
     private MemberState ovsdb(PretendedHost host) {
         NodeFacts node = Fixtures.node("M1").services("ovs-arakoon-ovsdb").build();
-        return new Arakoon(host).members(M1, node).asOptional().orElseThrow().get("ovsdb");
+        return new Arakoon(host).members(M1, node).orElseThrow().get("ovsdb");
     }
 
     @ParameterizedTest

@@ -70,7 +70,7 @@ class NodeExaminerTest {
     }
 
     private ServiceState state(String daemon) {
-        return quick().daemons().get(daemon).asOptional().orElseThrow().state();
+        return quick().daemons().get(daemon).orElseThrow().state();
     }
 
     @Test
@@ -81,8 +81,7 @@ class NodeExaminerTest {
         assertThat(check.facts().orElseThrow().vpools()).containsEntry("vp1", MountStatus.MOUNTED);
         assertThat(quick().disks()).isEmpty();
         assertThat(check.rabbit().orElseThrow().asOptional()).containsInstanceOf(Answering.class);
-        assertThat(check.queues().orElseThrow().asOptional().orElseThrow().messages())
-                .containsEntry("orders", 7L);
+        assertThat(check.queues().orElseThrow().orElseThrow().messages()).containsEntry("orders", 7L);
         assertThat(check.arakoon().orElseThrow().asOptional()).contains(Map.of("ovsdb", Fixtures.LEADS));
         assertThat(check.volumes()).isEmpty();
     }

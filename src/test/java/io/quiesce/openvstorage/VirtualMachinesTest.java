@@ -121,7 +121,7 @@ class VirtualMachinesTest {
                 return host.stop(target, idPrefix);
             }
         };
-        return new VirtualMachines(there).list(N1).asOptional().orElseThrow().nfsClients();
+        return new VirtualMachines(there).list(N1).orElseThrow().nfsClients();
     }
 
     @Test
@@ -188,7 +188,7 @@ class VirtualMachinesTest {
         Reading<MachineListing> reading = VirtualMachines.parseListing(
                 ScriptedRunner.exited(0, "@nfs 0\n@list 0\n|web01\n@domain 0\n|web01\n" + bars + "@end 0\n", ""));
 
-        assertThat(reading.asOptional().orElseThrow().machines())
+        assertThat(reading.orElseThrow().machines())
                 .containsExactly(new VirtualMachine(
                         "web01", "e41e3fe3-08ea-4360-aeb0-511315a5bb8e", DomainState.RUNNING, false, false));
     }
@@ -214,8 +214,7 @@ class VirtualMachinesTest {
         host.file("/vms/web01", "shut off|enable|no\n");
 
         assertThat(ask("web01").outcome()).isEqualTo(MachineStopOutcome.ALREADY_OFF);
-        assertThat(machines.destroy(N1, "web01").asOptional().orElseThrow().outcome())
-                .isEqualTo(MachineStopOutcome.ALREADY_OFF);
+        assertThat(machines.destroy(N1, "web01").orElseThrow().outcome()).isEqualTo(MachineStopOutcome.ALREADY_OFF);
         assertThat(host.read("/effects")).isEmpty();
     }
 
@@ -268,8 +267,7 @@ class VirtualMachinesTest {
     void cutsAMachineOff() {
         host.file("/vms/web01", "paused|enable|no\n");
 
-        assertThat(machines.destroy(N1, "web01").asOptional().orElseThrow().outcome())
-                .isEqualTo(MachineStopOutcome.DESTROYED);
+        assertThat(machines.destroy(N1, "web01").orElseThrow().outcome()).isEqualTo(MachineStopOutcome.DESTROYED);
         assertThat(host.read("/effects")).isEqualTo("destroy web01\n");
     }
 

@@ -89,7 +89,7 @@ class VolumesTest {
 
     private static Map<String, VolumeState> states(Reading<VolumeReport> reading) {
         Map<String, VolumeState> states = new TreeMap<>();
-        reading.asOptional().orElseThrow().volumes().forEach(v -> states.put(v.id(), v.state()));
+        reading.orElseThrow().volumes().forEach(v -> states.put(v.id(), v.state()));
         return states;
     }
 
@@ -121,7 +121,7 @@ class VolumesTest {
                 new Volumes(host, Duration.ofSeconds(5), "/nowhere").begin(N1, List.of(VP1), SNAPSHOT);
 
         assertThat(states(seen)).isEqualTo(Map.of("a", VolumeState.ERROR, "b", VolumeState.BEGUN));
-        assertThat(seen.asOptional().orElseThrow().volumes().get(0).why())
+        assertThat(seen.orElseThrow().volumes().get(0).why())
                 .hasValueSatisfying(why -> assertThat(why).endsWith("xü"));
     }
 
@@ -256,7 +256,7 @@ class VolumesTest {
         Reading<VolumeReport> reading = volumes.begin(N1, List.of(VP1), SNAPSHOT);
 
         assertThat(states(reading)).containsEntry("a", state).containsEntry("b", VolumeState.BEGUN);
-        assertThat(reading.asOptional().orElseThrow().volumes().get(0).why())
+        assertThat(reading.orElseThrow().volumes().get(0).why())
                 .hasValueSatisfying(w -> assertThat(w).startsWith(exception).contains(text));
     }
 
@@ -277,8 +277,7 @@ class VolumesTest {
                         "c", VolumeState.OWNER_DOWN,
                         "d", VolumeState.OWNER_DOWN,
                         "e", VolumeState.BEGUN));
-        assertThat(reading.asOptional().orElseThrow().volumes().get(0).why())
-                .contains("Silence: no answer within 1.0 s");
+        assertThat(reading.orElseThrow().volumes().get(0).why()).contains("Silence: no answer within 1.0 s");
     }
 
     /** The client first looks for the Arakoon master, and waits for each member that hangs. */

@@ -116,7 +116,7 @@ class RabbitMqIT extends ScenarioIT {
     }
 
     private RepairOutcome started(Target target) {
-        return new ServiceStarter(wire).repair(start(target)).asOptional().orElseThrow();
+        return new ServiceStarter(wire).repair(start(target)).orElseThrow();
     }
 
     private List<Broker> look(List<Target> targets) {

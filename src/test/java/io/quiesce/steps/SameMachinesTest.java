@@ -101,7 +101,6 @@ class SameMachinesTest {
         InspectedHost seen = new HostLook(new FanOut(Runnable::run, 1), Clock.systemUTC())
                 .at(List.of(M1), Map.of(), host)
                 .get(M1)
-                .asOptional()
                 .orElseThrow();
         machines.look("survey", "ovs", List.of(seen.machine()));
         stored.approve("survey");

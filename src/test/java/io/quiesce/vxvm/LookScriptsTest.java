@@ -69,8 +69,8 @@ class LookScriptsTest {
 
         Reading<Member> look = new MemberLook(node).look(N1);
 
-        assertThat(look.asOptional().orElseThrow().actor()).isEqualTo(Actor.VCS);
-        assertThat(look.asOptional().orElseThrow().recoveryBlocks()).containsKey("mysharedg/oravol");
+        assertThat(look.orElseThrow().actor()).isEqualTo(Actor.VCS);
+        assertThat(look.orElseThrow().recoveryBlocks()).containsKey("mysharedg/oravol");
         assertThat(node.asked())
                 .containsExactly(
                         "uname <-n>",
@@ -111,7 +111,7 @@ class LookScriptsTest {
 
         Reading<Member> look = new MemberLook(node).look(N1);
 
-        assertThat(look.asOptional().orElseThrow().cfs()).isEmpty();
+        assertThat(look.orElseThrow().cfs()).isEmpty();
         assertThat(node.asked()).noneMatch(line -> line.startsWith("cfscluster") || line.startsWith("hagrp"));
         assertThat(node.asked()).contains("vxdg <list>");
     }
@@ -120,8 +120,7 @@ class LookScriptsTest {
     void withoutCfsclusterTheLookIsReadWithoutIt() {
         PretendedNode node = underVcs().without("/bin/cfscluster");
 
-        assertThat(new MemberLook(node).look(N1).asOptional().orElseThrow().cfs())
-                .isEmpty();
+        assertThat(new MemberLook(node).look(N1).orElseThrow().cfs()).isEmpty();
     }
 
     @Test
@@ -151,7 +150,7 @@ class LookScriptsTest {
         PretendedNode node =
                 withFiles().prints("ls", "ctl\nfid\n").prints("lsof", "p4711\ncoracle\nLoracle\nn/dev/odm/fid\n");
 
-        Openness openness = new OpenVolumes(node).look(N1).asOptional().orElseThrow();
+        Openness openness = new OpenVolumes(node).look(N1).orElseThrow();
 
         assertThat(openness.holders().get("mysharedg/oravol"))
                 .contains(new Holder(HolderKind.PROCESS, "pid 4711 (oracle, user oracle) by Oracle Disk Manager"));
@@ -166,7 +165,7 @@ class LookScriptsTest {
                         "/proc/mounts",
                         "/dev/sda1 / ext4 rw 0 0\n/dev/vx/dsk/mysharedg/oravol " + nasty + " vxfs rw 0 0\n");
 
-        Openness openness = new OpenVolumes(node).look(N1).asOptional().orElseThrow();
+        Openness openness = new OpenVolumes(node).look(N1).orElseThrow();
 
         assertThat(openness.mounts())
                 .containsExactly(new ClusterMount(

@@ -61,7 +61,7 @@ class MemberLookTest {
     private Member read() {
         Reading<Member> look = look();
         assertThat(look).isInstanceOf(Reading.Read.class);
-        return look.asOptional().orElseThrow();
+        return look.orElseThrow();
     }
 
     private String whyNot() {
@@ -379,7 +379,7 @@ class MemberLookTest {
 
         Reading<Membership> membership = new MemberLook(runner).membership(N1);
 
-        assertThat(membership.asOptional().orElseThrow().state()).isEqualTo(MembershipState.MEMBER);
+        assertThat(membership.orElseThrow().state()).isEqualTo(MembershipState.MEMBER);
         assertThat(Sections.probes(runner.lines().get(0))).endsWith("}\nask nodestate vxclustadm -v nodestate\n");
         assertThat(runner.asked().get(0).command().deadline()).isEqualTo(Duration.ofSeconds(20));
     }

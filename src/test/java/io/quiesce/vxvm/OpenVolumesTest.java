@@ -63,7 +63,7 @@ class OpenVolumesTest {
     private Openness read() {
         Reading<Openness> look = look();
         assertThat(look).isInstanceOf(Reading.Read.class);
-        return look.asOptional().orElseThrow();
+        return look.orElseThrow();
     }
 
     private String whyNot() {

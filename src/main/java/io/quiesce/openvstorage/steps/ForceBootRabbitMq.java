@@ -76,7 +76,7 @@ final class ForceBootRabbitMq implements Step {
         Reading<BootOutcome> reading = new ForcedBoot(assignment.runner()).force(target.get());
         return reading instanceof Reading.NotRead<BootOutcome> failed
                 ? Outcome.disturbed(failure(target.get(), failed.why()))
-                : recordOutcome(assignment, target.get(), reading.asOptional().orElseThrow());
+                : recordOutcome(assignment, target.get(), reading.orElseThrow());
     }
 
     private Outcome recordOutcome(Assignment assignment, Target target, BootOutcome outcome) {
@@ -95,7 +95,7 @@ final class ForceBootRabbitMq implements Step {
         if (reading instanceof Reading.NotRead<RepairOutcome> failed) {
             return "whether its start worked is not known: " + failed.why();
         }
-        RepairOutcome outcome = reading.asOptional().orElseThrow();
+        RepairOutcome outcome = reading.orElseThrow();
         return outcome instanceof RepairOutcome.StillDown down
                 ? ("its start did not help: " + down.said() + " " + down.start()).strip()
                 : "it was started";

@@ -97,7 +97,7 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
         if (reading instanceof Reading.NotRead<MachineListing> failed) {
             return List.of(failed.why());
         }
-        MachineListing listed = reading.asOptional().orElseThrow();
+        MachineListing listed = reading.orElseThrow();
         if (!listed.libvirt()) {
             return List.of("there is no virsh on the node");
         }
@@ -125,7 +125,7 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
                 problems.add(name + ": " + failed.why() + "; no other was tried after it");
                 return problems;
             }
-            start.asOptional().orElseThrow().obstacle().ifPresent(why -> problems.add(name + " " + why));
+            start.orElseThrow().obstacle().ifPresent(why -> problems.add(name + " " + why));
         }
         return problems;
     }

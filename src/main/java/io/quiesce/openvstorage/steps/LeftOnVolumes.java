@@ -125,7 +125,7 @@ final class LeftOnVolumes {
         if (reading instanceof Reading.NotRead<?> failed) {
             return Optional.of(place + ": files of a probe may be left: " + failed.why());
         }
-        List<String> files = reading.asOptional().orElseThrow();
+        List<String> files = reading.orElseThrow();
         return files.isEmpty()
                 ? Optional.empty()
                 : Optional.of(target.node() + ": files of a probe are left: " + String.join(", ", files));

@@ -128,7 +128,7 @@ final class LookForNodes implements Step {
         if (reading instanceof NotRead<NodeBasics> failed) {
             return Optional.of("it could not be looked at: " + failed.why());
         }
-        NodeBasics basics = reading.asOptional().orElseThrow();
+        NodeBasics basics = reading.orElseThrow();
         return group.equals("masters")
                 ? FirstStage.obstacleOfMaster(basics)
                 : FirstStage.obstacleOfBackend(target.node(), basics, oldProblems);

@@ -73,7 +73,7 @@ final class RepairServices implements Step {
         if (reading instanceof Reading.NotRead<RepairOutcome> failed) {
             return what + " is not known to have worked: " + failed.why();
         }
-        RepairOutcome outcome = reading.asOptional().orElseThrow();
+        RepairOutcome outcome = reading.orElseThrow();
         if (outcome instanceof RepairOutcome.ServiceRuns runs) {
             return what + " worked: " + runs.said();
         }

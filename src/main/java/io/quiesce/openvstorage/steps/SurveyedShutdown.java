@@ -4,7 +4,6 @@ import io.quiesce.openvstorage.ServiceUnit;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.Survey;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.PlannedAct;
 import io.quiesce.steps.Surveyed;
 import java.util.List;
 import java.util.Map;
@@ -24,28 +23,13 @@ record SurveyedShutdown(
         Map<String, List<String>> services,
         Map<String, String> roles,
         List<String> known)
-        implements Surveyed {
+        implements Surveyed.WithPlan {
 
     SurveyedShutdown {
         findings = List.copyOf(findings);
         services = Map.copyOf(services);
         roles = Map.copyOf(roles);
         known = List.copyOf(known);
-    }
-
-    @Override
-    public String cluster() {
-        return plan.cluster();
-    }
-
-    @Override
-    public String hash() {
-        return plan.hash();
-    }
-
-    @Override
-    public List<PlannedAct> acts() {
-        return plan.acts();
     }
 
     static SurveyedShutdown of(ShutdownPlan plan, List<Finding> findings, Survey survey) {

@@ -76,7 +76,7 @@ final class WaitForBackend implements Step {
                         obstacles.put(target.node(), "not looked at: " + failed.why());
                         return;
                     }
-                    NodeFacts facts = reading.asOptional().orElseThrow();
+                    NodeFacts facts = reading.orElseThrow();
                     List<String> down = FirstStage.stoppedAlbaServices(facts).stream()
                             .filter(service -> !oldProblems.contains(target.node() + "/" + service))
                             .toList();

@@ -25,7 +25,7 @@ final class GroupsBack {
             return Optional.of(round.unanswered(silent));
         }
         for (GroupMove move : moves) {
-            Optional<ServiceGroup> group = look.asOptional().orElseThrow().group(move.group());
+            Optional<ServiceGroup> group = look.orElseThrow().group(move.group());
             if (group.isEmpty() || !group.get().isOnline(host)) {
                 return Optional.of(bring(round, host, move.group(), group));
             }

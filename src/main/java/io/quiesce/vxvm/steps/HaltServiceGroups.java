@@ -52,7 +52,7 @@ final class HaltServiceGroups implements Step {
         if (look instanceof Reading.NotRead<Vcs> silent) {
             return round.unanswered(silent);
         }
-        Vcs vcs = look.asOptional().orElseThrow();
+        Vcs vcs = look.orElseThrow();
         for (GroupMove move : moves) {
             if (!vcs.isOffline(move.group(), plan.host())) {
                 return halt(round, plan.host(), move, vcs);

@@ -51,7 +51,7 @@ final class HandOverMaster implements Step {
             }
             successor = other.asOptional();
         }
-        Member leaving = own.asOptional().orElseThrow();
+        Member leaving = own.orElseThrow();
         return act(round, plan, MasterHandover.asApproved(approved, leaving, successor));
     }
 

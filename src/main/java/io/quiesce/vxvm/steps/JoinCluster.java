@@ -95,7 +95,7 @@ final class JoinCluster implements Step {
         if (own instanceof Reading.NotRead<Member> silent) {
             return round.unanswered(silent);
         }
-        Membership membership = own.asOptional().orElseThrow().membership();
+        Membership membership = own.orElseThrow().membership();
         if (assignment.round() > 0 && JoinProof.wasTurnedAway(membership)) {
             new Clustering(round.runner()).forgetJoin(round.node());
             return joinAfterRecovery(round, plan, notJoined, Recovery.of(others));

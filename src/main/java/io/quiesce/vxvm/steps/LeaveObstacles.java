@@ -23,12 +23,11 @@ final class LeaveObstacles {
         if (before.own() instanceof NotRead<Membership> silent) {
             return List.of("%s could not be asked: %s".formatted(plan.node(), silent.why()));
         }
-        List<String> obstacles =
-                membershipObstacles(plan.node(), before.own().asOptional().orElseThrow(), before.staying());
+        List<String> obstacles = membershipObstacles(plan.node(), before.own().orElseThrow(), before.staying());
         before.groups().flatMap(LeaveObstacles::vcsObstacle).ifPresent(obstacles::add);
         if (before.openness() instanceof NotRead<Openness> silent) {
             obstacles.add("whether all volumes are closed could not be read: %s".formatted(silent.why()));
-        } else if (!before.openness().asOptional().orElseThrow().allClosed()) {
+        } else if (!before.openness().orElseThrow().allClosed()) {
             obstacles.addAll(openVolumeObstacles(before));
         }
         return obstacles;
@@ -44,9 +43,9 @@ final class LeaveObstacles {
         new TreeMap<>(staying).forEach((name, reading) -> {
             if (reading instanceof NotRead<Membership> silent) {
                 obstacles.add("%s could not be asked: %s".formatted(name, silent.why()));
-            } else if (!reading.asOptional().orElseThrow().isMember()) {
+            } else if (!reading.orElseThrow().isMember()) {
                 obstacles.add("%s, which was to stay, is out of the cluster".formatted(name));
-            } else if (!reading.asOptional().orElseThrow().isQuiet()) {
+            } else if (!reading.orElseThrow().isQuiet()) {
                 unquiet.add(name);
             }
         });

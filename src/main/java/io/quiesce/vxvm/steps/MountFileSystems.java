@@ -59,7 +59,7 @@ final class MountFileSystems implements Step {
             return round.unanswered(silent);
         }
         for (ClusterMount mount : mounts) {
-            if (openness.asOptional().orElseThrow().mountAt(mount.point()).isEmpty()) {
+            if (openness.orElseThrow().mountAt(mount.point()).isEmpty()) {
                 return round.afterRequest(
                         new Mounts(round.runner()).mount(round.node(), mount),
                         mount.point() + " could not be mounted",

@@ -52,7 +52,7 @@ final class MovePrimariesBack implements Step {
             return round.unanswered(silent);
         }
         for (String point : taken.record().primaries()) {
-            if (!primary(openness.asOptional().orElseThrow(), point).equals(taken.host())) {
+            if (!primary(openness.orElseThrow(), point).equals(taken.host())) {
                 return round.afterRequest(
                         new Mounts(round.runner()).makePrimary(round.node(), point),
                         "The node could not become CFS primary of " + point,

@@ -49,7 +49,7 @@ final class ProveVolumesClosed implements Step {
         if (look instanceof Reading.NotRead<Openness> silent) {
             return round.unanswered(silent);
         }
-        Openness openness = look.asOptional().orElseThrow();
+        Openness openness = look.orElseThrow();
         if (openness.allClosed()) {
             transcript.note(round.rootId(), allClosedSentence(plan.node(), openness));
             return Outcome.done();

@@ -3,6 +3,7 @@ package io.quiesce.vxvm.steps;
 import io.quiesce.command.Target;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.PlannedAct;
+import io.quiesce.plan.StackPlan;
 import io.quiesce.vxvm.Actor;
 import io.quiesce.vxvm.GroupMove;
 import java.util.ArrayList;
@@ -31,7 +32,8 @@ record RejoinPlan(
         String reasonBefore,
         String leaveRun,
         String leftAt,
-        List<String> back) {
+        List<String> back)
+        implements StackPlan {
 
     RejoinPlan {
         members = List.copyOf(members);
@@ -43,6 +45,7 @@ record RejoinPlan(
     }
 
     /** SHA-256 over everything in the plan but {@code leftAt}, which follows from the run; in lower-case hexadecimal. */
+    @Override
     public String hash() {
         return new Canonical("quiesce vxvm rejoin plan 1")
                 .add(cluster)
@@ -58,6 +61,7 @@ record RejoinPlan(
     }
 
     /** Returns the plan as rows, in the order in which they run. */
+    @Override
     public List<PlannedAct> acts() {
         String how = actor == Actor.VCS ? ": VCS brings the group %s online".formatted(cvmGroup) : "";
         Stream<String> joining = Stream.of("wait until no recovery is in progress", "join the cluster" + how);

@@ -42,7 +42,7 @@ final class SampleOpenVolumes implements Step {
         if (openness instanceof Reading.NotRead<Openness> silent) {
             return round.unanswered(silent);
         }
-        Openness open = openness.asOptional().orElseThrow();
+        Openness open = openness.orElseThrow();
         return drains.sampled(assignment, DRAIN, "holders", HeldVolumes.users(plan.node(), open));
     }
 }

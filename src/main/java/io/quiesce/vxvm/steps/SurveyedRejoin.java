@@ -1,29 +1,13 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.PlannedAct;
 import io.quiesce.steps.Surveyed;
 import java.util.List;
 
 /** The result of the survey before a rejoin. */
-record SurveyedRejoin(RejoinPlan plan, List<Finding> findings) implements Surveyed {
+record SurveyedRejoin(RejoinPlan plan, List<Finding> findings) implements Surveyed.WithPlan {
 
     SurveyedRejoin {
         findings = List.copyOf(findings);
-    }
-
-    @Override
-    public String cluster() {
-        return plan.cluster();
-    }
-
-    @Override
-    public String hash() {
-        return plan.hash();
-    }
-
-    @Override
-    public List<PlannedAct> acts() {
-        return plan.acts();
     }
 }

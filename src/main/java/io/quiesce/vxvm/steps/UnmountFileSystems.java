@@ -69,7 +69,7 @@ final class UnmountFileSystems implements Step {
         if (groups.isPresent() && groups.get() instanceof NotRead<Vcs> silent) {
             return round.unanswered(silent);
         }
-        Openness open = openness.asOptional().orElseThrow();
+        Openness open = openness.orElseThrow();
         List<DrainRow> notAgreed = agreed.uncoveredHolders(
                 assignment.rootId(), records.of(assignment.rootId()), HeldVolumes.users(plan.node(), open));
         Set<String> alone = mountedOnlyHere(assignment, plan, open);

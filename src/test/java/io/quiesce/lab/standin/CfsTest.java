@@ -52,7 +52,6 @@ class CfsTest {
     private Optional<CfsStatus> cfs(String node) {
         return new MemberLook(lab.runner())
                 .look(new Target("vx-lab", node))
-                .asOptional()
                 .orElseThrow()
                 .cfs();
     }

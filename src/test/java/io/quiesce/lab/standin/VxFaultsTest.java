@@ -55,7 +55,6 @@ class VxFaultsTest {
         assertThat(lab.on("vx-4", "umount /oradata").err()).contains("Device busy");
         assertThat(new OpenVolumes(lab.runner())
                         .look(new Target("vx-lab", "vx-4"))
-                        .asOptional()
                         .orElseThrow()
                         .holders()
                         .get("oradg/oravol"))
