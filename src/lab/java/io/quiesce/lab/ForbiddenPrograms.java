@@ -69,7 +69,7 @@ final class ForbiddenPrograms {
             return false;
         }
         // a folder such as /etc/init, or a file in the node's own tree, may be an argument
-        return parent.toString().endsWith("bin") || Files.isExecutable(normal) && !Files.isDirectory(normal);
+        return parent.toString().endsWith("bin") || (Files.isExecutable(normal) && !Files.isDirectory(normal));
     }
 
     /** Whether -1 is a target of {@code kill} rather than the signal. */

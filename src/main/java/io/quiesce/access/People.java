@@ -51,7 +51,7 @@ final class People {
         List<String> made = new ArrayList<>(labLogins());
         for (WorkGroup group : WorkGroup.values()) {
             String id = group == WorkGroup.ADMINISTRATOR ? ADMIN : group.id();
-            if (!exists(id) || resetAdmin && id.equals(ADMIN)) {
+            if (!exists(id) || (resetAdmin && id.equals(ADMIN))) {
                 // record first: a login with a public password must never exist unrecorded
                 if (!made.contains(id)) {
                     made.add(id);

@@ -51,6 +51,9 @@ public final class CommandLine {
     }
 
     private static boolean harmless(int c) {
-        return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || "@%+:,./_-".indexOf(c) >= 0;
+        return (c >= 'a' && c <= 'z')
+                || (c >= 'A' && c <= 'Z')
+                || (c >= '0' && c <= '9')
+                || "@%+:,./_-".indexOf(c) >= 0;
     }
 }

@@ -68,7 +68,7 @@ public final class Programs {
             boolean precedesProgram = isOptionValue
                     || KEYWORDS_BEFORE_COMMAND.contains(word)
                     || word.matches("\\w+=.*|" + REDIRECTION)
-                    || afterCaller && word.matches("-.*|[0-9.]+[smhd]?|[A-Z]+");
+                    || (afterCaller && word.matches("-.*|[0-9.]+[smhd]?|[A-Z]+"));
             isOptionValue = afterCaller
                     && !isOptionValue
                     && OPTION_WITH_VALUE.matcher(word).matches();

@@ -106,8 +106,8 @@ public final class InventoryFile {
     /** Detects UTF-16, which some Windows editors write: a byte-order mark, then a two-byte ASCII character. */
     private static boolean isUtf16(byte[] bytes) {
         return bytes.length > 3
-                && (bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE && bytes[2] != 0 && bytes[3] == 0
-                        || bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF && bytes[2] == 0 && bytes[3] != 0);
+                && ((bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE && bytes[2] != 0 && bytes[3] == 0)
+                        || (bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF && bytes[2] == 0 && bytes[3] != 0));
     }
 
     private static FaultInInventory faultOfFile(String value, String expected) {

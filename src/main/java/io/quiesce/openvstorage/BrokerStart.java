@@ -124,7 +124,7 @@ public final class BrokerStart {
 
     private boolean mayComeUp(Broker broker) {
         if (broker.isDown()) {
-            return broker.isYoung(patience.bootsWithin()) || tries(broker) > 0 && isWithin(patience.settlesWithin());
+            return broker.isYoung(patience.bootsWithin()) || (tries(broker) > 0 && isWithin(patience.settlesWithin()));
         }
         if (broker.isWithoutBroker()) {
             return broker.isYoung(waitsWithin()) || isWithin(waitsWithin());

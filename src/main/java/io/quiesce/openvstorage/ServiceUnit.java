@@ -25,7 +25,7 @@ public record ServiceUnit(String name, String state, long pid) {
      */
     public boolean waiting() {
         return state.equals("activating")
-                || state.equals("auto-restart") && !name.startsWith(NodeFacts.VOLUMEDRIVER)
-                || state.startsWith("start/") && !running();
+                || (state.equals("auto-restart") && !name.startsWith(NodeFacts.VOLUMEDRIVER))
+                || (state.startsWith("start/") && !running());
     }
 }

@@ -50,8 +50,8 @@ final class NotDone extends Exception {
 
     /** Whether the login failed: the control or the management host refused it, or the password is unavailable. */
     static boolean isLoginRefused(CommandResult result) {
-        return result instanceof Exited exited && exited.code() == LOGIN_REFUSED
-                || result instanceof NotStarted notStarted && notStarted.reason() == Reason.LOGIN_REFUSED;
+        return (result instanceof Exited exited && exited.code() == LOGIN_REFUSED)
+                || (result instanceof NotStarted notStarted && notStarted.reason() == Reason.LOGIN_REFUSED);
     }
 
     /** There was no answer in time. */

@@ -102,7 +102,7 @@ final class ConnectFailures {
     static boolean isInterrupt(Throwable e) {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
             if (cause instanceof InterruptedException
-                    || cause instanceof InterruptedIOException && !(cause instanceof SocketTimeoutException)) {
+                    || (cause instanceof InterruptedIOException && !(cause instanceof SocketTimeoutException))) {
                 return true;
             }
         }

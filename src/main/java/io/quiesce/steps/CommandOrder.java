@@ -83,7 +83,7 @@ record CommandOrder(
     CommandOrder without(LeaveOut leaveOut) {
         List<Target> left = leaveOut.remainingTargets(targets);
         List<Target> asked = leaveOut.remainingTargets(pace.askedOn());
-        if (left.isEmpty() && !acts || asked.isEmpty() && !pace.askedOn().isEmpty()) {
+        if ((left.isEmpty() && !acts) || (asked.isEmpty() && !pace.askedOn().isEmpty())) {
             throw refusal("All nodes that could answer were left out when the run was started.");
         }
         CommandPace remainingPace = new CommandPace(pace.atOnce(), pace.before(), pace.after(), asked);
@@ -174,9 +174,9 @@ record CommandOrder(
 
     private boolean mayChange(CommandResult result) {
         return result instanceof ConnectionLost
-                || acts && result instanceof TimedOut
-                || result instanceof NotStarted notStarted
-                        && notStarted.reason().mayPass();
+                || (acts && result instanceof TimedOut)
+                || (result instanceof NotStarted notStarted
+                        && notStarted.reason().mayPass());
     }
 
     /** Half of the time waited so far, within bounds. An hour of waiting adds about 120 transcript lines. */

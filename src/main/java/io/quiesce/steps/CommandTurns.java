@@ -97,7 +97,7 @@ final class CommandTurns {
             List<Target> allowed =
                     turn.stream().filter(target -> !refused.containsKey(target)).toList();
             Duration waited = Duration.between(progress.since(), Instant.now(clock));
-            boolean maySend = refused.isEmpty() || pace.isAny() && !allowed.isEmpty();
+            boolean maySend = refused.isEmpty() || (pace.isAny() && !allowed.isEmpty());
             return maySend ? sendAndJudge(allowed, waited) : heldBack(refused, waited);
         }
 

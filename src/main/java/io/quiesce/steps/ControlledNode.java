@@ -35,7 +35,7 @@ record ControlledNode(
     boolean isOn() {
         PowerState state = power.orElse(null);
         boolean hasPower = state instanceof PowerState.On
-                || state instanceof PowerState.Changing changing && changing.towards() == PowerState.Towards.ON;
+                || (state instanceof PowerState.Changing changing && changing.towards() == PowerState.Towards.ON);
         return presence == NodePresence.UP && (!hasController() || hasPower);
     }
 

@@ -78,7 +78,7 @@ final class DrawnPlanner {
         boolean needsAnswer = act.inputs().containsKey("command")
                 && !act.bean().equals(ActByCommand.BEAN)
                 && (!input(act, "acts").equals("yes") || !input(act, "keepAs").isEmpty());
-        return needsAnswer && scope.leavesOutAll(input(act, "nodes")) || scope.leavesOutAll(input(act, "askOn"));
+        return (needsAnswer && scope.leavesOutAll(input(act, "nodes"))) || scope.leavesOutAll(input(act, "askOn"));
     }
 
     /** Describes a step's act; empty if the step changes nothing or the plan of its stack covers it. */
@@ -140,7 +140,7 @@ final class DrawnPlanner {
     private static boolean changesSomething(DrawnAct act) {
         return act.bean().equals(ActByCommand.BEAN)
                 // an expression may evaluate to "yes" at run time
-                || act.bean().equals(RunCommand.BEAN) && !Set.of("", "no").contains(input(act, "acts"));
+                || (act.bean().equals(RunCommand.BEAN) && !Set.of("", "no").contains(input(act, "acts")));
     }
 
     private String gap(String name) {

@@ -58,10 +58,10 @@ final class KeepDebts implements RunOver {
         int waits = 0;
         for (int i = 1; i < decisions.size(); i++) {
             RecordedDecision asked = decisions.get(i);
-            boolean isWait =
-                    asked.task().equals("Task_DecideLongWait") && asked.choice().equals("proceed")
-                            || asked.task().equals("Task_ResolveFailure")
-                                    && asked.choice().equals("skip");
+            boolean isWait = (asked.task().equals("Task_DecideLongWait")
+                            && asked.choice().equals("proceed"))
+                    || (asked.task().equals("Task_ResolveFailure")
+                            && asked.choice().equals("skip"));
             if (isWait && decisions.get(i - 1).choice().equals("confirm")) {
                 waits++;
             }

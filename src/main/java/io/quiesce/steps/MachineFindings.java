@@ -70,7 +70,7 @@ final class MachineFindings {
         if (name.isEmpty() || host.isEmpty()) {
             return false;
         }
-        boolean whole = ADDRESS.matcher(name).matches() || name.contains(".") && host.contains(".");
+        boolean whole = ADDRESS.matcher(name).matches() || (name.contains(".") && host.contains("."));
         return whole ? name.equalsIgnoreCase(host) : bare(name).equals(bare(host));
     }
 

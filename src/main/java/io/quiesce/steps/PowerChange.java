@@ -48,8 +48,8 @@ final class PowerChange {
         Map<String, ObservedPower> othersAfter = new TreeMap<>(after);
         ObservedPower was = othersBefore.remove(node.node());
         ObservedPower is = othersAfter.remove(node.node());
-        return (was == ObservedPower.ON && is == ObservedPower.OFF
-                        || was == ObservedPower.OFF && is == ObservedPower.ON)
+        return ((was == ObservedPower.ON && is == ObservedPower.OFF)
+                        || (was == ObservedPower.OFF && is == ObservedPower.ON))
                 && othersBefore.equals(othersAfter)
                 && !othersBefore.containsValue(ObservedPower.UNCLEAR);
     }

@@ -100,7 +100,8 @@ final class RetryOnceMended implements Step {
                 .toList();
         Collection<Sighting> seen = stillThere.ask(nodes, assignment.runner()).values();
         if (seen.stream()
-                .anyMatch(node -> node.isLockedOut() || !failure.notDown().isEmpty() && node.isDownByNetworkAlone())) {
+                .anyMatch(
+                        node -> node.isLockedOut() || (!failure.notDown().isEmpty() && node.isDownByNetworkAlone()))) {
             // a power control may lock the account after repeated failed logins
             return Outcome.done();
         }

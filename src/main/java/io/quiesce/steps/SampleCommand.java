@@ -115,7 +115,7 @@ final class SampleCommand implements Step {
      * Whether the result is a sample. In mode {@code code}, an exit by timeout(1) counts; a failure to run does not.
      */
     static boolean isSample(String how, Exited exited) {
-        return exited.ok() || how.equals(AnswerForm.CODE) && exited.hasRun();
+        return exited.ok() || (how.equals(AnswerForm.CODE) && exited.hasRun());
     }
 
     private Outcome sampled(Assignment assignment, Target target, String how, Exited exited) {

@@ -52,7 +52,7 @@ public final class TranscribingRunner implements CommandRunner {
 
     private static boolean connectionBroke(CommandResult result) {
         return result instanceof CommandResult.ConnectionLost
-                || result instanceof NotStarted notStarted && notStarted.reason() == Reason.BROKEN;
+                || (result instanceof NotStarted notStarted && notStarted.reason() == Reason.BROKEN);
     }
 
     private CommandResult send(Target target, Command command) {

@@ -84,7 +84,7 @@ record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
     Set<String> flags(AttributeRow row) {
         String value = row.value();
         boolean framed = value.startsWith("|");
-        if (framed && (value.length() < 2 || !value.endsWith("|")) || !framed && value.endsWith("|")) {
+        if ((framed && (value.length() < 2 || !value.endsWith("|"))) || (!framed && value.endsWith("|"))) {
             throw printed.refuse(row.line(), "flags between bars on both sides");
         }
         Set<String> flags = new TreeSet<>();

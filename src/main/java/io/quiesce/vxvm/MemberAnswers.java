@@ -74,8 +74,8 @@ final class MemberAnswers {
         Section fencing = part("fencing");
         return !fencing.notInstalled()
                 && (fencing.ok()
-                        || membership.isMember()
-                                && !NodeState.saysFencingIsOff(part("nodestate").lines()));
+                        || (membership.isMember()
+                                && !NodeState.saysFencingIsOff(part("nodestate").lines())));
     }
 
     Member member(String node) {

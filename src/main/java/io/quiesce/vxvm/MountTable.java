@@ -88,7 +88,7 @@ record MountTable(List<MountRow> rows) {
         }
         MountRow other = new MountRow("", "", point, "", options);
         boolean vxvm = device.startsWith("/dev/vx/") && !device.startsWith("/dev/vx/dmp/");
-        if (vxvm || line.contains(" vxfs ") && other.isCluster()) {
+        if (vxvm || (line.contains(" vxfs ") && other.isCluster())) {
             throw printed.refuse(line, "/dev/vx/dsk/GROUP/VOLUME as the device");
         }
         return other;

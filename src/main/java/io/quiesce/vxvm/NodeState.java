@@ -84,16 +84,16 @@ final class NodeState {
         if (bracket >= 0) {
             return false;
         }
-        return IDS.contains(name) && ID.matcher(value).matches()
-                || name.equals("reconfig_seqnum") && HEX.matcher(value).matches()
-                || name.equals("vxfen") && value.matches("[a-z]+");
+        return (IDS.contains(name) && ID.matcher(value).matches())
+                || (name.equals("reconfig_seqnum") && HEX.matcher(value).matches())
+                || (name.equals("vxfen") && value.matches("[a-z]+"));
     }
 
     private Membership membership() {
         MembershipState state = state();
         String reason = statements.getOrDefault("reason", "");
         boolean switchingMaster =
-                states.size() > 1 || state == MembershipState.MEMBER && statements.containsKey("reconfig");
+                states.size() > 1 || (state == MembershipState.MEMBER && statements.containsKey("reconfig"));
         if (state != MembershipState.MEMBER && fields.isEmpty()) {
             return Membership.withoutIds(state, reason, switchingMaster);
         }
@@ -124,7 +124,7 @@ final class NodeState {
     private MembershipState state() {
         if (states.isEmpty()
                 || states.size() > 2
-                || states.size() == 2 && !states.get(1).equals(SWITCHING)) {
+                || (states.size() == 2 && !states.get(1).equals(SWITCHING))) {
             throw printed.lacks("'state: …' once, and 'state: " + SWITCHING + "' after it at most");
         }
         return switch (states.get(0)) {

@@ -24,7 +24,7 @@ public record SharedVolume(String group, String name, boolean open, String kerne
      * unless the volume is detached: VxVM does not resynchronise a detached volume.
      */
     public boolean needsRecovery() {
-        return RECOVERING.contains(state) || !isKnown(state) && !isDetached();
+        return RECOVERING.contains(state) || (!isKnown(state) && !isDetached());
     }
 
     /** Whether the administrator's guide explains a state. */

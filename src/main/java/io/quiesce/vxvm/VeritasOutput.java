@@ -24,7 +24,7 @@ record VeritasOutput(String program, List<String> lines) {
     static VeritasOutput ascii(String program, List<String> lines) {
         VeritasOutput printed = new VeritasOutput(program, lines);
         for (String line : lines) {
-            if (!line.chars().allMatch(c -> c == '\t' || c >= ' ' && c <= '~')) {
+            if (!line.chars().allMatch(c -> c == '\t' || (c >= ' ' && c <= '~'))) {
                 throw printed.refuse(line, "printable ASCII");
             }
         }

@@ -80,7 +80,7 @@ final class VolumeRecords {
             }
             case "Volume" -> beginVolume(line, value);
             default -> {
-                if (name == null || attributes.put(key, value) != null && USED_KEYS.contains(key)) {
+                if (name == null || (attributes.put(key, value) != null && USED_KEYS.contains(key))) {
                     throw printed.refuse(line, "'Volume: …' first, and each line once for it");
                 }
                 lastKey = key;

@@ -59,7 +59,7 @@ public final class DatabaseTrouble {
     private static boolean isUnusable(SQLException problem) {
         String state = problem.getSQLState();
         return problem instanceof SQLNonTransientConnectionException
-                || state != null && state.matches("(08|53|57P|58).*");
+                || (state != null && state.matches("(08|53|57P|58).*"));
     }
 
     private static String sentence(String reason, String file) {

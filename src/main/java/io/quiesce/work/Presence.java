@@ -107,7 +107,7 @@ public final class Presence implements DisposableBean {
     private void takeName(NameGuard guard) {
         Set<Optional<SignOfLife>> signs = new HashSet<>();
         boolean settled = await(
-                () -> guard.tryName() || signs.add(rows.of(name)) && signs.size() == SIGNS_OF_LIFE,
+                () -> guard.tryName() || (signs.add(rows.of(name)) && signs.size() == SIGNS_OF_LIFE),
                 takeOver.plus(LATE));
         if (!settled || !guard.tryName()) {
             throw new EngineNameTaken(name, rows.of(name).map(SignOfLife::place).orElse("it has just begun"));

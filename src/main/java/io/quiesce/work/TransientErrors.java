@@ -40,7 +40,7 @@ public final class TransientErrors {
                 || cause instanceof SQLTransientException
                 || cause instanceof SQLRecoverableException
                 || cause instanceof SQLNonTransientConnectionException
-                || cause instanceof SQLException sql && (isTransientState(sql.getSQLState()) || isClosed(sql));
+                || (cause instanceof SQLException sql && (isTransientState(sql.getSQLState()) || isClosed(sql)));
     }
 
     /**
@@ -51,8 +51,8 @@ public final class TransientErrors {
     public static boolean isRace(Throwable problem) {
         for (Throwable cause : DatabaseTrouble.withCauses(problem)) {
             if (cause instanceof OptimisticLockingException
-                    || cause instanceof SQLException sql
-                            && RACE.matcher(String.valueOf(sql.getSQLState())).matches()) {
+                    || (cause instanceof SQLException sql
+                            && RACE.matcher(String.valueOf(sql.getSQLState())).matches())) {
                 return true;
             }
         }

@@ -34,7 +34,7 @@ final class ShutdownRecords {
         /** Adds the stops of a later run that left the environment on. Keeps the id of the run that got further. */
         DatedShutdownRecord with(DatedShutdownRecord later) {
             boolean gotFurther =
-                    !record.roles().isEmpty() || later.record.isBrokenOffEarly() && !record.isBrokenOffEarly();
+                    !record.roles().isEmpty() || (later.record.isBrokenOffEarly() && !record.isBrokenOffEarly());
             DatedShutdownRecord further = gotFurther ? this : later;
             return new DatedShutdownRecord(further.run, further.at, record.withStoppedLater(later.record));
         }
@@ -126,7 +126,7 @@ final class ShutdownRecords {
                 }
                 break;
             }
-            if (record.isOfOneServer() || record.isBrokenOffEarly() && isShortBefore) {
+            if (record.isOfOneServer() || (record.isBrokenOffEarly() && isShortBefore)) {
                 merged = merged == null ? dated : dated.with(merged);
             }
         }
@@ -145,7 +145,7 @@ final class ShutdownRecords {
                 last = record.roles().isEmpty() ? null : dated;
             } else if (record.isWhole()
                     || isLongBefore(dated, last)
-                    || last.at().isAfter(broughtBack) && !dated.at().isAfter(broughtBack)) {
+                    || (last.at().isAfter(broughtBack) && !dated.at().isAfter(broughtBack))) {
                 break;
             } else if (!record.isOfOneServer()) {
                 last = new DatedShutdownRecord(

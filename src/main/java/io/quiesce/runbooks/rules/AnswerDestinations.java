@@ -81,7 +81,7 @@ final class AnswerDestinations {
             if (STOPS.contains(choice)) {
                 places.stream()
                         .filter(place ->
-                                leadsBack(asked, place) || isAct(place.diagram(), place.node()) && !settles(place))
+                                leadsBack(asked, place) || (isAct(place.diagram(), place.node()) && !settles(place)))
                         .findFirst()
                         .ifPresent(place -> breaches.add(
                                 SafetySentences.goesOnAfterStop(file(asked), asked.task(), choice, place.node())));

@@ -107,7 +107,7 @@ final class FormRules {
 
     static Stream<Breach> formReference(Contents contents) {
         return uses(contents)
-                .filter(use -> use.key() != null || use.ref() != null && !"deployment".equals(use.binding()))
+                .filter(use -> use.key() != null || (use.ref() != null && !"deployment".equals(use.binding())))
                 .map(FormSentences::looseReference);
     }
 

@@ -52,7 +52,7 @@ final class LeaseFirst {
 
     private static boolean onlyLeadsOn(FlowNode node) {
         return node instanceof StartEvent
-                || node instanceof Gateway && !(node instanceof EventBasedGateway)
+                || (node instanceof Gateway && !(node instanceof EventBasedGateway))
                 || Diagram.has(node, LinkEventDefinition.class);
     }
 

@@ -210,8 +210,8 @@ final class Variables {
                 .map(StepInput::name)
                 .filter(name -> needs(task, name))
                 .filter(name -> isEmptyInput(task, name)
-                        || (!Diagram.inputs(task).containsKey(name) || handsOn(task, name))
-                                && !isKnown(diagram.scopesAround(task), name))
+                        || ((!Diagram.inputs(task).containsKey(name) || handsOn(task, name))
+                                && !isKnown(diagram.scopesAround(task), name)))
                 .map(name -> new Use(Rule.MISSING_PARAMETER, task, name));
     }
 

@@ -74,10 +74,10 @@ final class WaitRules {
 
     private static boolean waitsForAnEvent(FlowNode node) {
         return node instanceof ReceiveTask
-                || node instanceof IntermediateCatchEvent
+                || (node instanceof IntermediateCatchEvent
                         && (has(node, MessageEventDefinition.class)
                                 || has(node, SignalEventDefinition.class)
-                                || has(node, ConditionalEventDefinition.class));
+                                || has(node, ConditionalEventDefinition.class)));
     }
 
     private static boolean isTimer(FlowNode node) {

@@ -53,7 +53,7 @@ final class GroupsBack {
     /** For a failover group, a transition on any system counts: the group may be moving from there. */
     private static boolean isMoving(ServiceGroup group, String host) {
         return group.isMoving(host)
-                || !group.parallel() && group.states().keySet().stream().anyMatch(group::isMoving);
+                || (!group.parallel() && group.states().keySet().stream().anyMatch(group::isMoving));
     }
 
     /** Checks all other systems, because an administrator may have moved the group again since the leave. */
