@@ -126,9 +126,13 @@ class PowerOffTest {
     }
 
     @Test
-    void whoAnswersIsUpAndSilenceTellsNothing() {
+    void aNodeThatAnswersIsUpEvenIfTheCommandFails() {
         assertThat(NodePresence.of(new CommandResult.Exited(1, Output.EMPTY, Output.EMPTY)))
                 .isEqualTo(NodePresence.UP);
+    }
+
+    @Test
+    void silenceTellsNothing() {
         assertThat(NodePresence.of(new CommandResult.TimedOut(Duration.ofSeconds(5), Output.EMPTY, Output.EMPTY, -1)))
                 .isEqualTo(NodePresence.UNKNOWN);
         assertThat(NodePresence.of(new CommandResult.ConnectionLost("x", Output.EMPTY, Output.EMPTY)))

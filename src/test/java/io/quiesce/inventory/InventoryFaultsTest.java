@@ -64,7 +64,7 @@ class InventoryFaultsTest extends InventoryFolder {
         "Sudo, sudo"
     })
     void refusesAKeyThatIsASlipOfTheHandSayingWhatWasMeant(String slip, String meant) {
-        FaultInInventory fault = onlyFault(ONE_NODE.replace("quiesce:\n", "quiesce:\n  ssh: { " + slip + ": x }\n"));
+        FaultInInventory fault = faultOfSshWith(slip + ": x");
 
         assertThat(fault.path()).isEqualTo("quiesce.ssh." + slip);
         assertThat(fault.value()).isEqualTo("unknown key '" + slip + "'");
@@ -126,7 +126,7 @@ class InventoryFaultsTest extends InventoryFolder {
     @ParameterizedTest
     @ValueSource(strings = {"0", "65536", "-1", "22.5", "ssh", "[22]", "99999999999"})
     void refusesAPortOutOfRange(String port) {
-        FaultInInventory fault = onlyFault(ONE_NODE.replace("roles:", "port: " + port + ", roles:"));
+        FaultInInventory fault = faultOfNodeWith("port: " + port);
 
         assertThat(fault.path()).isEqualTo("quiesce.clusters[0].nodes[0].port");
         assertThat(fault.expected()).isEqualTo("a whole number from 1 to 65535");
@@ -135,8 +135,7 @@ class InventoryFaultsTest extends InventoryFolder {
     @ParameterizedTest
     @ValueSource(strings = {"10", "0s", "-5s", "PT0S", "10 days", "P2D", "ten", "[10s]"})
     void refusesATimeoutThatIsNoDuration(String timeout) {
-        FaultInInventory fault =
-                onlyFault(ONE_NODE.replace("quiesce:\n", "quiesce:\n  ssh: { connect-timeout: " + timeout + " }\n"));
+        FaultInInventory fault = faultOfSshWith("connect-timeout: " + timeout);
 
         assertThat(fault.path()).isEqualTo("quiesce.ssh.connect-timeout");
         assertThat(fault.expected()).isEqualTo(Grammar.DURATION);
@@ -145,10 +144,7 @@ class InventoryFaultsTest extends InventoryFolder {
     @ParameterizedTest
     @ValueSource(strings = {"bastion", "ops@", "@bastion", "ops@bastion:0", "ops@bastion:ssh", "ops@-oProxyCommand=x"})
     void refusesAJumpHostThatIsNone(String jump) {
-        FaultInInventory fault =
-                onlyFault(ONE_NODE.replace("quiesce:\n", "quiesce:\n  ssh: { jump: \"" + jump + "\" }\n"));
-
-        assertThat(fault.path()).isEqualTo("quiesce.ssh.jump");
+        assertThat(faultOfSshWith("jump: \"" + jump + "\"").path()).isEqualTo("quiesce.ssh.jump");
     }
 
     /** YAML reads 12:30 as the number 750. */
@@ -194,8 +190,8 @@ class InventoryFaultsTest extends InventoryFolder {
     @ParameterizedTest
     @ValueSource(strings = {"password-file: none", "password-file: a, certificate: none"})
     void refusesASecretOrACertificateThatIsNotThere(String files) {
-        FaultInInventory fault = onlyFault(ONE_NODE.replace(
-                "roles:", "power: { redfish: { url: 'https://bmc', user: adm, " + files + " } }, roles:"));
+        FaultInInventory fault =
+                faultOfNodeWith("power: { redfish: { url: 'https://bmc', user: adm, " + files + " } }");
 
         assertThat(fault.value()).isEqualTo("'" + folder.resolve("none") + "'");
         assertThat(fault.line()).hasValue(6);
@@ -213,14 +209,12 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesATruthValueThatIsNone() {
-        FaultInInventory fault = onlyFault(ONE_NODE.replace("roles:", "sudo: maybe, roles:"));
-
-        assertThat(fault.expected()).isEqualTo("true or false");
+        assertThat(faultOfNodeWith("sudo: maybe").expected()).isEqualTo("true or false");
     }
 
     @Test
     void refusesAnUnknownStackSayingWhatWasMeant() {
-        FaultInInventory fault = onlyFault(ONE_NODE.replace("stack: open-vstorage", "stack: openvstorage"));
+        FaultInInventory fault = faultOfStack("openvstorage");
 
         assertThat(fault.value()).isEqualTo("'openvstorage'");
         assertThat(fault.expected())
@@ -231,9 +225,7 @@ class InventoryFaultsTest extends InventoryFolder {
     @ParameterizedTest
     @CsvSource({"openvstorage, open-vstorage", "open-vstorge, open-vstorage", "vx-vm, vxvm"})
     void refusesAKnownStackMisspelt(String word, String meant) {
-        assertThat(onlyFault(ONE_NODE.replace("stack: open-vstorage", "stack: " + word))
-                        .expected())
-                .endsWith("(did you mean " + meant + "?)");
+        assertThat(faultOfStack(word).expected()).endsWith("(did you mean " + meant + "?)");
     }
 
     @Test
@@ -254,9 +246,7 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesAStackThatIsNoWord() {
-        assertThat(onlyFault(ONE_NODE.replace("stack: open-vstorage", "stack: Two Words"))
-                        .value())
-                .isEqualTo("'Two Words'");
+        assertThat(faultOfStack("Two Words").value()).isEqualTo("'Two Words'");
     }
 
     @Test
@@ -327,11 +317,8 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesFactsWithoutAValueOrWithANameThatARunHasItself() {
-        InventoryFaults faults = refused(
-                ONE_NODE
-                        + """
-                      facts: { pools: [], client: , node: x, 'a b': x, ok: [x, { y: z }] }
-                """);
+        InventoryFaults faults =
+                refused(ONE_NODE + "      facts: { pools: [], client: , node: x, 'a b': x, ok: [x, { y: z }] }\n");
 
         assertThat(faults.faults())
                 .extracting(fault -> fault.path().replace("quiesce.clusters[0].facts.", "") + ": " + fault.value())
@@ -345,10 +332,7 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesFactsThatAreNoMap() {
-        assertThat(onlyFault(ONE_NODE + """
-                      facts: [pools]
-                """)
-                        .expected())
+        assertThat(onlyFault(ONE_NODE + "      facts: [pools]\n").expected())
                 .isEqualTo("a map of names and values, such as pools: [images, backups]");
     }
 
@@ -410,7 +394,7 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesAnIdentityThatCannotBeRead() {
-        FaultInInventory fault = onlyFault(ONE_NODE.replace("roles:", "identity: keys/none, roles:"));
+        FaultInInventory fault = faultOfNodeWith("identity: keys/none");
 
         assertThat(fault.path()).isEqualTo("quiesce.clusters[0].nodes[0].identity");
         assertThat(fault.value()).isEqualTo("'" + folder.resolve("keys/none") + "'");
@@ -430,9 +414,8 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @Test
     void refusesASettingThatIsWrittenDirectlyAndUnderSsh() {
-        FaultInInventory fault = onlyFault(ONE_NODE.replace("roles:", "port: 22, ssh: { port: 23 }, roles:"));
-
-        assertThat(fault.path()).isEqualTo("quiesce.clusters[0].nodes[0].port");
+        assertThat(faultOfNodeWith("port: 22, ssh: { port: 23 }").path())
+                .isEqualTo("quiesce.clusters[0].nodes[0].port");
     }
 
     @ParameterizedTest
@@ -461,9 +444,7 @@ class InventoryFaultsTest extends InventoryFolder {
                 "{ wake-on-lan: { mac: '52:54:00:12:34:56', port: 0 } }",
             })
     void refusesAPowerControlThatIsNone(String power) {
-        assertThat(onlyFault(ONE_NODE.replace("roles:", "power: " + power + ", roles:"))
-                        .path())
-                .startsWith("quiesce.clusters[0].nodes[0].power");
+        assertThat(faultOfNodeWith("power: " + power).path()).startsWith("quiesce.clusters[0].nodes[0].power");
     }
 
     @Test
@@ -476,11 +457,11 @@ class InventoryFaultsTest extends InventoryFolder {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', an empty file", "'# only a comment', an empty file", "'---', an empty file"})
-    void refusesAnEmptyFile(String text, String value) {
+    @ValueSource(strings = {"", "# only a comment", "---"})
+    void refusesAnEmptyFile(String text) {
         assertThat(onlyFault(text))
                 .extracting(FaultInInventory::path, FaultInInventory::value)
-                .containsExactly("the file", value);
+                .containsExactly("the file", "an empty file");
     }
 
     @Test
@@ -544,5 +525,17 @@ class InventoryFaultsTest extends InventoryFolder {
     @Test
     void refusesControlCharactersWithoutPrintingThem() {
         assertThat(refused(ONE_NODE.replace("10.0.0.11", "\"\\e[2J\\n x\""))).hasMessageContaining("'?[2J? x'");
+    }
+
+    private FaultInInventory faultOfNodeWith(String settings) {
+        return onlyFault(ONE_NODE.replace("roles:", settings + ", roles:"));
+    }
+
+    private FaultInInventory faultOfSshWith(String settings) {
+        return onlyFault(ONE_NODE.replace("quiesce:\n", "quiesce:\n  ssh: { " + settings + " }\n"));
+    }
+
+    private FaultInInventory faultOfStack(String stack) {
+        return onlyFault(ONE_NODE.replace("open-vstorage", stack));
     }
 }

@@ -91,11 +91,8 @@ class InventoryFileTest extends InventoryFolder {
         "[fd00::1]:2222, fd00::1, 2222"
     })
     void readsAnAddressWithOrWithoutAPort(String address, String host, int port) {
-        Node node = read(ONE_NODE.replace("10.0.0.11", '"' + address + '"'))
-                .clusters()
-                .get(0)
-                .nodes()
-                .get(0);
+        Inventory inventory = read(ONE_NODE.replace("10.0.0.11", '"' + address + '"'));
+        Node node = inventory.clusters().get(0).nodes().get(0);
 
         assertThat(node.address()).isEqualTo(host);
         assertThat(node.port()).isEqualTo(port);
@@ -168,27 +165,22 @@ class InventoryFileTest extends InventoryFolder {
 
     @Test
     void readsEveryKindOfPowerControlWithoutItsSecret() {
-        Inventory inventory = read(
+        List<Node> nodes = readNodes(
                 """
-                quiesce:
-                  clusters:
-                    - name: vx
-                      stack: vxvm
-                      nodes:
-                        - { name: a, address: a, power: { redfish: { url: "https://bmc-a", user: adm, password-file: a.pw, system: "1", certificate: ca.pem } } }
-                        - { name: b, address: b, power: { redfish: { url: "http://127.0.0.1:8000", user: adm, password-env: BMC } } }
-                        - { name: c, address: c, power: { ipmi: { address: 10.1.1.1, user: adm, password-file: a, cipher-suite: 3, privilege: operator, through: ops@mgmt } } }
-                        - { name: d, address: d, power: { ipmi: { address: 10.1.1.2, user: adm, password-file: ~/d.pw } } }
-                        - { name: e, address: e, power: { wake-on-lan: { mac: 52-54-00-12-34-5A } } }
-                        - { name: f, address: f, power: by-hand }
-                        - { name: g, address: g, power: { by-hand: } }
-                        - { name: h, address: h }
-                        - { name: i, address: i, power: { redfish: { url: "https://bmc-i", user: adm, password-env: BMC, auth: session } } }
-                        - { name: j, address: j, power: { redfish: { url: "https://bmc-j", user: adm, password-env: BMC, auth: basic } } }
-                        - { name: k, address: k, power: { wake-on-lan: { mac: "52:54:00:12:34:5b", broadcast: 10.0.0.255, port: 7 } } }
+                - { name: a, address: a, power: { redfish: { url: "https://bmc-a", user: adm, password-file: a.pw, system: "1", certificate: ca.pem } } }
+                - { name: b, address: b, power: { redfish: { url: "http://127.0.0.1:8000", user: adm, password-env: BMC } } }
+                - { name: c, address: c, power: { ipmi: { address: 10.1.1.1, user: adm, password-file: a, cipher-suite: 3, privilege: operator, through: ops@mgmt } } }
+                - { name: d, address: d, power: { ipmi: { address: 10.1.1.2, user: adm, password-file: ~/d.pw } } }
+                - { name: e, address: e, power: { wake-on-lan: { mac: 52-54-00-12-34-5A } } }
+                - { name: f, address: f, power: by-hand }
+                - { name: g, address: g, power: { by-hand: } }
+                - { name: h, address: h }
+                - { name: i, address: i, power: { redfish: { url: "https://bmc-i", user: adm, password-env: BMC, auth: session } } }
+                - { name: j, address: j, power: { redfish: { url: "https://bmc-j", user: adm, password-env: BMC, auth: basic } } }
+                - { name: k, address: k, power: { wake-on-lan: { mac: "52:54:00:12:34:5b", broadcast: 10.0.0.255, port: 7 } } }
                 """);
 
-        assertThat(inventory.clusters().get(0).nodes())
+        assertThat(nodes)
                 .extracting(Node::power)
                 .containsExactly(
                         Optional.of(new PowerControl.Redfish(
@@ -238,21 +230,15 @@ class InventoryFileTest extends InventoryFolder {
 
     @Test
     void readsWhatAPersonMustDoForWantOfAPowerControl() {
-        Inventory inventory = read(
+        List<Node> nodes = readNodes(
                 """
-                quiesce:
-                  clusters:
-                    - name: vx
-                      stack: vxvm
-                      nodes:
-                        - { name: a, address: a, power: { redfish: { url: "https://bmc-a", user: adm, password-env: BMC } } }
-                        - { name: b, address: b, power: { ipmi: { address: 10.1.1.1, user: adm, password-env: BMC } } }
-                        - { name: c, address: c, power: { wake-on-lan: { mac: "52:54:00:12:34:5a" } } }
-                        - { name: d, address: d, power: by-hand }
-                        - { name: e, address: e }
+                - { name: a, address: a, power: { redfish: { url: "https://bmc-a", user: adm, password-env: BMC } } }
+                - { name: b, address: b, power: { ipmi: { address: 10.1.1.1, user: adm, password-env: BMC } } }
+                - { name: c, address: c, power: { wake-on-lan: { mac: "52:54:00:12:34:5a" } } }
+                - { name: d, address: d, power: by-hand }
+                - { name: e, address: e }
                 """);
 
-        List<Node> nodes = inventory.clusters().get(0).nodes();
         assertThat(nodes).extracting(Node::canBeSwitchedOn).containsExactly(true, true, true, false, false);
         assertThat(nodes).extracting(Node::canBeCutOff).containsExactly(true, true, false, false, false);
         assertThat(nodes).extracting(Node::canShowItsPower).containsExactly(true, true, false, false, false);
@@ -261,21 +247,14 @@ class InventoryFileTest extends InventoryFolder {
 
     @Test
     void readsMergedMapsAsIfTheyWereWritten() {
-        Inventory inventory = read(
+        List<Node> nodes = readNodes(
                 """
-                quiesce:
-                  clusters:
-                    - name: vx
-                      stack: vxvm
-                      nodes:
-                        - &first { name: a, address: a, user: ops, port: 2222 }
-                        - { <<: *first, name: b, address: b }
+                - &first { name: a, address: a, user: ops, port: 2222 }
+                - { <<: *first, name: b, address: b }
                 """);
 
-        assertThat(inventory.clusters().get(0).nodes()).extracting(Node::port).containsOnly(2222);
-        assertThat(inventory.clusters().get(0).nodes())
-                .extracting(it -> it.ssh().user())
-                .containsOnly("ops");
+        assertThat(nodes).extracting(Node::port).containsOnly(2222);
+        assertThat(nodes).extracting(it -> it.ssh().user()).containsOnly("ops");
     }
 
     @Test
@@ -365,5 +344,17 @@ class InventoryFileTest extends InventoryFolder {
         Inventory inventory = read(ONE_NODE + "      facts: &a { <<: *a, pool: rbd }\n");
 
         assertThat(inventory.clusters().get(0).facts()).isEqualTo(Map.of("pool", List.of("rbd")));
+    }
+
+    private List<Node> readNodes(String list) {
+        String cluster =
+                """
+                quiesce:
+                  clusters:
+                    - name: vx
+                      stack: vxvm
+                      nodes:
+                """;
+        return read(cluster + list.indent(8)).clusters().get(0).nodes();
     }
 }

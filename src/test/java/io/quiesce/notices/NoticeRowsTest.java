@@ -14,6 +14,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class NoticeRowsTest {
 
     private static final NoticeRoute WEBHOOK = new NoticeRoute(NoticeChannel.WEBHOOK, List.of("operator"));
+    private static final Notice ENDED = Notices.of(NoticeKind.END, NoticeStage.FIRST, "Off");
     private static final Instant NOW = Notices.THREE.plusSeconds(60);
 
     private final JdbcClient jdbc = JdbcClient.create(migratedDatabase());
@@ -25,7 +26,7 @@ class NoticeRowsTest {
     void aRunHasEnded() {
         matters.recordEnd("r1", Notices.THREE);
         matter = matters.due(NOW).get(0);
-        rows.insert(matter, WEBHOOK, Notices.of(NoticeKind.END, NoticeStage.FIRST, "Off"));
+        rows.insert(matter, WEBHOOK, ENDED);
     }
 
     @Test
@@ -45,7 +46,7 @@ class NoticeRowsTest {
     void onlyOneEngineSendsAMessage() {
         QueuedNotice notice = rows.due(NOW).get(0);
 
-        assertThat(notice.notice()).isEqualTo(Notices.of(NoticeKind.END, NoticeStage.FIRST, "Off"));
+        assertThat(notice.notice()).isEqualTo(ENDED);
         assertThat(rows.claim(notice, "east")).isTrue();
         assertThat(rows.claim(notice, "west")).isFalse();
         assertThat(rows.markSent(notice, "west")).isFalse();
@@ -62,9 +63,7 @@ class NoticeRowsTest {
                     .isOne();
         }
 
-        assertThat(rows.due(NOW))
-                .extracting(QueuedNotice::notice)
-                .containsExactly(Notices.of(NoticeKind.END, NoticeStage.FIRST, "Off"));
+        assertThat(rows.due(NOW)).extracting(QueuedNotice::notice).containsExactly(ENDED);
     }
 
     @Test
@@ -90,7 +89,7 @@ class NoticeRowsTest {
     }
 
     @Test
-    void thatItIsOverWaitsWhileAnotherEngineSaysThatItBegan() {
+    void anAllClearWaitsUntilTheFirstNoticeIsSent() {
         QueuedNotice began = rows.due(NOW).get(0);
         rows.claim(began, "east");
         rows.insert(matter, WEBHOOK, Notices.of(NoticeKind.QUESTION, NoticeStage.OVER, "Approve plan"));

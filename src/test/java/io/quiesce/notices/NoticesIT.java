@@ -286,14 +286,9 @@ class NoticesIT {
                 .deploy();
         String failure = "{\"step\": \"Power off nodes\", \"node\": \"n3\", \"text\": \"It did not go off.\"}";
 
-        String run = runtime.startProcessInstanceByKey(
-                        "wentWrong",
-                        Map.of(
-                                "cluster",
-                                "test-ovs",
-                                "failure",
-                                SpinValues.jsonValue(failure).create()))
-                .getId();
+        Map<String, Object> variables = Map.of(
+                "cluster", "test-ovs", "failure", SpinValues.jsonValue(failure).create());
+        String run = runtime.startProcessInstanceByKey("wentWrong", variables).getId();
 
         await().atMost(PATIENCE).until(() -> mails("olga@example.org", task(run)).stream()
                 .anyMatch(mail -> mail.subject().equals("test-ovs: Power off nodes failed: approve or reject?")
@@ -336,8 +331,9 @@ class NoticesIT {
         assertThat(post("oskar", "operator", request).statusCode()).isEqualTo(302);
 
         // the approvers' webhook never answers, and gets one message at a time
-        await().atMost(PATIENCE.multipliedBy(3)).until(() -> !asked("first").isEmpty());
-        JsonNode asked = asked("first").get(0);
+        await().atMost(PATIENCE.multipliedBy(3))
+                .until(() -> !advanceNotices("first").isEmpty());
+        JsonNode asked = advanceNotices("first").get(0);
         assertThat(asked.get("title").asText()).isEqualTo("test-ovs: Approve a shutdown for when the power fails?");
         assertThat(asked.get("detail").asText())
                 .startsWith("oskar asks for it.")
@@ -349,15 +345,16 @@ class NoticesIT {
         assertThat(post("arno", "approver", "/in-advance/" + no + "/approve").statusCode())
                 .isEqualTo(302);
 
-        await().atMost(PATIENCE.multipliedBy(3)).until(() -> !asked("over").isEmpty());
-        assertThat(asked("over").get(0).get("detail").asText()).isEqualTo("arno approved it.");
+        await().atMost(PATIENCE.multipliedBy(3))
+                .until(() -> !advanceNotices("over").isEmpty());
+        assertThat(advanceNotices("over").get(0).get("detail").asText()).isEqualTo("arno approved it.");
         assertThat(number(jdbc, "select times_told from matter where subject = ?", "in-advance-" + no))
                 .as("reminders")
                 .isZero();
     }
 
     /** Returns the notices of this stage that approvers received about requests for approval in advance. */
-    private static List<JsonNode> asked(String stage) {
+    private static List<JsonNode> advanceNotices(String stage) {
         return HOOKS.at("/silent/" + SECRET).stream()
                 .filter(body -> body.get("subject").asText().startsWith("in-advance-"))
                 .filter(body -> body.get("stage").asText().equals(stage))

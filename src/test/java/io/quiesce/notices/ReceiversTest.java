@@ -81,10 +81,18 @@ class ReceiversTest {
     }
 
     @Test
-    void theAddressOfQuiesceIsAWebAddress() {
+    void theLinkToARunBeginsWithTheAddressOfQuiesce() {
         assertThat(new HomeAddress("https://quiesce.example.org/q/").ofRun("r1"))
                 .isEqualTo("https://quiesce.example.org/q/runs/r1");
+    }
+
+    @Test
+    void withoutAnAddressOfQuiesceARunHasNoLink() {
         assertThat(new HomeAddress("").ofRun("r1")).isEmpty();
+    }
+
+    @Test
+    void refusesAnAddressOfQuiesceThatIsNoWebAddress() {
         assertThatThrownBy(() -> new HomeAddress("quiesce.example.org"))
                 .hasMessage("quiesce.address is 'quiesce.example.org', expected an address such as"
                         + " https://quiesce.example.org");

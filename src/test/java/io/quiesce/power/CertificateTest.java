@@ -1,5 +1,7 @@
 package io.quiesce.power;
 
+import static io.quiesce.power.Explanations.whyRefused;
+import static io.quiesce.power.Explanations.whyUnknown;
 import static io.quiesce.power.PretendedController.SYSTEMS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +9,6 @@ import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.inventory.PowerControl.Redfish;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.power.PowerState.Off;
-import io.quiesce.power.PowerState.PowerUnknown;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
@@ -85,20 +86,21 @@ class CertificateTest {
     void trustsNoOtherControllerOfTheSameAuthority() throws Exception {
         pem(authority.certificate());
 
-        assertThat(why(read(vouchedFor("127.0.0.2"), Optional.of(trusted)))).contains("is not trusted", "127.0.0.1");
+        assertThat(whyUnknown(read(vouchedFor("127.0.0.2"), Optional.of(trusted))))
+                .contains("is not trusted", "127.0.0.1");
     }
 
     @Test
     void trustsNoOtherCertificateOfTheSameName() throws Exception {
         pem(selfMade("CN=factory default").certificate());
 
-        assertThat(why(read(selfMade("CN=factory default"), Optional.of(trusted))))
+        assertThat(whyUnknown(read(selfMade("CN=factory default"), Optional.of(trusted))))
                 .contains("is not trusted");
     }
 
     @Test
     void trustsNobodyUnknownWithoutAFile() throws Exception {
-        assertThat(why(read(selfMade("CN=127.0.0.1"), Optional.empty()))).contains("is not trusted");
+        assertThat(whyUnknown(read(selfMade("CN=127.0.0.1"), Optional.empty()))).contains("is not trusted");
     }
 
     @Test
@@ -109,9 +111,7 @@ class CertificateTest {
                     Nodes.with(control(controller.url(), Optional.empty())),
                     Nodes.controls(Map.of("BMC", "s3cret")));
 
-            assertThat(new Power(runner).forceOff(Nodes.N1))
-                    .isInstanceOfSatisfying(Switched.SwitchRefused.class, it -> assertThat(it.why())
-                            .contains("is not trusted"));
+            assertThat(whyRefused(new Power(runner).forceOff(Nodes.N1))).contains("is not trusted");
             assertThat(controller.asked).isEmpty();
         }
     }
@@ -120,11 +120,12 @@ class CertificateTest {
     void trustsNobodyWhenTheFileIsMissingOrHoldsNone() throws Exception {
         Identity self = selfMade("CN=x");
 
-        assertThat(why(read(self, Optional.of(trusted)))).contains("certificate file " + trusted + " cannot be read");
+        assertThat(whyUnknown(read(self, Optional.of(trusted))))
+                .contains("certificate file " + trusted + " cannot be read");
         Files.writeString(trusted, "");
-        assertThat(why(read(self, Optional.of(trusted)))).contains("no certificate in " + trusted);
+        assertThat(whyUnknown(read(self, Optional.of(trusted)))).contains("no certificate in " + trusted);
         Files.writeString(trusted, "-----BEGIN CERTIFICATE-----\n!\n-----END CERTIFICATE-----\n");
-        assertThat(why(read(self, Optional.of(trusted)))).contains("is not trusted");
+        assertThat(whyUnknown(read(self, Optional.of(trusted)))).contains("is not trusted");
     }
 
     @Test
@@ -135,7 +136,7 @@ class CertificateTest {
         try (PretendedController controller = controller(self)) {
             Supplier<PowerState> reading = reading(controller.url(), Optional.of(trusted));
 
-            assertThat(why(reading.get())).contains("is not trusted");
+            assertThat(whyUnknown(reading.get())).contains("is not trusted");
             pem(self.certificate());
             assertThat(reading.get()).isEqualTo(new Off());
         }
@@ -147,7 +148,7 @@ class CertificateTest {
             CompletableFuture<Void> greeted = CompletableFuture.runAsync(() -> greet(plain));
             URI url = URI.create("https://127.0.0.1:" + plain.getLocalPort());
 
-            assertThat(why(reading(url, Optional.empty()).get())).startsWith("there is no secure connection to");
+            assertThat(whyUnknown(reading(url, Optional.empty()).get())).startsWith("there is no secure connection to");
             assertThat(greeted).succeedsWithin(Duration.ofSeconds(10));
         }
     }
@@ -238,10 +239,5 @@ class CertificateTest {
                     .append("\n-----END CERTIFICATE-----\n");
         }
         Files.writeString(trusted, text);
-    }
-
-    private static String why(PowerState state) {
-        assertThat(state).isInstanceOf(PowerUnknown.class);
-        return ((PowerUnknown) state).why();
     }
 }

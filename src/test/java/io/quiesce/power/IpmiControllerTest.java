@@ -216,27 +216,22 @@ class IpmiControllerTest {
         return new Ipmi("10.1.1.1", "adm", new SecretSource.SecretVariable("BMC"), 17, Optional.empty());
     }
 
-    @Test
-    void asksForNoMorePrivilegeThanTheLoginHas() {
-        for (IpmiPrivilege privilege : IpmiPrivilege.values()) {
-            Ipmi control = new Ipmi(
-                    "10.1.1.1", "adm", new SecretSource.SecretVariable("BMC"), 17, privilege, Optional.empty());
-            List<String> sent = new ArrayList<>();
+    @ParameterizedTest
+    @EnumSource(IpmiPrivilege.class)
+    void asksForNoMorePrivilegeThanTheLoginHas(IpmiPrivilege privilege) {
+        Ipmi control =
+                new Ipmi("10.1.1.1", "adm", new SecretSource.SecretVariable("BMC"), 17, privilege, Optional.empty());
+        List<String> sent = new ArrayList<>();
+        Ipmitool recording = (id, arguments, password, limit) -> {
+            sent.addAll(arguments);
+            return exited("ipmi-status-on");
+        };
 
-            new IpmiController(
-                            control,
-                            Map.of("BMC", "s3cret"),
-                            (id, arguments, password, limit) -> {
-                                sent.addAll(arguments);
-                                return exited("ipmi-status-on");
-                            },
-                            () -> 0)
-                    .ask(PowerRequest.STATE, "a", MOMENT);
+        new IpmiController(control, Map.of("BMC", "s3cret"), recording, () -> 0).ask(PowerRequest.STATE, "a", MOMENT);
 
-            // ADMINISTRATOR is the default of ipmitool, so it is not passed
-            assertThat(String.join(" ", sent).contains("-L " + privilege))
-                    .isEqualTo(privilege != IpmiPrivilege.ADMINISTRATOR);
-        }
+        // ADMINISTRATOR is the default of ipmitool, so it is not passed
+        assertThat(String.join(" ", sent).contains("-L " + privilege))
+                .isEqualTo(privilege != IpmiPrivilege.ADMINISTRATOR);
     }
 
     private static Ipmitool never() {

@@ -1,5 +1,6 @@
 package io.quiesce.power;
 
+import static io.quiesce.power.Explanations.whyRefused;
 import static io.quiesce.power.Nodes.N1;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -81,12 +82,11 @@ class OwnIpmitoolTest {
 
     @Test
     void aWrongPasswordIsARefusal() {
-        assertThat(new Power(runner("wr0ng")).on(N1))
-                .isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
-                        .contains(
-                                "the controller at 10.1.1.1 refused the login of 'adm' as administrator, or is not there",
-                                "likelier")
-                        .doesNotContain("wr0ng"));
+        assertThat(whyRefused(new Power(runner("wr0ng")).on(N1)))
+                .contains(
+                        "the controller at 10.1.1.1 refused the login of 'adm' as administrator, or is not there",
+                        "likelier")
+                .doesNotContain("wr0ng");
     }
 
     @Test
@@ -154,9 +154,8 @@ class OwnIpmitoolTest {
     void saysThatTheProgramCannotBeStarted() throws IOException {
         Path noProgram = Files.writeString(folder.resolve("text"), "no program");
 
-        assertThat(new Power(runner("s3cret", noProgram)).on(N1))
-                .isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
-                        .contains("ipmitool cannot be started on the host that runs Quiesce"));
+        assertThat(whyRefused(new Power(runner("s3cret", noProgram)).on(N1)))
+                .contains("ipmitool cannot be started on the host that runs Quiesce");
     }
 
     private boolean isAlive(String file) {

@@ -1,5 +1,6 @@
 package io.quiesce.power;
 
+import static io.quiesce.power.Explanations.whyUnknown;
 import static io.quiesce.power.PretendedController.SYSTEMS;
 import static io.quiesce.power.PretendedController.recorded;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -81,7 +82,7 @@ class PowerControlsTest {
     @ParameterizedTest
     @CsvSource({"'\"Paused\"', 'Paused'", "'\"off\"', 'off'", "'0', '0'", "'\"\"', ''''''"})
     void showsAStateThatItDoesNotKnowAndTakesItForNone(String value, String shown) {
-        assertThat(why(saying(value))).contains("power state is '", shown.replace("'", ""), "expected On, Off");
+        assertThat(whyUnknown(saying(value))).contains("power state is '", shown.replace("'", ""), "expected On, Off");
     }
 
     @ParameterizedTest
@@ -89,14 +90,14 @@ class PowerControlsTest {
     void aSystemThatDoesNotSayIsNotOff(String json) {
         controller.answers(SYSTEMS + "/1", json);
 
-        assertThat(why(read("1"))).contains("says nothing about the power state");
+        assertThat(whyUnknown(read("1"))).contains("says nothing about the power state");
     }
 
     @Test
     void namesTheSystemsWhereSeveralMayBeMeant() {
         controller.hasSystems("left", "right").answers(SYSTEMS + "/left", "{\"PowerState\": \"Off\"}");
 
-        assertThat(why(read(null))).contains("several systems (left, right)", "inventory must say which");
+        assertThat(whyUnknown(read(null))).contains("several systems (left, right)", "inventory must say which");
         assertThat(read("left")).isEqualTo(new Off());
     }
 
@@ -108,7 +109,7 @@ class PowerControlsTest {
                 {"Members": [{"@odata.id": "/redfish/v1/Systems/1"}], "Members@odata.nextLink": "/redfish/v1/Systems?$skip=1"}
                 """);
 
-        assertThat(why(read(null))).contains("several systems (1, …)");
+        assertThat(whyUnknown(read(null))).contains("several systems (1, …)");
     }
 
     @ParameterizedTest
@@ -116,7 +117,7 @@ class PowerControlsTest {
     void takesAControllerWithoutASystemForUnknown(String json) {
         controller.answers(SYSTEMS, json);
 
-        assertThat(why(read(null))).contains("names no system");
+        assertThat(whyUnknown(read(null))).contains("names no system");
     }
 
     @ParameterizedTest
@@ -130,13 +131,13 @@ class PowerControlsTest {
     void followsAMemberOnlyToASystemOfTheSameController(String member) {
         controller.answers(SYSTEMS, "{\"Members\": [{\"@odata.id\": \"" + member + "\"}]}");
 
-        assertThat(why(read(null))).contains("expected a path below " + SYSTEMS);
+        assertThat(whyUnknown(read(null))).contains("expected a path below " + SYSTEMS);
         assertThat(controller.asked).containsExactly("GET " + SYSTEMS);
     }
 
     @Test
     void saysWhichSystemIsNotThere() {
-        assertThat(why(read("nope")))
+        assertThat(whyUnknown(read("nope")))
                 .contains("the controller at " + controller.url(), "404", "Systems/nope", "no domain with matching");
     }
 
@@ -154,8 +155,10 @@ class PowerControlsTest {
 
         PowerState state = reading(redfish(null)).get();
 
-        assertThat(why(state)).contains("refused the login of 'admin' (401)").doesNotContain("wr0ng");
-        assertThat(state).isEqualTo(new PowerUnknown(why(state), true));
+        assertThat(whyUnknown(state))
+                .contains("refused the login of 'admin' (401)")
+                .doesNotContain("wr0ng");
+        assertThat(state).isEqualTo(new PowerUnknown(whyUnknown(state), true));
     }
 
     @Test
@@ -163,9 +166,9 @@ class PowerControlsTest {
         controller.answers(SYSTEMS + "/1", "{\"PowerState\": \"On\"}");
         Supplier<PowerState> reading = reading(redfish("1"));
 
-        assertThat(why(reading.get())).contains("the password file " + folder.resolve("pw") + " is not there");
+        assertThat(whyUnknown(reading.get())).contains("the password file " + folder.resolve("pw") + " is not there");
         Files.writeString(folder.resolve("pw"), "\n");
-        assertThat(why(reading.get())).contains("is empty");
+        assertThat(whyUnknown(reading.get())).contains("is empty");
         Files.writeString(folder.resolve("pw"), "s3cret\nanother line\n");
         assertThat(reading.get()).isEqualTo(new On());
     }
@@ -177,7 +180,7 @@ class PowerControlsTest {
                 controller.url(), "admin", new SecretSource.SecretVariable("BMC"), Optional.of("1"), Optional.empty());
 
         assertThat(reading(control, Map.of("BMC", "s3cret"), PLENTY).get()).isEqualTo(new On());
-        assertThat(why(reading(control, Map.of(), PLENTY).get())).contains("the variable BMC", "is not set");
+        assertThat(whyUnknown(reading(control, Map.of(), PLENTY).get())).contains("the variable BMC", "is not set");
     }
 
     @Test
@@ -192,16 +195,17 @@ class PowerControlsTest {
         try (PretendedController other = PretendedController.plain()) {
             controller.leads(SYSTEMS + "/1", other.url() + SYSTEMS + "/1");
 
-            assertThat(why(read("1"))).contains("answered 308", other.url().toString(), "no password is sent");
+            assertThat(whyUnknown(read("1")))
+                    .contains("answered 308", other.url().toString(), "no password is sent");
             assertThat(other.asked).isEmpty();
         }
     }
 
     @Test
-    void goesRoundOnceOnly() {
+    void followsOnlyOneRedirect() {
         controller.leads(SYSTEMS + "/1", SYSTEMS + "/1");
 
-        assertThat(why(read("1"))).contains("answered 308");
+        assertThat(whyUnknown(read("1"))).contains("answered 308");
         assertThat(controller.asked).hasSize(2);
     }
 
@@ -210,14 +214,14 @@ class PowerControlsTest {
     void showsWhatIsNoResource(String body) {
         controller.answers(SYSTEMS + "/1", body);
 
-        assertThat(why(read("1"))).contains("something else than a Redfish resource", body.replace("\n", " "));
+        assertThat(whyUnknown(read("1"))).contains("something else than a Redfish resource", body.replace("\n", " "));
     }
 
     @Test
     void saysThatTheControllerIsInTrouble() {
         controller.answers(SYSTEMS + "/1", 503, "busy");
 
-        assertThat(why(read("1"))).endsWith("answered 503 to " + SYSTEMS + "/1: busy");
+        assertThat(whyUnknown(read("1"))).endsWith("answered 503 to " + SYSTEMS + "/1: busy");
     }
 
     @Test
@@ -230,7 +234,7 @@ class PowerControlsTest {
             }
         });
 
-        assertThat(why(read("1"))).contains("longer than 1048576 bytes");
+        assertThat(whyUnknown(read("1"))).contains("longer than 1048576 bytes");
     }
 
     @Test
@@ -239,7 +243,7 @@ class PowerControlsTest {
             Redfish control = redfish("1", URI.create("http://127.0.0.1:" + silent.getLocalPort()));
             Files.writeString(folder.resolve("pw"), "s3cret");
 
-            assertThat(why(reading(control, Map.of(), SHORT).get())).endsWith("did not answer within 2 s");
+            assertThat(whyUnknown(reading(control, Map.of(), SHORT).get())).endsWith("did not answer within 2 s");
         }
     }
 
@@ -258,7 +262,7 @@ class PowerControlsTest {
         });
         Files.writeString(folder.resolve("pw"), "s3cret");
 
-        assertThat(why(reading(redfish("1"), Map.of(), SHORT).get())).endsWith("did not answer within 2 s");
+        assertThat(whyUnknown(reading(redfish("1"), Map.of(), SHORT).get())).endsWith("did not answer within 2 s");
         asLongAsItTakes.countDown();
     }
 
@@ -270,14 +274,16 @@ class PowerControlsTest {
         }
         Files.writeString(folder.resolve("pw"), "s3cret");
 
-        assertThat(why(reading(redfish("1", closed)).get())).contains("accepts no connection", closed.toString());
+        assertThat(whyUnknown(reading(redfish("1", closed)).get()))
+                .contains("accepts no connection", closed.toString());
     }
 
     @Test
     void saysThatTheNameIsNotKnown() throws IOException {
         Files.writeString(folder.resolve("pw"), "s3cret");
 
-        assertThat(why(reading(redfish("1", URI.create("https://bmc.invalid"))).get()))
+        assertThat(whyUnknown(
+                        reading(redfish("1", URI.create("https://bmc.invalid"))).get()))
                 .contains("name of the controller at https://bmc.invalid is not known");
     }
 
@@ -290,7 +296,7 @@ class PowerControlsTest {
         PowerState state = reading(redfish("1")).get();
 
         assertThat(Thread.interrupted()).isTrue();
-        assertThat(why(state)).contains("told to stop");
+        assertThat(whyUnknown(state)).contains("told to stop");
     }
 
     @Test
@@ -344,10 +350,5 @@ class PowerControlsTest {
 
     private static Supplier<PowerState> reading(Redfish control, Map<String, String> environment, Duration limit) {
         return Nodes.reading(Nodes.controls(environment, PLENTY, limit), control);
-    }
-
-    private static String why(PowerState state) {
-        assertThat(state).isInstanceOf(PowerUnknown.class);
-        return ((PowerUnknown) state).why();
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.power;
 
+import static io.quiesce.power.Explanations.whyRefused;
+import static io.quiesce.power.Explanations.whyUnknown;
 import static io.quiesce.power.Nodes.N1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -14,7 +16,6 @@ import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.PowerControl;
-import io.quiesce.power.PowerState.PowerUnknown;
 import io.quiesce.power.Switched.SwitchRefused;
 import java.util.List;
 import java.util.Map;
@@ -79,11 +80,9 @@ final class PoweredRunnerTest extends CommandRunnerContract {
                 List.of(Optional.<PowerControl>empty(), Optional.<PowerControl>of(new PowerControl.PowerButton()))) {
             Power verbs = new Power(with(power));
 
-            assertThat(verbs.on(N1)).isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
-                    .contains("n1", "a person"));
+            assertThat(whyRefused(verbs.on(N1))).contains("n1", "a person");
             assertThat(verbs.forceOff(N1)).isInstanceOf(SwitchRefused.class);
-            assertThat(verbs.read(N1)).isInstanceOfSatisfying(PowerUnknown.class, it -> assertThat(it.why())
-                    .contains("n1", "a person"));
+            assertThat(whyUnknown(verbs.read(N1))).contains("n1", "a person");
         }
     }
 

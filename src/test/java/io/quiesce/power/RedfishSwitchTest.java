@@ -1,5 +1,7 @@
 package io.quiesce.power;
 
+import static io.quiesce.power.Explanations.whyRefused;
+import static io.quiesce.power.Explanations.whyUnknown;
 import static io.quiesce.power.Nodes.N1;
 import static io.quiesce.power.PretendedController.ROOT;
 import static io.quiesce.power.PretendedController.SESSIONS;
@@ -105,8 +107,8 @@ class RedfishSwitchTest {
     void sendsNoTypeThatIsNotAllowedAndNamesThoseThatAre() {
         controller.takesResets("1", "On", "ForceOff", "PushPowerButton");
 
-        assertThat(power().askOff(N1)).isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
-                .contains("'GracefulShutdown'", "it allows On, ForceOff, PushPowerButton"));
+        assertThat(whyRefused(power().askOff(N1)))
+                .contains("'GracefulShutdown'", "it allows On, ForceOff, PushPowerButton");
         assertThat(controller.resets).isEmpty();
     }
 
@@ -125,8 +127,7 @@ class RedfishSwitchTest {
                         "{\"Parameters\": [{\"Name\": \"Other\"}, {\"Name\": \"ResetType\", \"AllowableValues\": [\"On\", \"ForceOff\"]}]}");
 
         assertThat(power().on(N1)).isEqualTo(new SwitchAccepted());
-        assertThat(power().askOff(N1)).isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
-                .contains("'GracefulShutdown'", "it allows On, ForceOff"));
+        assertThat(whyRefused(power().askOff(N1))).contains("'GracefulShutdown'", "it allows On, ForceOff");
         assertThat(controller.resets).containsExactly("On");
     }
 
@@ -142,8 +143,7 @@ class RedfishSwitchTest {
     void showsWhatTheControllerSaysWhenItForbidsSomething(String body, String shown) {
         controller.answers(SYSTEMS + "/1", 403, body);
 
-        assertThat(power().read(N1)).isInstanceOfSatisfying(PowerUnknown.class, it -> assertThat(it.why())
-                .endsWith("forbids this to 'admin' (403): " + shown));
+        assertThat(whyUnknown(power().read(N1))).endsWith("forbids this to 'admin' (403): " + shown);
     }
 
     @ParameterizedTest
@@ -158,8 +158,7 @@ class RedfishSwitchTest {
         controller.answers(
                 SYSTEMS + "/1", "{\"Actions\": {\"#ComputerSystem.Reset\": {\"target\": \"" + target + "\"}}}");
 
-        assertThat(power().forceOff(N1)).isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
-                .contains(target, "expected a path below " + SYSTEMS + "/1/"));
+        assertThat(whyRefused(power().forceOff(N1))).contains(target, "expected a path below " + SYSTEMS + "/1/");
         assertThat(controller.asked).containsExactly("GET " + SYSTEMS + "/1");
     }
 
@@ -167,8 +166,7 @@ class RedfishSwitchTest {
     void saysThatASystemTakesNoReset() {
         controller.answers(SYSTEMS + "/1", "{\"PowerState\": \"Off\"}");
 
-        assertThat(power().on(N1)).isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
-                .contains("offers no reset"));
+        assertThat(whyRefused(power().on(N1))).contains("offers no reset");
     }
 
     @Test
@@ -176,9 +174,7 @@ class RedfishSwitchTest {
         controller.takesResets("1");
         Redfish wrong = withPasswordIn("WRONG", RedfishLogin.BASIC);
 
-        assertThat(new Power(runner(wrong, PLENTY)).on(N1))
-                .isInstanceOfSatisfying(
-                        SwitchRefused.class, it -> assertThat(it.why()).contains("refused the login of 'admin' (401)"));
+        assertThat(whyRefused(new Power(runner(wrong, PLENTY)).on(N1))).contains("refused the login of 'admin' (401)");
         assertThat(controller.resets).isEmpty();
     }
 
@@ -186,9 +182,7 @@ class RedfishSwitchTest {
     void aMissingPasswordIsNotTried() {
         Redfish none = withPasswordIn("NONE", RedfishLogin.BASIC);
 
-        assertThat(runner(none, PLENTY).run(N1, on()))
-                .isInstanceOfSatisfying(
-                        NotStarted.class, it -> assertThat(it.reason()).isEqualTo(Reason.LOGIN_REFUSED));
+        assertThat(whyPowerOnIsNotSent(runner(none, PLENTY))).isEqualTo(Reason.LOGIN_REFUSED);
         assertThat(controller.asked).isEmpty();
     }
 
@@ -205,9 +199,9 @@ class RedfishSwitchTest {
                  [{"MessageId": "iLO.2.14.InvalidOperationForSystemState"}]}}
                 """));
 
-        assertThat(power().on(N1)).isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
+        assertThat(whyRefused(power().on(N1)))
                 .endsWith("answered %d to %s: See @Message.ExtendedInfo iLO.2.14.InvalidOperationForSystemState"
-                        .formatted(status, RESET)));
+                        .formatted(status, RESET));
         assertThat(controller.resets).hasSize(1);
     }
 
@@ -222,7 +216,7 @@ class RedfishSwitchTest {
     }
 
     @Test
-    void followsAnActionNowhere() {
+    void followsNoRedirectOfAnAction() {
         controller
                 .takesResets("1", exchange -> {
                     exchange.getResponseHeaders().set("Location", RESET + "/");
@@ -271,15 +265,11 @@ class RedfishSwitchTest {
     void aControllerThatDoesNotAnswerTheQuestionBeforeIsSentNoAction() {
         controller.takesResets("1").handles(SYSTEMS + "/1", this::hang);
 
-        assertThat(runner(redfish(controller.url(), "1", RedfishLogin.BASIC), SHORT)
-                        .run(N1, on()))
-                .isInstanceOfSatisfying(
-                        NotStarted.class, it -> assertThat(it.reason()).isEqualTo(Reason.UNREACHABLE));
+        assertThat(whyPowerOnIsNotSent(runner(redfish(controller.url(), "1", RedfishLogin.BASIC), SHORT)))
+                .isEqualTo(Reason.UNREACHABLE);
 
         controller.handles(SYSTEMS + "/1", HttpExchange::close);
-        assertThat(runner(RedfishLogin.BASIC).run(N1, on()))
-                .isInstanceOfSatisfying(
-                        NotStarted.class, it -> assertThat(it.reason()).isEqualTo(Reason.BROKEN));
+        assertThat(whyPowerOnIsNotSent(runner(RedfishLogin.BASIC))).isEqualTo(Reason.BROKEN);
         assertThat(controller.resets).isEmpty();
     }
 
@@ -290,8 +280,11 @@ class RedfishSwitchTest {
             closed = URI.create("http://127.0.0.1:" + free.getLocalPort());
         }
 
-        assertThat(reason(closed)).isEqualTo(Reason.REFUSED);
-        assertThat(reason(URI.create("https://bmc.invalid"))).isEqualTo(Reason.UNREACHABLE);
+        assertThat(whyPowerOnIsNotSent(runner(redfish(closed, "1", RedfishLogin.BASIC), PLENTY)))
+                .isEqualTo(Reason.REFUSED);
+        assertThat(whyPowerOnIsNotSent(
+                        runner(redfish(URI.create("https://bmc.invalid"), "1", RedfishLogin.BASIC), PLENTY)))
+                .isEqualTo(Reason.UNREACHABLE);
     }
 
     @Test
@@ -320,6 +313,10 @@ class RedfishSwitchTest {
     @Nested
     class Sessions {
 
+        private Power inSession() {
+            return new Power(runner(RedfishLogin.SESSION));
+        }
+
         @Test
         void areOpenedOnceUsedAndClosed() {
             controller.hasSystems("1").takesResets("1");
@@ -344,7 +341,7 @@ class RedfishSwitchTest {
             String elsewhere = ROOT + "Sessions";
             controller.hasSessionsAt(elsewhere).takesResets("1");
 
-            assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isEqualTo(new SwitchAccepted());
+            assertThat(inSession().on(N1)).isEqualTo(new SwitchAccepted());
             assertThat(controller.asked).contains("POST " + elsewhere, "DELETE " + elsewhere + "/1");
         }
 
@@ -355,7 +352,7 @@ class RedfishSwitchTest {
         void areOpenedAtTheUsualPlaceIfTheServiceNamesOneThatIsNotItsOwn(String place) {
             controller.hasSessionsAt(place).takesResets("1");
 
-            assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isNotEqualTo(new SwitchAccepted());
+            assertThat(inSession().on(N1)).isNotEqualTo(new SwitchAccepted());
             assertThat(controller.asked).containsExactly("GET " + ROOT, "POST " + SESSIONS);
         }
 
@@ -367,12 +364,12 @@ class RedfishSwitchTest {
                     exchange -> exchange.sendResponseHeaders(500, -1))) {
                 controller.takesResets("1", trouble);
 
-                assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isNotEqualTo(new SwitchAccepted());
+                assertThat(inSession().on(N1)).isNotEqualTo(new SwitchAccepted());
                 assertThat(controller.sessions).isEmpty();
             }
             controller.answers(SYSTEMS + "/1", "{}");
 
-            assertThat(new Power(runner(RedfishLogin.SESSION)).read(N1)).isInstanceOf(PowerUnknown.class);
+            assertThat(inSession().read(N1)).isInstanceOf(PowerUnknown.class);
             assertThat(controller.sessions).isEmpty();
         }
 
@@ -384,7 +381,7 @@ class RedfishSwitchTest {
                 PretendedController.json(exchange, 201, "{\"@odata.id\": \"" + SESSIONS + "/a%20b\"}");
             });
 
-            assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isEqualTo(new SwitchAccepted());
+            assertThat(inSession().on(N1)).isEqualTo(new SwitchAccepted());
             assertThat(controller.sessions).isEmpty();
         }
 
@@ -398,7 +395,7 @@ class RedfishSwitchTest {
                     exchange.sendResponseHeaders(201, -1);
                 });
 
-                assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isEqualTo(new SwitchAccepted());
+                assertThat(inSession().on(N1)).isEqualTo(new SwitchAccepted());
                 assertThat(other.asked).isEmpty();
                 assertThat(controller.asked).noneMatch(it -> it.startsWith("DELETE"));
             }
@@ -408,7 +405,7 @@ class RedfishSwitchTest {
         void areNotWaitedForWhenTheControllerIsSlowToCloseThem() {
             controller.takesResets("1").handles(SESSIONS + "/1", RedfishSwitchTest.this::hang);
 
-            assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isEqualTo(new SwitchAccepted());
+            assertThat(inSession().on(N1)).isEqualTo(new SwitchAccepted());
             assertThat(controller.asked).endsWith("DELETE " + SESSIONS + "/1");
         }
 
@@ -416,23 +413,21 @@ class RedfishSwitchTest {
         void areRefusedForAWrongPassword() {
             Redfish wrong = withPasswordIn("WRONG", RedfishLogin.SESSION);
 
-            assertThat(new Power(runner(wrong, PLENTY)).on(N1))
-                    .isInstanceOfSatisfying(SwitchRefused.class, it -> assertThat(it.why())
-                            .contains("refused the login of 'admin' (401)"));
+            assertThat(whyRefused(new Power(runner(wrong, PLENTY)).on(N1)))
+                    .contains("refused the login of 'admin' (401)");
             assertThat(controller.asked).containsExactly("GET " + ROOT, "POST " + SESSIONS);
         }
 
         @Test
         void areNotUsedWithoutAToken() {
             controller.handles(SESSIONS, exchange -> exchange.sendResponseHeaders(201, -1));
-            assertThat(new Power(runner(RedfishLogin.SESSION)).read(N1))
-                    .isInstanceOfSatisfying(
-                            PowerUnknown.class, it -> assertThat(it.why()).contains("gave no token"));
+            assertThat(whyUnknown(inSession().read(N1))).contains("gave no token");
+        }
 
+        @Test
+        void thatAreRefusedShowWhatTheControllerSaid() {
             controller.answers(SESSIONS, 503, "{\"error\": {\"message\": \"all seats are taken\"}}");
-            assertThat(new Power(runner(RedfishLogin.SESSION)).read(N1))
-                    .isInstanceOfSatisfying(PowerUnknown.class, it -> assertThat(it.why())
-                            .contains("opened no session", "503", "all seats are taken"));
+            assertThat(whyUnknown(inSession().read(N1))).contains("opened no session", "503", "all seats are taken");
         }
 
         @Test
@@ -445,7 +440,7 @@ class RedfishSwitchTest {
                 exchange.sendResponseHeaders(201, -1);
             });
 
-            assertThat(new Power(runner(RedfishLogin.SESSION)).on(N1)).isEqualTo(new SwitchAccepted());
+            assertThat(inSession().on(N1)).isEqualTo(new SwitchAccepted());
             assertThat(controller.sessions).isEmpty();
         }
 
@@ -472,13 +467,6 @@ class RedfishSwitchTest {
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private Reason reason(URI url) {
-        CommandResult result =
-                runner(redfish(url, "1", RedfishLogin.BASIC), PLENTY).run(N1, on());
-        assertThat(result).isInstanceOf(NotStarted.class);
-        return ((NotStarted) result).reason();
     }
 
     @Test
@@ -528,5 +516,11 @@ class RedfishSwitchTest {
     private Redfish withPasswordIn(String variable, RedfishLogin login) {
         SecretSource password = new SecretSource.SecretVariable(variable);
         return new Redfish(controller.url(), "admin", password, Optional.of("1"), Optional.empty(), login);
+    }
+
+    private static Reason whyPowerOnIsNotSent(CommandRunner runner) {
+        CommandResult result = runner.run(N1, on());
+        assertThat(result).isInstanceOf(NotStarted.class);
+        return ((NotStarted) result).reason();
     }
 }

@@ -122,7 +122,7 @@ class DebianPackageIT {
     }
 
     @Test
-    void whoChecksPackagesAndServicesFindsNothing() throws IOException {
+    void lintianAndSystemdFindNoFault() throws IOException {
         assertThat(done("lintian --allow-root --fail-on none quiesce.deb").strip())
                 .isEmpty();
 

@@ -68,18 +68,7 @@ class ClusterSizeBench {
 
         Cost least = costs.get(0);
         System.out.printf(
-                Locale.ROOT,
-                "%n%6s %8s | %8s %8s %8s %8s | growth: %8s %6s %6s %6s%n",
-                "nodes",
-                "volumes",
-                "cpu s",
-                "heap MB",
-                "disk MB",
-                "kept %",
-                "volumes",
-                "cpu",
-                "heap",
-                "disk");
+                "%n nodes  volumes |    cpu s  heap MB  disk MB   kept %% | growth:  volumes    cpu   heap   disk%n");
         for (Cost cost : costs) {
             System.out.printf(
                     Locale.ROOT,

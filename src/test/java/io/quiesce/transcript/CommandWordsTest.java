@@ -23,7 +23,8 @@ class CommandWordsTest {
     private final DataSource database = migratedDatabase();
     private final DataSourceTransactionManager transactions = new DataSourceTransactionManager(database);
     private final JdbcClient jdbc = JdbcClient.create(database);
-    private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
+    private final ScriptedCommandRunner nodes =
+            new ScriptedCommandRunner().when("df").prints("/mnt/brick_a 87%\n");
 
     private void send(String run, String node, String line) {
         new Transcript(jdbc, transactions, Clock.systemUTC())
@@ -47,8 +48,6 @@ class CommandWordsTest {
 
     @Test
     void areReadWhenTheCommandIsOver() {
-        nodes.when("df").prints("/mnt/brick_a 87%\n");
-
         send("run", "M1", "df");
 
         assertThat(words("run")).as("no command waits for its words").isEmpty();
@@ -58,7 +57,6 @@ class CommandWordsTest {
 
     @Test
     void standThereOnceHoweverManyNodesSayThem() {
-        nodes.when("df").prints("/mnt/brick_a 87%\n");
         for (int node = 1; node <= 30; node++) {
             send("run", "m", "df");
         }
@@ -71,7 +69,6 @@ class CommandWordsTest {
 
     @Test
     void areReadOnceMoreByTheNextEngineIfTheDatabaseGoesAway() {
-        nodes.when("df").prints("/mnt/brick_a 87%\n");
         send("run", "m1", "df");
         jdbc.sql("alter table run_word rename to run_word_elsewhere").update();
         assertThatThrownBy(this::readAll).isInstanceOf(DataAccessException.class);

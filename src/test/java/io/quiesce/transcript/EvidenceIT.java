@@ -268,7 +268,7 @@ class EvidenceIT {
     /** A host may print binary output, and PostgreSQL refuses a zero byte in a text. */
     @Test
     void aZeroByteIsReplacedSoThatTheLineIsStored() {
-        nodes.when("hostname").by((target, command) -> new ConnectionLost("it said \0", Output.EMPTY, Output.EMPTY));
+        nodes.when("hostname").answers(new ConnectionLost("it said \0", Output.EMPTY, Output.EMPTY));
 
         runner("zero").run(NODE, look());
         transcript.note("zero", "left \0 behind");
@@ -282,8 +282,7 @@ class EvidenceIT {
     void littleIsKeptOfAFloodAndItSaysSo() {
         String beginning = "x".repeat(1024 * 1024);
         nodes.when("hostname")
-                .by((target, command) ->
-                        new Exited(0, new Output(beginning, 10L << 30, "of all of it"), Output.of("complaint\n")));
+                .answers(new Exited(0, new Output(beginning, 10L << 30, "of all of it"), Output.of("complaint\n")));
 
         runner("flood").run(NODE, look());
 
@@ -301,24 +300,21 @@ class EvidenceIT {
     }
 
     @Test
-    void ofWhatTheNodeItselfTookAwayOnlyTheLeastLengthIsKnown() {
-        nodes.when("hostname")
-                .by((target, command) -> new Exited(0, new Output("beginning\n", 10L << 30, ""), Output.EMPTY));
+    void outputThatTheNodeCutHasOnlyAMinimumLength() {
+        nodes.when("hostname").answers(new Exited(0, new Output("beginning\n", 10L << 30, ""), Output.EMPTY));
 
         runner("taken away").run(NODE, look());
 
-        assertThat(jdbc.sql("select o.text from command_output o join command c on c.no = o.command_no"
-                                + " where c.root_id = 'taken away'")
-                        .query(String.class)
-                        .single())
-                .isEqualTo("beginning\n\n… cut here: at least 10737418240 bytes were printed");
+        String output = "select o.text from command_output o join command c on c.no = o.command_no"
+                + " where c.root_id = 'taken away'";
+        assertThat(text(jdbc, output)).isEqualTo("beginning\n\n… cut here: at least 10737418240 bytes were printed");
     }
 
     @Test
     void aRepeatedRequestCountsFromTheFirstTimeItWasSent() {
         Instant begun = Instant.EPOCH;
         assertThat(transcript.lastRequest("asking", "Task_Step", begun)).isEmpty();
-        nodes.when("hostname").by((target, command) -> new Exited(0, Output.EMPTY, Output.EMPTY));
+        nodes.when("hostname").answers(new Exited(0, Output.EMPTY, Output.EMPTY));
 
         for (String id : List.of("online-a", "online-b", "online-b", "online-a")) {
             runner("asking").run(NODE, Command.act(id, "hostname", Duration.ofSeconds(5)));

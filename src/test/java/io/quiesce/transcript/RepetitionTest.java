@@ -31,8 +31,12 @@ class RepetitionTest {
     }
 
     @Test
-    void keepsAnAnswerWholeThatDiffersMuchOrCouldNotBeMadeWholeAgain() {
+    void keepsAnAnswerWholeThatDiffersMuch() {
         assertThat(Repetition.shortened("something else\n", VOLUMES, 4711)).isEmpty();
+    }
+
+    @Test
+    void keepsAnAnswerWholeThatCouldNotBeRestored() {
         assertThat(Repetition.shortened(VOLUMES + "… lines 1 to 9 as in command no. 7\n", VOLUMES, 4711))
                 .as("a host that prints a line of ours")
                 .isEmpty();

@@ -91,6 +91,10 @@ class WordsTest {
     @Test
     void aNumberIsAskedForUnlessItIsPartOfAPath() {
         assertThat(Words.searchPrefixes("fan 4711 /proc/17/fd")).containsExactly("fan", "4711", "proc", "fd");
+    }
+
+    @Test
+    void datesAndTimesAreNumbersButAddressesAreNot() {
         assertThat(List.of("4711", "2026-11-27", "10:30")).allMatch(Words::isNumber);
         assertThat(List.of("fan", "vg7", "10.0.0.7")).noneMatch(Words::isNumber);
     }

@@ -25,21 +25,22 @@ class DatabaseTroubleTest {
                         + " Make room there. Until then nothing is sent to any host;"
                         + " afterwards the runs go on by themselves.");
         assertThat(DatabaseTrouble.of(new RuntimeException(new SQLException("General error", "HY000", store))))
-                .hasValueSatisfying(said -> assertThat(said).contains("No space left on device"));
+                .hasValueSatisfying(message -> assertThat(message).contains("No space left on device"));
     }
 
     @Test
     void recognizesAFullDiskOfPostgres() {
         assertThat(DatabaseTrouble.of(
                         new SQLException("could not extend file \"base/1\": No space left on device", "53100")))
-                .hasValueSatisfying(said -> assertThat(said).startsWith("The disk of the database is full: could not"));
+                .hasValueSatisfying(
+                        message -> assertThat(message).startsWith("The disk of the database is full: could not"));
     }
 
     @Test
     void quotesTheDatabaseForAnyOtherOutage() {
         assertThat(DatabaseTrouble.of(new SQLException("the connection attempt failed", "08001")))
-                .hasValueSatisfying(said ->
-                        assertThat(said).startsWith("The database cannot be used: the connection attempt failed."));
+                .hasValueSatisfying(message ->
+                        assertThat(message).startsWith("The database cannot be used: the connection attempt failed."));
     }
 
     @Test

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.quiesce.InEngine;
-import io.quiesce.Runs;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.ScriptedCommandRunner;
@@ -25,7 +24,6 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
-import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
@@ -33,21 +31,14 @@ import org.camunda.bpm.model.bpmn.instance.TerminateEventDefinition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** A run is deleted, as Cockpit does it, or overtaken by an event, while a step is in flight. */
 @InEngine
-class DeletionIT {
+class DeletionIT extends EngineWithToldSteps {
 
     private static final Target NODE = new Target("test-ovs", "n3");
-
-    @Autowired
-    Runs runs;
-
-    @Autowired
-    ToldSteps steps;
 
     @Autowired
     ScriptedCommandRunner nodes;
@@ -59,22 +50,11 @@ class DeletionIT {
     Work work;
 
     @Autowired
-    RuntimeService runtime;
-
-    @Autowired
-    JdbcClient jdbc;
-
-    @Autowired
     PlatformTransactionManager transactions;
 
     @AfterEach
     void giveTheClusterBack() {
         leases.of("test-ovs").ifPresent(lease -> leases.release(lease.rootId()));
-    }
-
-    @AfterEach
-    void letGo() {
-        steps.letAllGo();
     }
 
     @Test
@@ -83,7 +63,7 @@ class DeletionIT {
         CountDownLatch cleaning = new CountDownLatch(1);
         CountDownLatch begun = new CountDownLatch(1);
         AtomicReference<CommandResult> afterwards = new AtomicReference<>();
-        steps.tell("deleted", assignment -> {
+        String run = start("deleted", assignment -> {
             assignment.runner().run(NODE, Command.act("begin", "begin deleted", Duration.ofSeconds(5)));
             begun.countDown();
             try {
@@ -96,14 +76,13 @@ class DeletionIT {
             }
             return Outcome.done(Map.of("late", true));
         });
-        String run = runs.start(Diagrams.oneStep(), "deleted");
         lease(run);
         awaitQuietly(begun);
 
         runtime.deleteProcessInstance(run, "deleted in Cockpit", true);
 
         assertThat(runs.workState(run)).isEqualTo("CANCELLED");
-        assertThat(state()).isEqualTo("cleaning");
+        assertThat(leaseState()).isEqualTo("cleaning");
         // cleaning up waits for the step that is still in flight
         await().during(Duration.ofSeconds(1)).atMost(PATIENCE).until(() -> nodes.stopped().stream()
                 .noneMatch(stopped -> stopped.id().equals(Origin.runPrefix(run))));
@@ -186,7 +165,9 @@ class DeletionIT {
     void aStepThatAnotherBranchTerminatedIsCancelled() {
         Hang hang = steps.hanging(Outcome.done());
         steps.tell(
-                "terminated", assignment -> assignment.step().equals("Task_Long") ? hang.run(assignment) : quick(hang));
+                "terminated",
+                assignment ->
+                        assignment.step().equals("Task_Long") ? hang.run(assignment) : endWhileTheOtherHangs(hang));
         var fork = Bpmn.createExecutableProcess("terminated").startEvent().parallelGateway("Fork");
         step(fork, "Task_Long").endEvent();
         BpmnModelInstance diagram =
@@ -243,8 +224,7 @@ class DeletionIT {
     @Test
     void aDeletionThatIsRolledBackLeavesNoNote() {
         Hang hang = steps.hanging(Outcome.done());
-        steps.tell("rolled back", hang);
-        String run = runs.start(Diagrams.oneStep(), "rolled back");
+        String run = start("rolled back", hang);
         lease(run);
         hang.awaitBegun(1);
 
@@ -255,7 +235,7 @@ class DeletionIT {
 
         assertThat(runs.workState(run)).isEqualTo("RUNNING");
         assertThat(notes(jdbc, run)).isEmpty();
-        assertThat(state()).isEqualTo("held");
+        assertThat(leaseState()).isEqualTo("held");
         assertThat(hang.interrupted()).isZero();
         hang.letGo();
         runs.awaitOver(run);
@@ -289,7 +269,7 @@ class DeletionIT {
                 .until(() -> !work.isOpenBeside("a run whose cluster was given back", "cleanUpDeletedRun"));
     }
 
-    private Outcome quick(Hang other) {
+    private Outcome endWhileTheOtherHangs(Hang other) {
         other.awaitBegun(1);
         // otherwise the run may end before the test has taken its lease
         await().atMost(PATIENCE).until(() -> leases.of("test-ovs").isPresent());
@@ -304,7 +284,7 @@ class DeletionIT {
         leases.take(new Lease("test-ovs", run, "oneStep", "olga", "a test", Map.of(), Instant.now()));
     }
 
-    private String state() {
+    private String leaseState() {
         return text(jdbc, "select state from lease where cluster = 'test-ovs'");
     }
 

@@ -28,16 +28,11 @@ class EngineTimesInUtcTest {
     /** Creates Camunda's tables with only the relevant columns, and one table of ours. */
     @BeforeEach
     void timesOfAnEarlierRelease() {
-        jdbc.sql("create table act_ru_job (id_ varchar(9), duedate_ timestamp, lock_exp_time_ timestamp)")
-                .update();
-        jdbc.sql("create table work (id varchar(9), at timestamp(3) with time zone, plain timestamp)")
-                .update();
-        jdbc.sql("insert into act_ru_job values ('winter', '2026-01-15 03:00:00.5', null)")
-                .update();
-        jdbc.sql("insert into act_ru_job values ('summer', '2026-07-15 03:00:00', '2026-07-15 03:10:00')")
-                .update();
-        jdbc.sql("insert into work values ('a', '2026-07-15 03:00:00+02', '2026-07-15 03:00:00')")
-                .update();
+        execute("create table act_ru_job (id_ varchar(9), duedate_ timestamp, lock_exp_time_ timestamp)");
+        execute("create table work (id varchar(9), at timestamp(3) with time zone, plain timestamp)");
+        execute("insert into act_ru_job values ('winter', '2026-01-15 03:00:00.5', null)");
+        execute("insert into act_ru_job values ('summer', '2026-07-15 03:00:00', '2026-07-15 03:10:00')");
+        execute("insert into work values ('a', '2026-07-15 03:00:00+02', '2026-07-15 03:00:00')");
     }
 
     private void migrate(String zone) throws SQLException {
@@ -84,5 +79,9 @@ class EngineTimesInUtcTest {
         migrate("Etc/UTC");
 
         assertThat(time("duedate_", "summer")).startsWith("2026-07-15 03:00:00");
+    }
+
+    private void execute(String sql) {
+        jdbc.sql(sql).update();
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.work;
 
+import static io.quiesce.transcript.TestRows.number;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -35,10 +36,8 @@ class LabDatabaseTest {
     void aNewOneIsTakenAndNothingInItChanged() {
         labDatabase.require();
 
-        assertThat(jdbc.sql("select count(*) from information_schema.tables where lower(table_name) = 'lab_database'")
-                        .query(Integer.class)
-                        .single())
-                .isZero();
+        String ownTables = "select count(*) from information_schema.tables where lower(table_name) = 'lab_database'";
+        assertThat(number(jdbc, ownTables)).isZero();
     }
 
     @Test

@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StepCatalogueTest {
 
@@ -51,21 +54,16 @@ class StepCatalogueTest {
                         "'meadow' is not 'all', 'node', a role, or names of nodes separated by commas: 'north;south'");
     }
 
-    @Test
-    void acceptsWhatIsWellFormed() {
-        assertThat(refusal("within", "PT1H30M")).isEmpty();
-        assertThat(refusal("within", "P1DT5S")).isEmpty();
-        assertThat(refusal("if", "black")).isEmpty();
-        assertThat(refusal("tail", "red")).isEmpty();
-        assertThat(refusal("pens", "12")).isEmpty();
-        assertThat(refusal("meadow", "north, south")).isEmpty();
+    @ParameterizedTest
+    @CsvSource({"within, PT1H30M", "within, P1DT5S", "if, black", "tail, red", "pens, 12", "meadow, 'north, south'"})
+    void acceptsWhatIsWellFormed(String input, String value) {
+        assertThat(refusal(input, value)).isEmpty();
     }
 
-    @Test
-    void refusesDurationsThatTheJdkCannotRead() {
-        for (String wrong : List.of("P", "PT", "P1DT", "1M", "PT1.5M", "P1Y", "PT5")) {
-            assertThat(refusal("within", wrong)).as(wrong).isPresent();
-        }
+    @ParameterizedTest
+    @ValueSource(strings = {"P", "PT", "P1DT", "1M", "PT1.5M", "P1Y", "PT5"})
+    void refusesDurationsThatTheJdkCannotRead(String wrong) {
+        assertThat(refusal("within", wrong)).isPresent();
     }
 
     @Test

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.quiesce.InEngine;
-import io.quiesce.Runs;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +23,6 @@ import org.camunda.bpm.engine.HistoryService;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.OptimisticLockingException;
-import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.runtime.ActivityInstance;
@@ -32,29 +30,18 @@ import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.builder.AbstractFlowNodeBuilder;
 import org.camunda.bpm.model.bpmn.builder.SubProcessBuilder;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DataAccessResourceFailureException;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 @InEngine
-class StepsInFlightIT {
-
-    @Autowired
-    Runs runs;
-
-    @Autowired
-    ToldSteps steps;
+class StepsInFlightIT extends EngineWithToldSteps {
 
     @Autowired
     VisitedRuns visited;
 
     @Autowired
     WorkRows rows;
-
-    @Autowired
-    RuntimeService runtime;
 
     @Autowired
     TaskService tasks;
@@ -73,14 +60,6 @@ class StepsInFlightIT {
 
     @Autowired
     DataSource database;
-
-    @Autowired
-    JdbcClient jdbc;
-
-    @AfterEach
-    void letGo() {
-        steps.letAllGo();
-    }
 
     @Test
     void anOutcomeFindsItsTokenAfterATimerFiredInItsScope() {
@@ -297,10 +276,8 @@ class StepsInFlightIT {
 
     @Test
     void aStepThatLooksAgainIsPutOffAndKeepsItsIdentity() {
-        steps.tell(
+        String run = start(
                 "again", assignment -> assignment.round() < 2 ? Outcome.again(Duration.ofMillis(100)) : Outcome.done());
-
-        String run = runs.start(Diagrams.oneStep(), "again");
 
         runs.awaitOver(run);
         assertThat(steps.asked("again")).extracting(Assignment::round).containsExactly(0, 1, 2);
@@ -330,13 +307,11 @@ class StepsInFlightIT {
 
     @Test
     void aStepThatWasDisturbedOnceInALongWhileIsNotGivenUp() {
-        steps.tell("patient", assignment -> switch (assignment.round()) {
+        String run = start("patient", assignment -> switch (assignment.round()) {
             case 0, 1, 3, 4, 6 -> Outcome.again(Duration.ofMillis(20));
             case 2, 5 -> Outcome.disturbed(Failure.of("s", "The line was cut."));
             default -> Outcome.done();
         });
-
-        String run = runs.start(Diagrams.oneStep(), "patient");
 
         runs.awaitOver(run);
         assertThat(steps.asked("patient")).hasSize(8);
@@ -344,14 +319,12 @@ class StepsInFlightIT {
 
     @Test
     void troubleOfTheDatabaseNeverGivesAStepUp() {
-        steps.tell("no database", assignment -> {
+        String run = start("no database", assignment -> {
             if (assignment.round() < 5) {
                 throw new DataAccessResourceFailureException("away", new SQLException("reset", "08006"));
             }
             return Outcome.done();
         });
-
-        String run = runs.start(Diagrams.oneStep(), "no database");
 
         runs.awaitOver(run);
         assertThat(steps.asked("no database")).hasSize(6);

@@ -7,56 +7,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quiesce.InEngine;
-import io.quiesce.Runs;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.camunda.bpm.engine.IdentityService;
-import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.runtime.Incident;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.TransientDataAccessResourceException;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Any fault that keeps a step from ending is visible and can be mended. No run is lost. */
 @InEngine
 @ExtendWith(OutputCaptureExtension.class)
-class StuckWorkIT {
-
-    @Autowired
-    Runs runs;
-
-    @Autowired
-    ToldSteps steps;
+class StuckWorkIT extends EngineWithToldSteps {
 
     @Autowired
     Work work;
 
     @Autowired
-    RuntimeService runtime;
-
-    @Autowired
     IdentityService identity;
-
-    @Autowired
-    JdbcClient jdbc;
-
-    @AfterEach
-    void letGo() {
-        steps.letAllGo();
-    }
 
     @Test
     void anOutcomeThatCannotBeUsedIsKeptAndGoesOnAfterMending() {
         steps.tell("broken gateway", assignment -> Outcome.done(Map.of("left", 3)));
-        String run = runs.start(asking("brokenGateway"), "broken gateway");
+        String run = runs.start(needingAMissingVariable("brokenGateway"), "broken gateway");
         Incident incident = runs.awaitIncident(run);
 
         assertThat(incident.getIncidentType()).isEqualTo("stepOutcome");
@@ -79,7 +58,7 @@ class StuckWorkIT {
     @Test
     void aRetryWithoutMendingIsStuckAgain() {
         steps.tell("not mended", assignment -> Outcome.done());
-        String run = runs.start(asking("notMended"), "not mended");
+        String run = runs.start(needingAMissingVariable("notMended"), "not mended");
         String first = runs.awaitIncident(run).getId();
 
         work.retry(runs.workId(run));
@@ -91,7 +70,7 @@ class StuckWorkIT {
     @Test
     void aPersonWithoutRightsOnTheEngineMayRetryWhenThePageLetsThem() {
         steps.tell("retry by a person", assignment -> Outcome.done());
-        String run = runs.start(asking("retryByAPerson"), "retry by a person");
+        String run = runs.start(needingAMissingVariable("retryByAPerson"), "retry by a person");
         runs.awaitIncident(run);
         runtime.setVariable(run, "missing", "yes");
 
@@ -108,9 +87,7 @@ class StuckWorkIT {
 
     @Test
     void aFailureThatNoEventCatchesIsAnIncidentAndNoSilentEnd() {
-        steps.tell("uncaught", assignment -> Outcome.failed(Failure.of("s", "It did not work.")));
-
-        String run = runs.start(Diagrams.oneStep(), "uncaught");
+        String run = start("uncaught", assignment -> Outcome.failed(Failure.of("s", "It did not work.")));
 
         assertThat(runs.awaitIncident(run).getIncidentMessage()).contains("StepFailed");
         assertThat(runs.isOver(run)).isFalse();
@@ -120,14 +97,12 @@ class StuckWorkIT {
     @Test
     void aBrokenStepIsAnIncidentAndIsDoneAgainByRetry() {
         AtomicInteger times = new AtomicInteger();
-        steps.tell("broken", assignment -> {
+        String run = start("broken", assignment -> {
             if (times.incrementAndGet() == 1) {
                 throw new NullPointerException("nobody thought of this");
             }
             return Outcome.done();
         });
-
-        String run = runs.start(Diagrams.oneStep(), "broken");
 
         assertThat(runs.awaitIncident(run).getIncidentMessage()).contains("nobody thought of this");
         assertThat(runs.workState(run)).isEqualTo("STUCK");
@@ -138,11 +113,9 @@ class StuckWorkIT {
 
     @Test
     void aStepThatEndsInAnErrorOfTheMachineIsAnIncidentToo() {
-        steps.tell("error", assignment -> {
+        String run = start("error", assignment -> {
             throw new NoClassDefFoundError("a class that a jar forgot");
         });
-
-        String run = runs.start(Diagrams.oneStep(), "error");
 
         assertThat(runs.awaitIncident(run).getIncidentMessage()).contains("a class that a jar forgot");
     }
@@ -150,14 +123,12 @@ class StuckWorkIT {
     @Test
     void aPassingTroubleOfTheDatabaseWithinAStepIsTriedAgain() {
         AtomicInteger times = new AtomicInteger();
-        steps.tell("passing", assignment -> {
+        String run = start("passing", assignment -> {
             if (times.incrementAndGet() == 1) {
                 throw new TransientDataAccessResourceException("the database restarts");
             }
             return Outcome.done();
         });
-
-        String run = runs.start(Diagrams.oneStep(), "passing");
 
         runs.awaitOver(run);
         assertThat(times).hasValue(2);
@@ -166,8 +137,7 @@ class StuckWorkIT {
     @Test
     void workIsTriedAgainAfterItsTableWasAway(CapturedOutput log) {
         Hang hang = steps.hanging(Outcome.done());
-        steps.tell("table away", hang);
-        String run = runs.start(Diagrams.oneStep(), "table away");
+        String run = start("table away", hang);
         hang.awaitBegun(1);
 
         jdbc.sql("alter table work rename to work_elsewhere").update();
@@ -184,7 +154,7 @@ class StuckWorkIT {
     }
 
     /** After the step a gateway asks for a variable that nobody sets. */
-    private static BpmnModelInstance asking(String id) {
+    private static BpmnModelInstance needingAMissingVariable(String id) {
         return step(Bpmn.createExecutableProcess(id).startEvent(), "Task_Step")
                 .exclusiveGateway("Gateway_Question")
                 .condition("yes", "${missing == 'yes'}")

@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quiesce.InEngine;
-import io.quiesce.Runs;
 import io.quiesce.command.Command;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.ScriptedCommandRunner.Named;
@@ -39,17 +38,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.model.bpmn.Bpmn;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** The work of a dead engine is taken over. The tests edit rows to look as they do after a crash. */
 @InEngine
-class TakeOverIT {
+class TakeOverIT extends EngineWithToldSteps {
 
     private static final String LONG_AGO = "current_timestamp - interval '1' hour";
     private static final String OF_DEAD_ENGINE = "owner = 'a dead engine', heartbeat = " + LONG_AGO;
@@ -60,22 +56,10 @@ class TakeOverIT {
     private static final BugReportText REPORT = new BugReportText("title", "text", Map.of());
 
     @Autowired
-    Runs runs;
-
-    @Autowired
-    ToldSteps steps;
-
-    @Autowired
     ScriptedCommandRunner nodes;
 
     @Autowired
-    RuntimeService runtime;
-
-    @Autowired
     TaskService tasks;
-
-    @Autowired
-    JdbcClient jdbc;
 
     @Autowired
     Transcript transcript;
@@ -100,11 +84,6 @@ class TakeOverIT {
 
     /** The run whose step was given to another engine. */
     private volatile String stale = "";
-
-    @AfterEach
-    void letGo() {
-        steps.letAllGo();
-    }
 
     @Test
     void whatADeadEngineLeftIsDoneAgainWithTheSameCommandIds() {
@@ -186,10 +165,9 @@ class TakeOverIT {
     @Test
     void workThatWasPutOffGoesOnWhenItsTimeHasCome() {
         AtomicInteger times = new AtomicInteger();
-        steps.tell(
+        String run = start(
                 "put off",
                 assignment -> times.incrementAndGet() == 1 ? Outcome.again(Duration.ofHours(1)) : Outcome.done());
-        String run = runs.start(Diagrams.oneStep(), "put off");
         await().atMost(PATIENCE)
                 .until(() -> times.get() == 1 && runs.workState(run).equals("QUEUED"));
 
@@ -272,18 +250,16 @@ class TakeOverIT {
     @Test
     void anEngineThatStandsStillWhileItWritesChangesNothingEither() {
         AtomicReference<String> outcome = new AtomicReference<>("");
-        steps.tell("stands still", assignment -> {
-            String run = assignment.rootId();
-            memos.change(MemoKind.SHUTDOWN, run, "test-ovs", "", before -> "what was true");
-            outcome.set(outcome(() -> memos.change(MemoKind.SHUTDOWN, run, "test-ovs", "", before -> {
+        String run = start("stands still", assignment -> {
+            String rootId = assignment.rootId();
+            memos.change(MemoKind.SHUTDOWN, rootId, "test-ovs", "", before -> "what was true");
+            outcome.set(outcome(() -> memos.change(MemoKind.SHUTDOWN, rootId, "test-ovs", "", before -> {
                 // another thread, since this one is within the transaction of the write
-                CompletableFuture.runAsync(() -> set(run, OF_LIVING_ENGINE)).join();
+                CompletableFuture.runAsync(() -> set(rootId, OF_LIVING_ENGINE)).join();
                 return "what a stale engine believes";
             })));
             return Outcome.done();
         });
-
-        String run = runs.start(Diagrams.oneStep(), "stands still");
         await().atMost(PATIENCE).until(() -> !outcome.get().isEmpty());
 
         assertThat(outcome).hasValue("superseded");
@@ -296,16 +272,14 @@ class TakeOverIT {
     @Test
     void anApprovalOfAnEngineThatWasGivenUpIsNoneOfItsSuccessorsPlan() {
         AtomicReference<String> outcome = new AtomicReference<>("");
-        steps.tell("approves too late", assignment -> {
-            String run = assignment.rootId();
-            set(run, OF_LIVING_ENGINE);
-            CompletableFuture.runAsync(() -> plans.keep(run, "test-ovs", "new", "what has changed", "survey"))
+        String run = start("approves too late", assignment -> {
+            String rootId = assignment.rootId();
+            set(rootId, OF_LIVING_ENGINE);
+            CompletableFuture.runAsync(() -> plans.keep(rootId, "test-ovs", "new", "what has changed", "survey"))
                     .join();
-            outcome.set(outcome(() -> plans.approve(run, "who agreed to the old plan")));
+            outcome.set(outcome(() -> plans.approve(rootId, "who agreed to the old plan")));
             return Outcome.done();
         });
-
-        String run = runs.start(Diagrams.oneStep(), "approves too late");
         await().atMost(PATIENCE).until(() -> !outcome.get().isEmpty());
 
         assertThat(outcome).hasValue("superseded");
@@ -416,11 +390,9 @@ class TakeOverIT {
             assertThat(named.target()).isEqualTo(NODE);
             assertThat(named.id()).endsWith(".n1.overtaken");
         });
-        assertThat(jdbc.sql("select count(*) from command where root_id = ? and kind = 'act' and kept = true"
-                                + " and command_id like '%.overtaken'")
-                        .param(run)
-                        .query(Long.class)
-                        .single())
+        String keptActs = "select count(*) from command where root_id = ? and kind = 'act' and kept = true"
+                + " and command_id like '%.overtaken'";
+        assertThat(number(jdbc, keptActs, run))
                 .as("acts that the node may still remember")
                 .isZero();
     }
@@ -510,11 +482,6 @@ class TakeOverIT {
         assertion.run();
         hang.letGo();
         runs.awaitOver(begun);
-    }
-
-    private String start(String name, Step onlyStep) {
-        steps.tell(name, onlyStep);
-        return runs.start(Diagrams.oneStep(), name);
     }
 
     private void set(String run, String what) {

@@ -69,19 +69,21 @@ class TransientErrorsTest {
             statement.execute("create table execution (id int primary key, parent int references execution)");
             statement.execute("insert into execution values (1, null), (2, 1)");
 
-            assertThat(overtaken(statement, "delete from execution where id = 1"))
-                    .isTrue();
-            assertThat(overtaken(statement, "insert into execution values (3, 7)"))
-                    .isTrue();
-            assertThat(overtaken(statement, "insert into execution values (1, null)"))
+            assertThat(isRace(statement, "delete from execution where id = 1")).isTrue();
+            assertThat(isRace(statement, "insert into execution values (3, 7)")).isTrue();
+            assertThat(isRace(statement, "insert into execution values (1, null)"))
                     .isFalse();
         }
+    }
+
+    @Test
+    void aViolatedForeignKeyInABatchCountsAsALostRace() {
         assertThat(TransientErrors.isRace(new ProcessEngineException(
                         "wrapped", new BatchUpdateException("still referenced", "23503", new int[0]))))
                 .isTrue();
     }
 
-    private static boolean overtaken(Statement statement, String sql) {
+    private static boolean isRace(Statement statement, String sql) {
         try {
             statement.execute(sql);
             throw new AssertionError("it was not refused: " + sql);
