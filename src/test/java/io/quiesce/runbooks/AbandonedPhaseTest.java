@@ -18,9 +18,9 @@ class AbandonedPhaseTest {
     }
 
     private DryRun shutdown() {
-        return run.tell("sampleVirtualMachines", step -> step.setVariable("drained", true))
-                .tell("sampleFlush", step -> step.setVariable("drained", true))
-                .tell("selectNodes", step -> step.setVariable("nodesLeft", true))
+        return run.sets("sampleVirtualMachines", "drained", true)
+                .sets("sampleFlush", "drained", true)
+                .sets("selectNodes", "nodesLeft", true)
                 .start(
                         "open-vstorage-shutdown",
                         Map.of("cluster", "lab", "drainLimit", "PT30M", "masterCount", 3, "powerOffBackend", true));

@@ -50,7 +50,7 @@ class AnswerRuleTest {
     }
 
     @Test
-    void buildsNoObject() {
+    void doesNotDeserializeAnObjectInAnAnswer() {
         Map<String, Object> answer = Variables.putValueTyped(
                 "ticket",
                 Variables.serializedObjectValue("{}")

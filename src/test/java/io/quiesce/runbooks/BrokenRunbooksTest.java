@@ -6,6 +6,7 @@ import static io.quiesce.runbooks.Shipped.redrawn;
 import static io.quiesce.runbooks.Shipped.runbook;
 import static io.quiesce.runbooks.Shipped.swapped;
 import static io.quiesce.runbooks.Shipped.without;
+import static io.quiesce.runbooks.Sketch.CAMUNDA;
 import static io.quiesce.runbooks.rules.Rule.ABANDONMENT_IGNORED;
 import static io.quiesce.runbooks.rules.Rule.ANSWERS_NOT_TOLD_APART;
 import static io.quiesce.runbooks.rules.Rule.ASYNC_BEFORE;
@@ -83,6 +84,7 @@ class BrokenRunbooksTest {
     private static final String LEAVE = "vxvm-clean-leave";
     private static final String REJOIN = "vxvm-rejoin";
     private static final String ASSESS = "vxvm-assess-recovery";
+    private static final String FLUSH = "flush-volumes";
 
     /**
      * One way to break a runbook.
@@ -123,14 +125,10 @@ class BrokenRunbooksTest {
 
     private static Stream<Mutation> files() {
         return Stream.of(
-                new Mutation(
-                        "cut off in the middle",
-                        SHUTDOWN,
-                        it -> edited(it, bpmn("flush-volumes"), text -> text.substring(0, text.length() / 2)),
-                        UNREADABLE_FILE,
-                        bpmn("flush-volumes"),
-                        ""),
-                when("a second pool that does not say what it is", ASSESS, ASSESS)
+                when("cut off in the middle", SHUTDOWN, FLUSH)
+                        .editing(bpmn(FLUSH), text -> text.substring(0, text.length() / 2))
+                        .breaks(UNREADABLE_FILE, ""),
+                when("a second pool that does not say what it is", ASSESS)
                         .replacing("<bpmn:process ", "<bpmn:process id=\"vendor\" /><bpmn:process ")
                         .breaks(UNREADABLE_FILE, "vendor"),
                 new Mutation(
@@ -149,13 +147,11 @@ class BrokenRunbooksTest {
                         NO_RUNBOOK,
                         form("decide-long-recovery"),
                         ""),
-                when("a phase left out", SHUTDOWN, SHUTDOWN)
-                        .omitting(bpmn("flush-volumes"))
-                        .breaks(MISSING_PROCESS, "Call_FlushVolumes"),
-                when("a form left out", SHUTDOWN, SHUTDOWN)
+                when("a phase left out", SHUTDOWN).omitting(bpmn(FLUSH)).breaks(MISSING_PROCESS, "Call_FlushVolumes"),
+                when("a form left out", SHUTDOWN)
                         .omitting(form("approve-plan"))
                         .breaks(MISSING_FORM, "Task_ApprovePlan"),
-                when("a start form left out", REJOIN, REJOIN)
+                when("a start form left out", REJOIN)
                         .omitting(form("vxvm-rejoin-start"))
                         .breaks(MISSING_FORM, "Start_RejoinRequested"),
                 new Mutation(
@@ -174,20 +170,20 @@ class BrokenRunbooksTest {
 
     private static Stream<Mutation> processes() {
         return Stream.of(
-                when("a call of the latest version", SHUTDOWN, SHUTDOWN)
+                when("a call of the latest version", SHUTDOWN)
                         .redrawing(it -> element(it, "Call_FlushVolumes", CallActivity.class)
                                 .setCamundaCalledElementBinding("latest"))
                         .breaks(CALL_BINDING, "Call_FlushVolumes"),
-                when("no history time to live", SHUTDOWN, "flush-volumes")
+                when("no history time to live", SHUTDOWN, FLUSH)
                         .replacing(" camunda:historyTimeToLive=\"P180D\"", "")
-                        .breaks(HISTORY_TIME_TO_LIVE, "flush-volumes"),
-                when("a phase for people to start", SHUTDOWN, "flush-volumes")
+                        .breaks(HISTORY_TIME_TO_LIVE, FLUSH),
+                when("a phase for people to start", SHUTDOWN, FLUSH)
                         .replacing(" camunda:isStartableInTasklist=\"false\"", "")
-                        .breaks(STARTABLE_PHASE, "flush-volumes"),
-                when("a runbook that is a copy of none", SHUTDOWN, SHUTDOWN)
+                        .breaks(STARTABLE_PHASE, FLUSH),
+                when("a runbook that is a copy of none", SHUTDOWN)
                         .redrawing(it -> element(it, SHUTDOWN, Process.class).setId("open-vstorage-shut-down"))
                         .breaks(UNKNOWN_RUNBOOK, "open-vstorage-shut-down"),
-                when("a decision that is read from elsewhere", SHUTDOWN, "flush-volumes")
+                when("a decision that is read from elsewhere", SHUTDOWN, FLUSH)
                         .redrawing(it -> remove(input(it, "Task_ConfirmForce", "decision")))
                         .breaks(DECISION_NOT_LOCAL, "Task_ConfirmForce"),
                 when("a comment that is read from elsewhere", LEAVE, "leave-cluster")
@@ -197,33 +193,31 @@ class BrokenRunbooksTest {
 
     private static Stream<Mutation> steps() {
         return Stream.of(
-                when("a step with a typing error", SHUTDOWN, "flush-volumes")
+                when("a step with a typing error", SHUTDOWN, FLUSH)
                         .replacing("${beginFlush}", "${beginFlushing}")
                         .breaks(UNKNOWN_STEP, "Task_BeginFlush"),
                 when("a bean that is no step", RESTART, "start-virtual-machines")
                         .replacing("${startVirtualMachines}", "${clock}")
                         .breaks(UNKNOWN_STEP, "Task_StartVirtualMachines"),
-                when("an expression in place of a name", SHUTDOWN, "flush-volumes")
+                when("an expression in place of a name", SHUTDOWN, FLUSH)
                         .replacing("${deleteSnapshots}", "${beans.get('deleteSnapshots')}")
                         .breaks(UNKNOWN_STEP, "Task_DeleteSnapshots"),
-                when("a task that names nothing", SHUTDOWN, SHUTDOWN)
-                        .redrawing(it -> element(it, "Task_KeepShutdownRecord", ServiceTask.class)
-                                .removeAttributeNs(CAMUNDA, "delegateExpression"))
-                        .breaks(UNKNOWN_STEP, "Task_KeepShutdownRecord"),
-                when("a step that is not asynchronous", SHUTDOWN, "flush-volumes")
-                        .redrawing(it -> element(it, "Task_BeginFlush", ServiceTask.class)
-                                .setCamundaAsyncBefore(false))
-                        .breaks(ASYNC_BEFORE, "Task_BeginFlush"),
-                when("a lease that is taken later", LEAVE, LEAVE)
+                when("a task that names nothing", SHUTDOWN)
                         .redrawing(it ->
-                                element(it, "Task_TakeLease", ServiceTask.class).setCamundaAsyncBefore(true))
+                                step(it, "Task_KeepShutdownRecord").removeAttributeNs(CAMUNDA, "delegateExpression"))
+                        .breaks(UNKNOWN_STEP, "Task_KeepShutdownRecord"),
+                when("a step that is not asynchronous", SHUTDOWN, FLUSH)
+                        .redrawing(it -> step(it, "Task_BeginFlush").setCamundaAsyncBefore(false))
+                        .breaks(ASYNC_BEFORE, "Task_BeginFlush"),
+                when("a lease that is taken later", LEAVE)
+                        .redrawing(it -> step(it, "Task_TakeLease").setCamundaAsyncBefore(true))
                         .breaks(ASYNC_BEFORE, "Task_TakeLease"),
-                when("a listener", SHUTDOWN, "flush-volumes")
-                        .redrawing(it -> element(it, "Task_BeginFlush", ServiceTask.class)
+                when("a listener", SHUTDOWN, FLUSH)
+                        .redrawing(it -> step(it, "Task_BeginFlush")
                                 .builder()
                                 .camundaExecutionListenerExpression("end", "${true}"))
                         .breaks(FOREIGN_CODE, "Task_BeginFlush"),
-                when("a call of a method", SHUTDOWN, SHUTDOWN)
+                when("a call of a method", SHUTDOWN)
                         .replacing("${powerOffBackend}", "${powerOffBackend.equals('true')}")
                         .breaks(FOREIGN_CODE, "Flow_BackendToo_PowerOffBackend"));
     }
@@ -239,7 +233,7 @@ class BrokenRunbooksTest {
                 when("a word that is none of the choices", SHUTDOWN, "power-off-nodes")
                         .redrawing(it -> parameter(it, "Task_SelectNodes", "group", "all"))
                         .breaks(REFUSED_VALUE, "Task_SelectNodes"),
-                when("a call with a word that is none of the choices", SHUTDOWN, SHUTDOWN)
+                when("a call with a word that is none of the choices", SHUTDOWN)
                         .replacing("${&#39;extras&#39;}", "${&#39;extra&#39;}")
                         .breaks(REFUSED_VALUE, "Call_PowerOffExtras"),
                 when("a node that is not in the inventory", RESTART, "start-rabbitmq")
@@ -248,83 +242,77 @@ class BrokenRunbooksTest {
                 when("exit codes that are no numbers", RESTART, "start-rabbitmq")
                         .redrawing(it -> command(it, "Task_StartRabbitMq", "master", "none"))
                         .breaks(REFUSED_VALUE, "Task_StartRabbitMq"),
-                when("a read that takes longer than a read may", RESTART, "start-rabbitmq")
-                        .redrawing(it -> {
-                            command(it, "Task_StartRabbitMq", "master", "0");
-                            parameter(it, "Task_StartRabbitMq", "within", "PT2H");
-                        })
-                        .breaks(REFUSED_VALUE, "Task_StartRabbitMq"),
-                when("an answer that takes the name of the plan", RESTART, "start-rabbitmq")
-                        .redrawing(it -> {
-                            command(it, "Task_StartRabbitMq", "master", "0");
-                            parameter(it, "Task_StartRabbitMq", "keepAs", "planHash");
-                        })
-                        .breaks(REFUSED_VALUE, "Task_StartRabbitMq"),
-                when("an answer that takes the name of the cluster", RESTART, "start-rabbitmq")
-                        .redrawing(it -> {
-                            command(it, "Task_StartRabbitMq", "master", "0");
-                            parameter(it, "Task_StartRabbitMq", "keepAs", "cluster");
-                        })
-                        .breaks(REFUSED_VALUE, "Task_StartRabbitMq"),
+                commandWith("a read that takes longer than a read may", "within", "PT2H"),
+                commandWith("an answer that takes the name of the plan", "keepAs", "planHash"),
+                commandWith("an answer that takes the name of the cluster", "keepAs", "cluster"),
                 when("an empty parameter", SHUTDOWN, "power-off-nodes")
                         .redrawing(it -> parameter(it, "Task_SelectNodes", "group", ""))
                         .breaks(MISSING_PARAMETER, "Task_SelectNodes"),
-                when("a call that hands too little over", SHUTDOWN, SHUTDOWN)
+                when("a call that hands too little over", SHUTDOWN)
                         .redrawing(it -> remove(mapping(it, "Call_PowerOffMasters", "group")))
                         .breaks(MISSING_PARAMETER, "Call_PowerOffMasters"));
     }
 
+    private static Mutation commandWith(String does, String name, String refusedValue) {
+        return when(does, RESTART, "start-rabbitmq")
+                .redrawing(it -> {
+                    command(it, "Task_StartRabbitMq", "master", "0");
+                    parameter(it, "Task_StartRabbitMq", name, refusedValue);
+                })
+                .breaks(REFUSED_VALUE, "Task_StartRabbitMq");
+    }
+
     private static Stream<Mutation> variables() {
         return Stream.of(
-                when("a flag with a typing error", SHUTDOWN, "flush-volumes")
+                when("a flag with a typing error", SHUTDOWN, FLUSH)
                         .replacing("${drained}", "${drainde}")
                         .breaks(UNDEFINED_VARIABLE, "Flow_Drained_VolumesDrained"),
-                when("a timer of an unknown variable", SHUTDOWN, "flush-volumes")
+                when("a timer of an unknown variable", SHUTDOWN, FLUSH)
                         .replacing("${drainLimit}", "${flushLimit}")
                         .breaks(UNDEFINED_VARIABLE, "Timer_DrainLimit"),
                 when("a condition to wait for that nothing sets", LEAVE, "close-volumes")
                         .replacing("${drainStuck}", "${volumesStuck}")
                         .breaks(UNDEFINED_VARIABLE, "Condition_DrainStuck"),
-                when("a number of rounds that nothing sets", SHUTDOWN, SHUTDOWN)
+                when("a number of rounds that nothing sets", SHUTDOWN)
                         .replacing("${masterCount}", "${masters}")
                         .breaks(UNDEFINED_VARIABLE, "Call_PowerOffMasters"),
-                when("an answer that is copied from nowhere", SHUTDOWN, SHUTDOWN)
+                when("an answer that is copied from nowhere", SHUTDOWN)
                         .redrawing(it -> Shipped.output(it, "Task_ApprovePlan", "planDecision")
                                 .setTextContent("${answer}"))
                         .breaks(UNDEFINED_VARIABLE, "Task_ApprovePlan"),
-                when("an outcome that is called otherwise", STOP, STOP)
+                when("an outcome that is called otherwise", STOP)
                         .redrawing(
                                 it -> Shipped.outcome(it, "Call_PowerOffServer").setCamundaTarget("off"))
                         .breaks(UNDEFINED_VARIABLE, "Flow_ServerOff_ServerWentDown"),
-                when("an outcome with a typing error", SHUTDOWN, SHUTDOWN)
+                when("an outcome with a typing error", SHUTDOWN)
                         .redrawing(
                                 it -> Shipped.outcome(it, "Call_FlushVolumes").setCamundaSource("outcom"))
                         .breaks(UNDEFINED_VARIABLE, "Call_FlushVolumes"),
-                when("an end that says 'abandoned' in a word that no caller asks for", SHUTDOWN, "flush-volumes")
+                when("an end that says 'abandoned' in a word that no caller asks for", SHUTDOWN, FLUSH)
                         .replacing("outcome=abandoned", "outcome=abandonned")
                         .breaks(UNKNOWN_OUTCOME, "End_FlushAbandoned"),
-                when("a new end that says nothing to the callers", SHUTDOWN, "flush-volumes")
+                when("a new end that says nothing to the callers", SHUTDOWN, FLUSH)
                         .redrawing(it -> element(it, "SubProcess_FlushVolumes", SubProcess.class)
                                 .builder()
                                 .boundaryEvent("Boundary_Late")
                                 .timerWithDuration("PT8H")
                                 .endEvent("End_FlushIsLate"))
                         .breaks(UNKNOWN_OUTCOME, "End_FlushIsLate"),
-                when("a flush that does not raise that it was abandoned", SHUTDOWN, "flush-volumes")
+                when("a flush that does not raise that it was abandoned", SHUTDOWN, FLUSH)
                         .redrawing(it -> it.getModelElementsByType(EscalationEventDefinition.class)
                                 .forEach(BrokenRunbooksTest::remove))
                         .breaks(ABANDONMENT_IGNORED, SHUTDOWN, "Call_FlushVolumes"),
-                when("a call that hands an unknown variable over", SHUTDOWN, SHUTDOWN)
+                when("a call that hands an unknown variable over", SHUTDOWN)
                         .redrawing(it ->
                                 mapping(it, "Call_FlushVolumes", "drainLimit").setCamundaSource("limit"))
                         .breaks(UNDEFINED_VARIABLE, "Call_FlushVolumes"),
-                when("a limit that nobody hands over", SHUTDOWN, SHUTDOWN)
+                when("a limit that nobody hands over", SHUTDOWN)
                         .redrawing(it -> remove(mapping(it, "Call_FlushVolumes", "drainLimit")))
-                        .breaks(UNDEFINED_VARIABLE, "flush-volumes", "Timer_DrainLimit"),
-                when("a variable of a scope that is over", SHUTDOWN, "flush-volumes")
+                        .breaks(UNDEFINED_VARIABLE, FLUSH, "Timer_DrainLimit"),
+                when("a variable of a scope that is over", SHUTDOWN, FLUSH)
                         .replacing("${drainOutcome == 'abandon'}", "${drained}")
                         .breaks(UNDEFINED_VARIABLE, "Flow_FlushAbandoned_AbandonJoin"),
-                when("a comparison with one equals sign", SHUTDOWN, "flush-volumes")
+                when("a comparison with one equals sign", SHUTDOWN, FLUSH)
                         .replacing("${flushDecision == 'wait'}", "${flushDecision = 'wait'}")
                         .breaks(BROKEN_EXPRESSION, "Flow_WhatNext_RearmJoin"),
                 condition("a variable without its braces", "drained"),
@@ -333,36 +321,36 @@ class BrokenRunbooksTest {
                 when("a condition to wait for without its braces", LEAVE, "close-volumes")
                         .replacing("${drainStuck}", "drainStuck")
                         .breaks(BROKEN_EXPRESSION, "Condition_DrainStuck"),
-                when("a condition that is a script", SHUTDOWN, "flush-volumes")
+                when("a condition that is a script", SHUTDOWN, FLUSH)
                         .redrawing(it -> element(it, "Flow_Drained_VolumesDrained", SequenceFlow.class)
                                 .getConditionExpression()
                                 .setLanguage("javascript"))
                         .breaks(FOREIGN_CODE, "Flow_Drained_VolumesDrained"),
-                when("a brace that is not closed", HEALTH, HEALTH)
+                when("a brace that is not closed", HEALTH)
                         .replacing("${worthWaiting}", "${worthWaiting")
                         .breaks(BROKEN_EXPRESSION, "Flow_WorthWaiting_NextLook"));
     }
 
     private static Mutation condition(String does, String text) {
-        return when(does, SHUTDOWN, "flush-volumes")
+        return when(does, SHUTDOWN, FLUSH)
                 .replacing("${drained}", text)
                 .breaks(BROKEN_EXPRESSION, "Flow_Drained_VolumesDrained");
     }
 
     private static Stream<Mutation> timers() {
         return Stream.of(
-                when("a limit in plain words", SHUTDOWN, "flush-volumes")
+                when("a limit in plain words", SHUTDOWN, FLUSH)
                         .replacing(">${drainLimit}<", ">10 minutes<")
                         .breaks(BROKEN_TIMER, "Timer_DrainLimit"),
                 when("a duration without the T", RESTART, "power-on-nodes")
                         .replacing(">${answerLimit}<", ">P15S<")
                         .breaks(BROKEN_TIMER, "Timer_AnswerLimit"),
-                when("a pause that was left empty", HEALTH, HEALTH)
+                when("a pause that was left empty", HEALTH)
                         .replacing(
                                 "Timer_NextLook_Definition\">\n          <bpmn:timeDuration xsi:type=\"bpmn:tFormalExpression\">${nextLook}<",
                                 "Timer_NextLook_Definition\">\n          <bpmn:timeDuration xsi:type=\"bpmn:tFormalExpression\"> <")
                         .breaks(BROKEN_TIMER, "Timer_NextLook"),
-                when("a limit in plain words that a call hands over", SHUTDOWN, SHUTDOWN)
+                when("a limit in plain words that a call hands over", SHUTDOWN)
                         .redrawing(it -> {
                             CamundaIn limit = mapping(it, "Call_FlushVolumes", "drainLimit");
                             limit.removeAttribute("source");
@@ -376,18 +364,13 @@ class BrokenRunbooksTest {
 
     /** A timer of another kind, in place of the limit of a drain. */
     private static Mutation time(String does, String kind, String text) {
-        return new Mutation(
-                does,
-                SHUTDOWN,
-                it -> edited(
-                        it,
-                        bpmn("flush-volumes"),
+        return when(does, SHUTDOWN, FLUSH)
+                .editing(
+                        bpmn(FLUSH),
                         diagram -> diagram.replaceFirst(
                                 "<bpmn:timeDuration( [^>]*)>\\$\\{drainLimit}</bpmn:timeDuration>",
-                                "<bpmn:" + kind + "$1>" + text + "</bpmn:" + kind + ">")),
-                BROKEN_TIMER,
-                bpmn("flush-volumes"),
-                "Timer_DrainLimit");
+                                "<bpmn:" + kind + "$1>" + text + "</bpmn:" + kind + ">"))
+                .breaks(BROKEN_TIMER, "Timer_DrainLimit");
     }
 
     private static Stream<Mutation> errors() {
@@ -406,24 +389,24 @@ class BrokenRunbooksTest {
 
     private static Stream<Mutation> waits() {
         return Stream.of(
-                when("a join that waits for the way back to it", SHUTDOWN, SHUTDOWN)
+                when("a join that waits for the way back to it", SHUTDOWN)
                         .sketching(it -> it.turnInto("parallelGateway", it.byId("Gateway_PlanAgainJoin")))
                         .breaks(ENDLESS_WAIT, "Gateway_PlanAgainJoin"),
-                when("a join that waits for a way that was not chosen", SHUTDOWN, "flush-volumes")
+                when("a join that waits for a way that was not chosen", SHUTDOWN, FLUSH)
                         .sketching(it -> it.turnInto("parallelGateway", it.byId("Gateway_AbandonJoin")))
                         .breaks(ENDLESS_WAIT, "Gateway_AbandonJoin"),
-                when("a drain without its limit", SHUTDOWN, "flush-volumes")
+                when("a drain without its limit", SHUTDOWN, FLUSH)
                         .erasing("Timer_DrainLimit")
                         .breaks(ENDLESS_WAIT, "Condition_DrainStuck"),
                 when("looks for nodes that nothing ends", RESTART, "power-on-nodes")
                         .erasing("Timer_AnswerLimit")
                         .breaks(ENDLESS_WAIT, "Timer_NextLook"),
-                when("waiting as what happens by default", HEALTH, HEALTH)
+                when("waiting as what happens by default", HEALTH)
                         .replacing(
                                 "default=\"Flow_WorthWaiting_ProblemsStay\"", "default=\"Flow_WorthWaiting_NextLook\"")
                         .breaks(ENDLESS_WAIT, "Timer_NextLook"),
-                when("a receive task", ASSESS, ASSESS)
-                        .redrawing(it -> element(it, "Task_AssessRecovery", ServiceTask.class)
+                when("a receive task", ASSESS)
+                        .redrawing(it -> step(it, "Task_AssessRecovery")
                                 .builder()
                                 .receiveTask("Task_AwaitWord")
                                 .message("Word")
@@ -433,35 +416,34 @@ class BrokenRunbooksTest {
 
     private static Stream<Mutation> lengths() {
         return Stream.of(
-                when("a long version tag", ASSESS, ASSESS)
+                when("a long version tag", ASSESS)
                         .replacing("camunda:versionTag=\"", "camunda:versionTag=\"" + "approved ".repeat(8))
                         .breaks(TEXT_TOO_LONG, ASSESS),
-                when("a long name of a process", ASSESS, ASSESS)
+                when("a long name of a process", ASSESS)
                         .redrawing(it -> element(it, ASSESS, Process.class).setName("Look around. ".repeat(20)))
                         .breaks(TEXT_TOO_LONG, ASSESS),
-                when("a long name of a step", ASSESS, ASSESS)
-                        .redrawing(it -> element(it, "Task_AssessRecovery", ServiceTask.class)
-                                .setName("Look. ".repeat(50)))
+                when("a long name of a step", ASSESS)
+                        .redrawing(it -> step(it, "Task_AssessRecovery").setName("Look. ".repeat(50)))
                         .breaks(TEXT_TOO_LONG, "Task_AssessRecovery"),
-                when("a long documentation of a user task", HEALTH, HEALTH)
-                        .redrawing(it -> element(it, "Task_ResolveServices", UserTask.class)
+                when("a long documentation of a user task", HEALTH)
+                        .redrawing(it -> question(it, "Task_ResolveServices")
                                 .builder()
                                 .documentation("Look closely. ".repeat(300)))
                         .breaks(TEXT_TOO_LONG, "Task_ResolveServices"),
-                when("a long candidate group", HEALTH, HEALTH)
-                        .redrawing(it -> element(it, "Task_ResolveServices", UserTask.class)
+                when("a long candidate group", HEALTH)
+                        .redrawing(it -> question(it, "Task_ResolveServices")
                                 .setCamundaCandidateGroups("operator, " + "night-shift-".repeat(25)))
                         .breaks(TEXT_TOO_LONG, "Task_ResolveServices"));
     }
 
     private static Stream<Mutation> lease() {
         return Stream.of(
-                when("a way around the lease", ASSESS, ASSESS)
+                when("a way around the lease", ASSESS)
                         .replacing(
                                 "sourceRef=\"Start_AssessmentRequested\" targetRef=\"Task_TakeLease\"",
                                 "sourceRef=\"Start_AssessmentRequested\" targetRef=\"Task_AssessRecovery\"")
                         .breaks(LEASE_NOT_FIRST, "Task_AssessRecovery"),
-                when("a start that has succeeded before the lease is taken", ASSESS, ASSESS)
+                when("a start that has succeeded before the lease is taken", ASSESS)
                         .redrawing(it -> element(it, "Start_AssessmentRequested", StartEvent.class)
                                 .setCamundaAsyncAfter(true))
                         .breaks(LEASE_NOT_FIRST, "Start_AssessmentRequested"));
@@ -469,7 +451,7 @@ class BrokenRunbooksTest {
 
     private static Stream<Mutation> paths() {
         return Stream.of(
-                when("a command that acts before the approval", SHUTDOWN, SHUTDOWN)
+                when("a command that acts before the approval", SHUTDOWN)
                         .sketching(it -> {
                             Element approval = it.byId("Task_ApprovePlan");
                             Element command =
@@ -484,7 +466,7 @@ class BrokenRunbooksTest {
                                         property.getAttribute("name").equals("forceful"))
                                 .forEach(Sketch::delete))
                         .breaks(FORCE_NOT_CONFIRMED, "Task_DestroyVirtualMachines"),
-                when("no record of what ran where", SHUTDOWN, SHUTDOWN)
+                when("no record of what ran where", SHUTDOWN)
                         .sketching(it -> it.takeOut(it.byId("Task_KeepShutdownRecord")))
                         .breaks(STEP_TOO_EARLY, "power-off-nodes", "Task_PowerOffNodes"),
                 when("nodes that nobody waits for", SHUTDOWN, "power-off-nodes")
@@ -493,7 +475,7 @@ class BrokenRunbooksTest {
                 when("a drain that is over when it is not", LEAVE, "watch-recovery")
                         .replacing("${drained}", "${!drained}")
                         .breaks(DONE_UNSEEN, "End_RecoveryIsOver"),
-                when("an exception without a reason", SHUTDOWN, SHUTDOWN)
+                when("an exception without a reason", SHUTDOWN)
                         .sketching(it -> it.annotate(it.byId("Task_KeepShutdownRecord"), "Exception to step-too-early"))
                         .breaks(BROKEN_EXCEPTION, "Annotation_New"),
                 when("an abandonment that tries again", LEAVE, "hand-over-master")
@@ -504,61 +486,53 @@ class BrokenRunbooksTest {
 
     private static Stream<Mutation> forms() {
         return Stream.of(
-                when("a form with a typing error", SHUTDOWN, "flush-volumes")
-                        .redrawing(it -> element(it, "Task_DecideLongFlush", UserTask.class)
-                                .setCamundaFormRef("decide-longflush"))
+                when("a form with a typing error", SHUTDOWN, FLUSH)
+                        .redrawing(it -> question(it, "Task_DecideLongFlush").setCamundaFormRef("decide-longflush"))
                         .breaks(MISSING_FORM, "Task_DecideLongFlush"),
-                when("a task that shows nothing", HEALTH, HEALTH)
-                        .redrawing(it -> element(it, "Task_ResolveServices", UserTask.class)
-                                .removeAttributeNs(CAMUNDA, "formRef"))
+                when("a task that shows nothing", HEALTH)
+                        .redrawing(it -> question(it, "Task_ResolveServices").removeAttributeNs(CAMUNDA, "formRef"))
                         .breaks(MISSING_FORM, "Task_ResolveServices"),
-                when("a start variable with a typing error", SHUTDOWN, SHUTDOWN)
+                when("a start variable with a typing error", SHUTDOWN)
                         .replacingIn(
                                 form("open-vstorage-shutdown-start"),
                                 "\"key\": \"powerOffBackend\"",
                                 "\"key\": \"powerOfBackend\"")
                         .breaks(START_FORM_MISFIT, "Start_ShutdownRequested"),
-                when("a field for a variable that steps use for themselves", SHUTDOWN, SHUTDOWN)
+                when("a field for a variable that steps use for themselves", SHUTDOWN)
                         .replacingIn(
                                 form("open-vstorage-shutdown-start"),
                                 "\"key\": \"powerOffBackend\"",
                                 "\"key\": \"planHash\"")
                         .breaks(START_FORM_MISFIT, "Start_ShutdownRequested"),
-                new Mutation(
-                        "a start form that does not ask for the node",
-                        REJOIN,
-                        it -> edited(
-                                it, form("vxvm-rejoin-start"), text -> text.replaceFirst("\"key\": \"node\",", "")),
-                        START_FORM_MISFIT,
-                        bpmn(REJOIN),
-                        "Start_RejoinRequested"),
-                when("the latest form", SHUTDOWN, "flush-volumes")
-                        .redrawing(it -> element(it, "Task_DecideLongFlush", UserTask.class)
-                                .setCamundaFormRefBinding("latest"))
+                when("a start form that does not ask for the node", REJOIN)
+                        .editing(form("vxvm-rejoin-start"), text -> text.replaceFirst("\"key\": \"node\",", ""))
+                        .breaks(START_FORM_MISFIT, "Start_RejoinRequested"),
+                when("the latest form", SHUTDOWN, FLUSH)
+                        .redrawing(it -> question(it, "Task_DecideLongFlush").setCamundaFormRefBinding("latest"))
                         .breaks(FORM_REFERENCE, "Task_DecideLongFlush"),
-                when("a form by its key", SHUTDOWN, SHUTDOWN)
+                when("a form by its key", SHUTDOWN)
                         .redrawing(it -> {
-                            UserTask task = element(it, "Task_ApprovePlan", UserTask.class);
+                            UserTask task = question(it, "Task_ApprovePlan");
                             task.removeAttributeNs(CAMUNDA, "formRef");
                             task.setCamundaFormKey("camunda-forms:deployment:forms/approve-plan.form");
                         })
                         .breaks(FORM_REFERENCE, "Task_ApprovePlan"),
-                when("an answer that nobody takes", SHUTDOWN, "flush-volumes")
+                when("an answer that nobody takes", SHUTDOWN, FLUSH)
                         .replacingIn(form("decide-long-flush"), "\"value\": \"proceed\"", "\"value\": \"go-on\"")
                         .breaks(CHOICES_NOT_OFFERED, "Task_DecideLongFlush"),
-                when("a form without a decision", SHUTDOWN, SHUTDOWN)
+                when("a form without a decision", SHUTDOWN)
                         .replacingIn(form("approve-plan"), "\"key\": \"decision\"", "\"key\": \"answer\"")
                         .breaks(CHOICES_NOT_OFFERED, "Task_ApprovePlan"),
-                when("an answer that nobody can give", SHUTDOWN, "flush-volumes")
+                when("an answer that nobody can give", SHUTDOWN, FLUSH)
                         .replacing("value=\"wait,proceed,abandon\"", "value=\"wait,proceed,skip,abandon\"")
                         .breaks(CHOICES_NOT_OFFERED, "Task_DecideLongFlush"),
-                when("a comment for a choice that there is not", SHUTDOWN, "flush-volumes")
+                when("a comment for a choice that there is not", SHUTDOWN, FLUSH)
                         .replacing("value=\"proceed,abandon\"", "value=\"proceed,abandom\"")
                         .breaks(CHOICES_NOT_OFFERED, "Task_DecideLongFlush"),
-                when("a force for a choice that there is not", SHUTDOWN, "flush-volumes")
+                when("a force for a choice that there is not", SHUTDOWN, FLUSH)
                         .replacing("name=\"forceful\" value=\"proceed\"", "name=\"forceful\" value=\"go-on\"")
                         .breaks(CHOICES_NOT_OFFERED, "Task_DecideLongFlush"),
-                when("no choices", HEALTH, HEALTH)
+                when("no choices", HEALTH)
                         .replacing("value=\"retry,restart-volumes,accept,abandon\"", "value=\" , \"")
                         .breaks(CHOICES_NOT_OFFERED, "Task_ResolveServices"),
                 forceField("a file picker", "\"type\": \"textarea\"", "\"type\": \"filepicker\"", FIELD_NOT_SHOWN),
@@ -599,14 +573,16 @@ class BrokenRunbooksTest {
 
     // ---- building mutations
 
-    private static final String CAMUNDA = "http://camunda.org/schema/1.0/bpmn";
-
     private static String bpmn(String process) {
         return "processes/" + process + ".bpmn";
     }
 
     private static String form(String id) {
         return "forms/" + id + ".form";
+    }
+
+    private static DiagramEdit when(String does, String runbook) {
+        return when(does, runbook, runbook);
     }
 
     private static DiagramEdit when(String does, String runbook, String process) {
@@ -637,12 +613,15 @@ class BrokenRunbooksTest {
         }
 
         DiagramEdit sketching(Consumer<Sketch> edit) {
-            UnaryOperator<String> onText = text -> {
+            return editing(bpmn(process), text -> {
                 Sketch sketch = Sketch.of(text);
                 edit.accept(sketch);
                 return sketch.text();
-            };
-            return new DiagramEdit(does, runbook, process, files -> edited(files, bpmn(process), onText));
+            });
+        }
+
+        DiagramEdit editing(String file, UnaryOperator<String> edit) {
+            return new DiagramEdit(does, runbook, process, files -> edited(files, file, edit));
         }
 
         Mutation breaks(Rule rule, String element) {
@@ -664,6 +643,14 @@ class BrokenRunbooksTest {
 
     private static <T extends ModelElementInstance> T element(BpmnModelInstance diagram, String id, Class<T> type) {
         return type.cast(diagram.getModelElementById(id));
+    }
+
+    private static ServiceTask step(BpmnModelInstance diagram, String id) {
+        return diagram.getModelElementById(id);
+    }
+
+    private static UserTask question(BpmnModelInstance diagram, String id) {
+        return diagram.getModelElementById(id);
     }
 
     private static void remove(ModelElementInstance element) {
@@ -688,7 +675,7 @@ class BrokenRunbooksTest {
 
     /** Has a task run a command of the diagram in place of its step. */
     private static void command(BpmnModelInstance diagram, String task, String nodes, String exitCodes) {
-        ServiceTask runs = element(diagram, task, ServiceTask.class);
+        ServiceTask runs = step(diagram, task);
         runs.setCamundaDelegateExpression("${runCommand}");
         runs.builder()
                 .camundaInputParameter("nodes", nodes)
@@ -703,6 +690,6 @@ class BrokenRunbooksTest {
                 .filter(input -> Shipped.owner(input).equals(task))
                 .toList()
                 .forEach(BrokenRunbooksTest::remove);
-        element(diagram, task, ServiceTask.class).builder().camundaInputParameter(name, value);
+        step(diagram, task).builder().camundaInputParameter(name, value);
     }
 }

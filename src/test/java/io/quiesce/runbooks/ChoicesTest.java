@@ -8,19 +8,13 @@ import org.junit.jupiter.api.Test;
 
 class ChoicesTest {
 
+    private final Choices drawn = Choices.of("Task_X", Map.of("choices", "wait,abandon", "commentFor", "abandon"));
+
     @Test
     void readsWhatADiagramSays() {
-        Choices choices = Choices.of(
-                "Task_X",
-                Map.of(
-                        "choices",
-                        "wait, destroy,abandon",
-                        "commentFor",
-                        "destroy",
-                        "forceful",
-                        "destroy",
-                        "cost",
-                        "much"));
+        Map<String, String> properties = Map.of(
+                "choices", "wait, destroy,abandon", "commentFor", "destroy", "forceful", "destroy", "cost", "much");
+        Choices choices = Choices.of("Task_X", properties);
 
         assertThat(choices.allowed()).containsExactly("wait", "destroy", "abandon");
         assertThat(choices.needComment()).containsExactly("destroy");
@@ -42,12 +36,14 @@ class ChoicesTest {
 
     @Test
     void takeAnAnswerThatTheDiagramAllows() {
-        Choices choices = Choices.of("Task_X", Map.of("choices", "wait,abandon", "commentFor", "abandon"));
+        assertThat(drawn.refusal("Ask", "wait", "")).isEmpty();
+        assertThat(drawn.refusal("Ask", "abandon", "too late")).isEmpty();
+    }
 
-        assertThat(choices.refusal("Ask", "wait", "")).isEmpty();
-        assertThat(choices.refusal("Ask", "abandon", "too late")).isEmpty();
-        assertThat(choices.refusal("Ask", "abandon", "")).get().asString().endsWith("needs a comment that says why.");
-        assertThat(choices.refusal("Ask", "", "")).contains("The task 'Ask' needs a decision: one of wait, abandon.");
-        assertThat(choices.refusal("Ask", "x".repeat(70), "")).get().asString().contains("xxx…' is unknown");
+    @Test
+    void refuseAnyOtherAnswerAndSayWhy() {
+        assertThat(drawn.refusal("Ask", "abandon", "")).get().asString().endsWith("needs a comment that says why.");
+        assertThat(drawn.refusal("Ask", "", "")).contains("The task 'Ask' needs a decision: one of wait, abandon.");
+        assertThat(drawn.refusal("Ask", "x".repeat(70), "")).get().asString().contains("xxx…' is unknown");
     }
 }

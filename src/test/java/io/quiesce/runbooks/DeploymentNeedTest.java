@@ -48,7 +48,7 @@ class DeploymentNeedTest {
 
     @ParameterizedTest
     @EnumSource(Active.class)
-    void whatLiesInTheWatchedFolderForTheFirstTimeIsMeant(Active active) {
+    void aNewRunbookInTheWatchedFolderIsAlwaysDeployed(Active active) {
         assertThat(DeploymentNeed.of(Door.WATCHED, NOW, Optional.empty(), active))
                 .isEqualTo(DeploymentNeed.DEPLOY);
     }

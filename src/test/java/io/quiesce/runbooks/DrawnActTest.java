@@ -2,12 +2,10 @@ package io.quiesce.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.DrawnAct;
 import io.quiesce.work.StepCatalogue;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,9 +16,7 @@ class DrawnActTest {
     private static final StepCatalogue STEPS = StepCatalogue.in("io.quiesce.**.steps");
 
     private static List<DrawnAct> acts(String runbook, Map<String, String> files) {
-        Map<String, FileText> texts = new TreeMap<>();
-        files.forEach((name, text) -> texts.put(name, FileText.of(text)));
-        return DrawnAct.of(runbook, texts, STEPS);
+        return DrawnAct.of(runbook, Shipped.submission(files).files(), STEPS);
     }
 
     @Test

@@ -81,6 +81,11 @@ final class DryRun implements AutoCloseable {
         return this;
     }
 
+    /** Each later try of a step only sets a variable. */
+    DryRun sets(String step, String variable, Object value) {
+        return tell(step, execution -> execution.setVariable(variable, value));
+    }
+
     /** Each later try of a step raises {@code StepFailed}. */
     DryRun fail(String step) {
         return tell(step, execution -> {

@@ -36,7 +36,7 @@ class EarlierRunbooksTest {
     @Test
     void aShutdownThatAsksForTheOutcomeEndsWhereItsFlushWasAbandoned() {
         try (DryRun run = new DryRun(Shipped.earlier("open-vstorage-shutdown"))) {
-            run.tell("sampleVirtualMachines", step -> step.setVariable("drained", true))
+            run.sets("sampleVirtualMachines", "drained", true)
                     .fail("beginFlush")
                     .start(
                             "open-vstorage-shutdown",

@@ -1,6 +1,7 @@
 package io.quiesce.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.runbooks.rules.Breach;
 import io.quiesce.runbooks.rules.ReviewedException;
@@ -34,13 +35,12 @@ class ExceptionTest {
     void isRefusedWithoutTheException() {
         assertThat(Shipped.broken(shutdown(sketch -> {})))
                 .extracting(Breach::rule, Breach::element)
-                .containsExactly(org.assertj.core.groups.Tuple.tuple(Rule.STEP_TOO_EARLY, "Task_PowerOffNodes"));
+                .containsExactly(tuple(Rule.STEP_TOO_EARLY, "Task_PowerOffNodes"));
     }
 
     @Test
     void passesWithItAndTheReasonIsReadByWhoeverApproves() {
-        Map<String, String> runbook = shutdown(
-                sketch -> sketch.annotate(sketch.byId("Task_PowerOffNodes"), "Exception to step-too-early: " + REASON));
+        Map<String, String> runbook = excepting("Task_PowerOffNodes", "step-too-early");
 
         assertThat(Shipped.broken(runbook)).isEmpty();
         assertThat(ReviewedException.in(Shipped.submission(runbook)))
@@ -53,11 +53,13 @@ class ExceptionTest {
 
     @Test
     void ofAnotherRuleOrElementLetsNothingPass() {
-        assertThat(Shipped.broken(shutdown(sketch -> sketch.annotate(
-                        sketch.byId("Task_PowerOffNodes"), "Exception to step-without-its-end: " + REASON))))
+        assertThat(Shipped.broken(excepting("Task_PowerOffNodes", "step-without-its-end")))
                 .isNotEmpty();
-        assertThat(Shipped.broken(shutdown(sketch ->
-                        sketch.annotate(sketch.byId("Task_SelectNodes"), "Exception to step-too-early: " + REASON))))
+        assertThat(Shipped.broken(excepting("Task_SelectNodes", "step-too-early")))
                 .isNotEmpty();
+    }
+
+    private static Map<String, String> excepting(String element, String rule) {
+        return shutdown(sketch -> sketch.annotate(sketch.byId(element), "Exception to " + rule + ": " + REASON));
     }
 }

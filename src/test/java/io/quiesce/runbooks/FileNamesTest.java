@@ -29,7 +29,7 @@ class FileNamesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"x.bpmn", "X.BPMN", "x.xml", "x", "old.bpmn"})
-    void areThoseOfFilesOtherwise(String name) {
+    void takeNoOrdinaryFileForATrace(String name) {
         assertThat(FileNames.isTrace(name)).isFalse();
     }
 }

@@ -30,6 +30,7 @@ class FolderFilesTest {
                 .containsOnlyKeys("flat.bpmn", "flat.form", "processes/x.bpmn", "forms/x.form");
     }
 
+    /** macOS leaves "._" files beside copies, and Emacs locks a file with ".#". */
     @Test
     void areNoTracesOfEditorsAndNoFolders() throws IOException {
         write("._x.bpmn", "1");

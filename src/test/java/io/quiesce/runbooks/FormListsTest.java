@@ -1,10 +1,13 @@
 package io.quiesce.runbooks;
 
+import static io.quiesce.openvstorage.OpenVStorage.BACKEND;
+import static io.quiesce.openvstorage.OpenVStorage.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
+import io.quiesce.inventory.Role;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.openvstorage.OpenVStorage;
 import java.nio.file.Path;
@@ -45,11 +48,7 @@ class FormListsTest {
     void offersTheNodesOfTheClusterThatIsChosen() throws Exception {
         String filled = FormLists.with(NODES, List.of(cluster("a", "m1", "m2"), cluster("b", "n1")));
 
-        assertThat(json.readTree(filled)
-                        .path("components")
-                        .path(0)
-                        .path("valuesExpression")
-                        .asText())
+        assertThat(json.readTree(filled).at("/components/0/valuesExpression").asText())
                 .isEqualTo("=if cluster = \"a\" then [{\"label\": \"m1\", \"value\": \"m1\"},"
                         + " {\"label\": \"m2\", \"value\": \"m2\"}] else if cluster = \"b\" then"
                         + " [{\"label\": \"n1\", \"value\": \"n1\"}] else []");
@@ -68,37 +67,27 @@ class FormListsTest {
     }
 
     @Test
-    void offersNoNodeThatIsNothingButABackendNode() {
-        Cluster lab = cluster("a", "m1", "b1");
-        Node backend = lab.nodes().get(1);
-        Cluster withBackend = new Cluster(
-                "a",
-                OpenVStorage.STACK,
-                List.of(
-                        lab.nodes().get(0),
-                        new Node(backend.name(), "127.0.0.1", 22, Set.of(OpenVStorage.BACKEND), backend.ssh()),
-                        new Node(
-                                "both",
-                                "127.0.0.1",
-                                23,
-                                Set.of(OpenVStorage.BACKEND, OpenVStorage.MASTER),
-                                backend.ssh())),
-                List.of());
+    void offersABackendNodeOnlyIfItHasAnotherRole() {
+        Cluster withBackend =
+                cluster("a", List.of(node("m1", MASTER), node("b1", BACKEND), node("both", BACKEND, MASTER)));
 
         assertThat(FormLists.with(NODES, List.of(withBackend)))
                 .contains("m1", "both")
                 .doesNotContain("b1");
     }
 
-    private static Cluster cluster(String name, String... nodes) {
+    private static Cluster cluster(String name, String... masters) {
+        return cluster(
+                name, Stream.of(masters).map(master -> node(master, MASTER)).toList());
+    }
+
+    private static Cluster cluster(String name, List<Node> nodes) {
+        return new Cluster(name, OpenVStorage.STACK, nodes, List.of());
+    }
+
+    private static Node node(String name, Role... roles) {
         SshAccess ssh = new SshAccess(
                 "root", Path.of("id"), Path.of("known_hosts"), Duration.ofSeconds(10), Optional.empty(), false);
-        return new Cluster(
-                name,
-                OpenVStorage.STACK,
-                Stream.of(nodes)
-                        .map(node -> new Node(node, "127.0.0.1", 22, Set.of(OpenVStorage.MASTER), ssh))
-                        .toList(),
-                List.of());
+        return new Node(name, "127.0.0.1", 22, Set.of(roles), ssh);
     }
 }

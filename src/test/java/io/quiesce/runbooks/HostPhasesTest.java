@@ -19,7 +19,7 @@ class HostPhasesTest {
             run.fail(act)
                     .start(phase, Map.of("nodes", "all"))
                     .tell(act, execution -> {})
-                    .tell(wait, execution -> execution.setVariable("hostsLeftOut", true))
+                    .sets(wait, "hostsLeftOut", true)
                     .answer("Task_ResolveFailure", "skip");
 
             assertThat(run.steps()).containsExactly(act, act, wait);

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 class LeaveEndsTest {
 
     private final DryRun run = new DryRun(Shipped.runbook("vxvm-clean-leave"))
-            .tell("sampleOpenVolumes", step -> step.setVariable("drained", true))
-            .tell("sampleRecovery", step -> step.setVariable("drained", true))
-            .tell("verifyLeave", step -> step.setVariable("leftCleanly", true));
+            .sets("sampleOpenVolumes", "drained", true)
+            .sets("sampleRecovery", "drained", true)
+            .sets("verifyLeave", "leftCleanly", true);
 
     @AfterEach
     void close() {
@@ -55,13 +55,16 @@ class LeaveEndsTest {
     }
 
     @Test
-    void whatWasTakenIsOfferedBackWhicheverPhaseWasAbandoned() {
+    void whatWasTakenIsOfferedBackAfterAnAbandonedHandOver() {
         run.fail("handOverMaster");
         approved().answer("Task_ResolveFailure", "abandon").answer("Task_DecidePutBack", "put-back");
         assertThat(run.end()).isEqualTo("End_LeaveWasAbandoned");
         assertThat(run.steps()).contains("bringGroupsBack").doesNotContain("waitUntilNodeMayLeave", "leaveCluster");
+    }
 
-        run.tell("handOverMaster", step -> {}).fail("leaveCluster");
+    @Test
+    void whatWasTakenIsOfferedBackAfterAnAbandonedLeave() {
+        run.fail("leaveCluster");
         approved().answer("Task_ResolveFailure", "abandon").answer("Task_DecidePutBack", "leave-as-is");
         assertThat(run.end()).isEqualTo("End_LeaveWasAbandoned");
         assertThat(run.steps()).endsWith("listWhatWasTaken").doesNotContain("verifyLeave");

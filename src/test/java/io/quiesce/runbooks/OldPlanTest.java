@@ -14,7 +14,7 @@ class OldPlanTest {
 
     private static DryRun of(String runbook) {
         return new DryRun(Shipped.runbook(runbook))
-                .tell("surveyServer", step -> step.setVariable("mayBeStopped", true))
+                .sets("surveyServer", "mayBeStopped", true)
                 .fail("renewOldPlan")
                 .start(runbook, Map.of("cluster", "lab", "node", "one", "drainLimit", "PT30M", "masterCount", 1));
     }
@@ -48,7 +48,7 @@ class OldPlanTest {
         };
         try (DryRun run = of("open-vstorage-stop-server")
                 .tell("renewOldPlan", needed)
-                .tell("reportNodeStates", step -> step.setVariable("mayBeOff", false))) {
+                .sets("reportNodeStates", "mayBeOff", false)) {
             run.answer("Task_ApprovePlan", "approve");
 
             assertThat(run.end()).isEqualTo("End_ServerWasKeptOnline");

@@ -13,22 +13,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the text of a question that people read in a notification, before they see the form. */
 class PlainQuestionTest {
 
-    private static TaskQuestion form(String title, List<FormPart> parts, String... choices) {
-        return new TaskQuestion(
-                "Task_Ask",
-                true,
-                "",
-                title,
-                parts,
-                Stream.of(choices)
-                        .map(label -> new OfferedChoice(label, label, "", false, false))
-                        .toList(),
-                "",
-                List.of());
+    private static TaskQuestion form(String task, String title, List<FormPart> parts, List<OfferedChoice> choices) {
+        return new TaskQuestion(task, true, "", title, parts, choices, "", List.of());
     }
 
-    private static String sentence(String title, String... choices) {
-        return PlainQuestion.of("ovs-lab", "Confirm force", form(title, List.of(), choices))
+    private static String detail(FormPart... parts) {
+        TaskQuestion form = form("Task_Ask", "x", List.of(parts), List.of());
+        return PlainQuestion.of("ovs-lab", "", form).detail();
+    }
+
+    private static String sentence(String title, String... labels) {
+        List<OfferedChoice> choices = Stream.of(labels)
+                .map(label -> new OfferedChoice(label, label, "", false, false))
+                .toList();
+        return PlainQuestion.of("ovs-lab", "Confirm force", form("Task_Ask", title, List.of(), choices))
                 .sentence();
     }
 
@@ -42,22 +40,15 @@ class PlainQuestionTest {
 
     @Test
     void callsNobodyToApproveWhatIsBlocked() {
-        TaskQuestion blocked = new TaskQuestion(
-                "Task_ApprovePlan",
-                true,
-                "",
-                "Plan: shut down ovs-lab",
-                List.of(),
-                List.of(new OfferedChoice("approve", "Approve", "", false, false, "Something must be fixed first.")),
-                "",
-                List.of());
+        var approve = new OfferedChoice("approve", "Approve", "", false, false, "Something must be fixed first.");
+        TaskQuestion blocked = form("Task_ApprovePlan", "Plan: shut down ovs-lab", List.of(), List.of(approve));
 
         assertThat(PlainQuestion.of("ovs-lab", "Approve plan", blocked).sentence())
                 .isEqualTo("The plan to shut down ovs-lab is blocked.");
     }
 
     @Test
-    void asksForWhatAPlanIs() {
+    void turnsTheTitleOfAPlanIntoAQuestion() {
         assertThat(sentence("Plan: shut down ovs-lab", "Approve", "Reject"))
                 .isEqualTo("Approve the plan to shut down ovs-lab?");
     }
@@ -82,11 +73,9 @@ class PlainQuestionTest {
         FormPart table =
                 new FormPart(FormPartKind.table, "At stake", List.of(), List.of(), List.of(row, row, row, row, row));
 
-        assertThat(PlainQuestion.of("ovs-lab", "", form("x", List.of(text, table, text)))
-                        .detail())
+        assertThat(detail(text, table, text))
                 .isEqualTo("What it costs: new data. Is it? At stake: db7.raw, ovs-e1; db7.raw, ovs-e1; db7.raw,"
                         + " ovs-e1; and 2 more.");
-        assertThat(PlainQuestion.of("ovs-lab", "", form("x", List.of())).detail())
-                .isEmpty();
+        assertThat(detail()).isEmpty();
     }
 }

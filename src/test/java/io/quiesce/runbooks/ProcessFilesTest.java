@@ -1,6 +1,7 @@
 package io.quiesce.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +22,7 @@ class ProcessFilesTest {
         assertThat(files.diagrams()).containsOnlyKeys("night.bpmn");
         assertThat(files.faults())
                 .extracting(FolderRefusal::what, FolderRefusal::why)
-                .containsExactly(org.assertj.core.groups.Tuple.tuple(
+                .containsExactly(tuple(
                         "The file try.bpmn in /runbooks is not deployed",
                         List.of("It holds the process night, and so does night.bpmn."
                                 + " Give the process another id, or leave the file out.")));

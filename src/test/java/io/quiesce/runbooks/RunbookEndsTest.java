@@ -13,17 +13,17 @@ class RunbookEndsTest {
 
     private static DryRun of(String runbook) {
         return new DryRun(Shipped.runbook(runbook))
-                .tell("surveyServer", step -> step.setVariable("mayBeStopped", true))
-                .tell("sampleVirtualMachines", step -> step.setVariable("drained", true))
-                .tell("sampleFlush", step -> step.setVariable("drained", true))
-                .tell("countMasters", step -> step.setVariable("quorumStays", true))
-                .tell("reportNodeStates", step -> step.setVariable("mayBeOff", false))
-                .tell("selectNodes", step -> step.setVariable("nodesLeft", true))
+                .sets("surveyServer", "mayBeStopped", true)
+                .sets("sampleVirtualMachines", "drained", true)
+                .sets("sampleFlush", "drained", true)
+                .sets("countMasters", "quorumStays", true)
+                .sets("reportNodeStates", "mayBeOff", false)
+                .sets("selectNodes", "nodesLeft", true)
                 .tell("switchOnNodes", SWITCHED_ON)
-                .tell("lookForNodes", step -> step.setVariable("nodesUp", true))
-                .tell("lookAtRabbitMq", step -> step.setVariable("rabbitRuns", true))
-                .tell("lookAtServices", step -> step.setVariable("healthy", true))
-                .tell("compareWithBefore", step -> step.setVariable("differs", false));
+                .sets("lookForNodes", "nodesUp", true)
+                .sets("lookAtRabbitMq", "rabbitRuns", true)
+                .sets("lookAtServices", "healthy", true)
+                .sets("compareWithBefore", "differs", false);
     }
 
     private static DryRun started(DryRun run, String runbook) {
@@ -49,7 +49,7 @@ class RunbookEndsTest {
     @Test
     void aServerThatIsNeededStaysOnAndNobodyIsAsked() {
         try (DryRun run = of("open-vstorage-stop-server")) {
-            stop(run.tell("surveyServer", step -> step.setVariable("mayBeStopped", false)));
+            stop(run.sets("surveyServer", "mayBeStopped", false));
 
             keptOnline(run);
         }
@@ -61,12 +61,11 @@ class RunbookEndsTest {
             stop(run).answer("Task_ApprovePlan", "reject");
             keptOnline(run);
 
-            run.tell("countMasters", step -> step.setVariable("quorumStays", false));
+            run.sets("countMasters", "quorumStays", false);
             stop(run).answer("Task_ApprovePlan", "approve");
             keptOnline(run);
 
-            run.tell("countMasters", step -> step.setVariable("quorumStays", true))
-                    .fail("selectNodes");
+            run.sets("countMasters", "quorumStays", true).fail("selectNodes");
             stop(run).answer("Task_ApprovePlan", "approve").answer("Task_ResolveFailure", "skip");
             keptOnline(run);
         }
@@ -75,7 +74,7 @@ class RunbookEndsTest {
     @Test
     void aServerThatWasAskedToGoOffAndIsSilentWasNotKeptOnline() {
         try (DryRun run = of("open-vstorage-stop-server")) {
-            run.fail("waitUntilDown").tell("reportNodeStates", step -> step.setVariable("mayBeOff", true));
+            run.fail("waitUntilDown").sets("reportNodeStates", "mayBeOff", true);
             stop(run).answer("Task_ApprovePlan", "approve").answer("Task_ResolveFailure", "abandon");
 
             assertThat(run.end()).isEqualTo("End_ServerMayBeOff");

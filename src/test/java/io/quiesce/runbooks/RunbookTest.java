@@ -1,29 +1,24 @@
 package io.quiesce.runbooks;
 
+import static io.quiesce.runbooks.Shipped.DIAGRAMS;
+import static io.quiesce.runbooks.Shipped.FORMS;
+import static io.quiesce.runbooks.Shipped.RUNBOOKS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
-import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.rules.Breach;
 import io.quiesce.runbooks.rules.Rule;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RunbookTest {
 
-    private static final Map<String, String> DIAGRAMS =
-            RunbookFiles.in(Path.of("processes"), "processes", FileKind.DIAGRAM).texts();
-    private static final Map<String, String> FORMS =
-            RunbookFiles.in(Path.of("forms"), "forms", FileKind.FORM).texts();
-
     @Test
     void gathersARunbookWithAllItCallsAndShows() {
-        List<Runbook> runbooks = Runbook.among(DIAGRAMS, FORMS);
-
-        assertThat(runbooks)
+        assertThat(RUNBOOKS)
                 .filteredOn(runbook -> runbook.id().equals("open-vstorage-shutdown"))
                 .singleElement()
                 .extracting(Runbook::resources, MAP)
@@ -39,11 +34,10 @@ class RunbookTest {
 
     @Test
     void whatAnotherRunbookCallsComesAfterIt() {
-        List<String> order =
-                Runbook.among(DIAGRAMS, FORMS).stream().map(Runbook::id).toList();
+        List<String> order = RUNBOOKS.stream().map(Runbook::id).toList();
 
         assertThat(order).endsWith("open-vstorage-health-check").contains("open-vstorage-restart");
-        assertThat(Runbook.among(DIAGRAMS, FORMS))
+        assertThat(RUNBOOKS)
                 .filteredOn(runbook -> runbook.processes().contains("open-vstorage-health-check"))
                 .extracting(Runbook::id)
                 .containsExactly("open-vstorage-restart", "open-vstorage-health-check");
@@ -61,26 +55,22 @@ class RunbookTest {
         assertThat(Runbook.among(diagrams, FORMS))
                 .filteredOn(runbook -> runbook.id().equals("vxvm-assess-recovery"))
                 .singleElement()
-                .satisfies(runbook ->
-                        assertThat(Shipped.broken(runbook.resources())).isEmpty());
+                .satisfies(runbook -> assertThat(brokenRules(runbook)).isEmpty());
     }
 
     @Test
     void leavesToTheCheckToSayWhichProcessIsMissing() {
         Map<String, String> alone = Map.of("open-vstorage-shutdown.bpmn", DIAGRAMS.get("open-vstorage-shutdown.bpmn"));
 
-        assertThat(Runbook.among(alone, FORMS)).singleElement().satisfies(runbook -> assertThat(
-                        Shipped.broken(runbook.resources()))
-                .isNotEmpty()
-                .allSatisfy(breach -> assertThat(breach.rule()).isEqualTo(Rule.MISSING_PROCESS)));
+        assertThat(Runbook.among(alone, FORMS)).singleElement().satisfies(runbook -> assertThat(brokenRules(runbook))
+                .containsOnly(Rule.MISSING_PROCESS));
     }
 
     @Test
     void leavesToTheCheckToSayWhichFormIsMissing() {
-        assertThat(Runbook.among(DIAGRAMS, Map.of())).isNotEmpty().allSatisfy(runbook -> assertThat(
-                        Shipped.broken(runbook.resources()))
+        assertThat(Runbook.among(DIAGRAMS, Map.of()))
                 .isNotEmpty()
-                .allSatisfy(breach -> assertThat(breach.rule()).isEqualTo(Rule.MISSING_FORM)));
+                .allSatisfy(runbook -> assertThat(brokenRules(runbook)).containsOnly(Rule.MISSING_FORM));
     }
 
     @Test
@@ -89,11 +79,13 @@ class RunbookTest {
         diagrams.put("scribble.bpmn", "<bpmn");
 
         assertThat(Runbook.among(diagrams, FORMS))
-                .hasSize(Runbook.among(DIAGRAMS, FORMS).size() + 1)
+                .hasSize(RUNBOOKS.size() + 1)
                 .filteredOn(runbook -> runbook.id().equals("scribble.bpmn"))
                 .singleElement()
-                .satisfies(runbook -> assertThat(Shipped.broken(runbook.resources()))
-                        .extracting(Breach::rule)
-                        .containsExactly(Rule.UNREADABLE_FILE));
+                .satisfies(runbook -> assertThat(brokenRules(runbook)).containsExactly(Rule.UNREADABLE_FILE));
+    }
+
+    private static Stream<Rule> brokenRules(Runbook runbook) {
+        return Shipped.broken(runbook.resources()).stream().map(Breach::rule);
     }
 }

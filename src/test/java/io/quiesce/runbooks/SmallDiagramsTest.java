@@ -59,16 +59,10 @@ class SmallDiagramsTest {
 
     @Test
     void aBranchBesideTheLeaseIsAWayAroundIt() {
-        BpmnModelInstance diagram = step(step(start().parallelGateway("Fork"), "Lease", "takeLease"), "After", ACTS)
-                .endEvent()
-                .moveToNode("Fork")
-                .serviceTask("Beside")
-                .camundaAsyncBefore()
-                .camundaDelegateExpression("${" + ACTS + "}")
-                .endEvent()
-                .done();
+        var lease = step(start().parallelGateway("Fork"), "Lease", "takeLease");
+        var fork = step(lease, "After", ACTS).endEvent().moveToNode("Fork");
 
-        assertThat(elements(LEASE_NOT_FIRST, diagram)).containsExactly("Beside");
+        assertThat(leaseBreaches(step(fork, "Beside", ACTS).endEvent())).containsExactly("Beside");
     }
 
     @Test
@@ -109,7 +103,7 @@ class SmallDiagramsTest {
     // ---- errors
 
     @Test
-    void anErrorIsCaughtByTheCallerOrByAHandler() {
+    void anErrorOfAPhaseMayBeCaughtByItsCaller() {
         BpmnModelInstance phase =
                 step(phase("phase").startEvent(), "InPhase", ACTS).endEvent().done();
 
@@ -139,12 +133,7 @@ class SmallDiagramsTest {
         ProcessBuilder process = Bpmn.createExecutableProcess("x");
         BpmnModelInstance diagram =
                 step(leaseFirst(process), "Acts", ACTS).endEvent().done();
-        process.eventSubProcess("Handler")
-                .startEvent("Failed")
-                .error("StepFailed")
-                .serviceTask("InHandler")
-                .camundaAsyncBefore()
-                .camundaDelegateExpression("${" + ACTS + "}")
+        step(process.eventSubProcess("Handler").startEvent("Failed").error("StepFailed"), "InHandler", ACTS)
                 .endEvent();
 
         assertThat(elements(UNCAUGHT_ERROR, diagram)).containsExactly("InHandler");
@@ -155,12 +144,7 @@ class SmallDiagramsTest {
     @Test
     void aTimerAtTheBorderLimitsAWait() {
         assertThat(endlessWaits(waitForMessage())).containsExactly("Wait");
-        assertThat(endlessWaits(waitForMessage()
-                        .moveToActivity("Wait")
-                        .boundaryEvent("Late")
-                        .timerWithDuration("PT1H")
-                        .endEvent()))
-                .isEmpty();
+        assertThat(endlessWaits(late(waitForMessage()).endEvent())).isEmpty();
     }
 
     @Test
@@ -249,7 +233,7 @@ class SmallDiagramsTest {
     }
 
     @Test
-    void aLoopAroundASubProcessThatWaitsIsOne() {
+    void aLoopAroundAWaitingSubProcessIsEndlessUnlessItAsks() {
         assertThat(endlessWaits(waitsInSubProcess().connectTo("Sub"))).containsExactly("Sub");
         assertThat(endlessWaits(waitsInSubProcess().userTask("Ask").connectTo("Sub")))
                 .isEmpty();
@@ -268,21 +252,18 @@ class SmallDiagramsTest {
 
     @Test
     void aWaitThatIsBegunAgainWheneverItsTimeIsOverIsEndless() {
-        assertThat(endlessWaits(leaseFirst()
-                        .exclusiveGateway("Join")
-                        .receiveTask("Wait")
-                        .message("m")
-                        .endEvent()
-                        .moveToActivity("Wait")
-                        .boundaryEvent("Late")
-                        .timerWithDuration("PT1H")
-                        .connectTo("Join")))
-                .containsExactly("Late");
+        var wait = leaseFirst().exclusiveGateway("Join").receiveTask("Wait").message("m");
+
+        assertThat(endlessWaits(late(wait.endEvent()).connectTo("Join"))).containsExactly("Late");
     }
 
     @Test
     void twoLoopsDoNotLimitEachOther() {
         assertThat(endlessWaits(beside("Other").connectTo("Second"))).containsExactly("Pause", "Other");
+    }
+
+    @Test
+    void aTimerBesideALoopLimitsItOnlyIfItTerminatesOrAsks() {
         assertThat(endlessWaits(beside("Limit").endEvent())).containsExactly("Pause");
         BpmnModelInstance terminated = beside("Limit").endEvent("End").done();
         terminated.getModelElementById("End").addChildElement(terminated.newInstance(TerminateEventDefinition.class));
@@ -352,16 +333,16 @@ class SmallDiagramsTest {
     void anOutcomeThatACallDoesNotTakeBackIsUnknown() {
         BpmnModelInstance phase = phaseThatSets("outcome=abandoned");
 
-        assertThat(elements(UNDEFINED_VARIABLE, withStartForm(asking("${outcome == 'abandoned'}", "outcome")), phase))
+        assertThat(elements(UNDEFINED_VARIABLE, withStartForm(asking("${outcome == 'abandoned'}")), phase))
                 .hasSize(1);
-        assertThat(elements(UNDEFINED_VARIABLE, withStartForm(asking("${ended == 'abandoned'}", "outcome")), phase))
+        assertThat(elements(UNDEFINED_VARIABLE, withStartForm(asking("${ended == 'abandoned'}")), phase))
                 .isEmpty();
     }
 
     @Test
     void whatACallTakesBackIsReadInTheCalledProcess() {
         BpmnModelInstance phase = phase("phase").startEvent().endEvent().done();
-        BpmnModelInstance caller = asking("${ended}", "outcome");
+        BpmnModelInstance caller = asking("${ended}");
         CamundaOut out = Shipped.outcome(caller, "Call");
         out.removeAttribute("source");
 
@@ -375,9 +356,9 @@ class SmallDiagramsTest {
     void aWordOfItsOwnIsAnOutcomeIfTheCallerAsksForIt() {
         BpmnModelInstance phase = phaseThatSets("outcome=late");
 
-        assertThat(elements(UNKNOWN_OUTCOME, asking("${ended == 'late'}", "outcome"), phase))
+        assertThat(elements(UNKNOWN_OUTCOME, asking("${ended == 'late'}"), phase))
                 .isEmpty();
-        assertThat(elements(UNKNOWN_OUTCOME, asking("${ended == 'abandoned'}", "outcome"), phase))
+        assertThat(elements(UNKNOWN_OUTCOME, asking("${ended == 'abandoned'}"), phase))
                 .containsExactly("End");
     }
 
@@ -398,12 +379,12 @@ class SmallDiagramsTest {
         return properties;
     }
 
-    /** Calls a phase, takes a variable of it back as {@code ended}, and branches. */
-    private static BpmnModelInstance asking(String condition, String source) {
+    /** Calls a phase, takes its outcome back as {@code ended}, and branches. */
+    private static BpmnModelInstance asking(String condition) {
         return leaseFirst()
                 .callActivity("Call")
                 .calledElement("phase")
-                .camundaOut(source, "ended")
+                .camundaOut("outcome", "ended")
                 .exclusiveGateway("Gateway")
                 .condition("yes", condition)
                 .endEvent()
@@ -418,14 +399,11 @@ class SmallDiagramsTest {
                 .camundaAsyncBefore()
                 .calledElement("phase")
                 .camundaCalledElementBinding("deployment");
-        var done = call.endEvent();
-        return catches
-                ? done.moveToActivity("Call")
-                        .boundaryEvent("Failed")
-                        .error("StepFailed")
-                        .endEvent()
-                        .done()
-                : done.done();
+        call.endEvent();
+        if (catches) {
+            call.boundaryEvent("Failed").error("StepFailed").endEvent();
+        }
+        return call.done();
     }
 
     private static ServiceTaskBuilder leaseFirst() {
@@ -464,6 +442,10 @@ class SmallDiagramsTest {
 
     private static AbstractFlowNodeBuilder<?, ?> waitForMessage() {
         return leaseFirst().receiveTask("Wait").message("m").endEvent();
+    }
+
+    private static AbstractFlowNodeBuilder<?, ?> late(AbstractFlowNodeBuilder<?, ?> drawing) {
+        return drawing.moveToActivity("Wait").boundaryEvent("Late").timerWithDuration("PT1H");
     }
 
     private static List<String> endlessWaits(AbstractFlowNodeBuilder<?, ?> drawing) {

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.Stacks;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.InventoryFile;
-import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.StartConditions;
 import io.quiesce.work.StepCatalogue;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.TreeMap;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.junit.jupiter.api.Test;
 
@@ -59,8 +57,6 @@ class StartConditionsTest {
     }
 
     private static StartConditions conditions(Map<String, String> resources) {
-        Map<String, FileText> files = new TreeMap<>();
-        resources.forEach((name, text) -> files.put(name, FileText.of(text)));
-        return StartConditions.of(SHUTDOWN, files, STEPS);
+        return StartConditions.of(SHUTDOWN, Shipped.submission(resources).files(), STEPS);
     }
 }

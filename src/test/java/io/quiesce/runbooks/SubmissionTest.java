@@ -51,7 +51,10 @@ class SubmissionTest {
     @ValueSource(
             strings = {"Watch.BPMN", "watch-recovery.xml", "watch-recovery.bpmn20.xml", "watch-recovery", "a/b.txt"})
     void findsADiagramUnderAnyName(String name) {
-        assertThat(Shipped.broken(renamed(WATCH, name))).isEmpty();
+        Map<String, String> renamed = Shipped.without(runbook, WATCH);
+        renamed.put(name, runbook.get(WATCH));
+
+        assertThat(Shipped.broken(renamed)).isEmpty();
     }
 
     @Test
@@ -96,8 +99,7 @@ class SubmissionTest {
 
     @Test
     void namesTheFaultsOfAllFilesThoughOneCannotBeRead() {
-        Map<String, String> broken =
-                new TreeMap<>(Shipped.swapped(runbook, DIAGRAM, " camunda:historyTimeToLive=\"P180D\"", ""));
+        Map<String, String> broken = Shipped.swapped(runbook, DIAGRAM, " camunda:historyTimeToLive=\"P180D\"", "");
         broken.put(WATCH, broken.get(WATCH).replace("</bpmn:process>", ""));
         broken.put(START, "{");
 
@@ -124,12 +126,6 @@ class SubmissionTest {
 
         assertThat(Shipped.broken(without)).hasSizeGreaterThan(2);
         assertThat(faults(texts(without))).hasSize(1);
-    }
-
-    private Map<String, String> renamed(String file, String name) {
-        Map<String, String> renamed = Shipped.without(runbook, file);
-        renamed.put(name, runbook.get(file));
-        return renamed;
     }
 
     private List<Breach> saved(String mark, Charset encoding) {

@@ -22,10 +22,10 @@ class TemplateRunbookTest {
     @Test
     void comesByEachQuestionToItsEnd() {
         try (DryRun run = new DryRun(FILES)) {
-            run.tell("runCommand", execution -> execution.setVariable("users", "2"))
-                    .tell("sampleCommand", execution -> execution.setVariable("drained", true))
-                    .tell("waitUntilHostsAreOff", execution -> execution.setVariable("hostsLeftOut", false))
-                    .tell("waitUntilHostsAnswer", execution -> execution.setVariable("hostsLeftOut", false))
+            run.sets("runCommand", "users", "2")
+                    .sets("sampleCommand", "drained", true)
+                    .sets("waitUntilHostsAreOff", "hostsLeftOut", false)
+                    .sets("waitUntilHostsAnswer", "hostsLeftOut", false)
                     .start(ID, Map.of("drainLimit", "PT30M", "cluster", "quarry"))
                     .answer("Task_ApprovePlan", "approve");
             assertThat(run.variable("question")).isEqualTo("Have all users of quarry logged out?");

@@ -26,6 +26,8 @@ import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.builder.AbstractFlowNodeBuilder;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Node names are checked only against the clusters that the runbook may be started for. */
 class UnknownNodesTest {
@@ -35,21 +37,21 @@ class UnknownNodesTest {
 
     @Test
     void aNodeOfAnotherStackIsUnknown() {
-        assertThat(problems(List.of(OVS, VX), runbook("open-vstorage-shutdown", "vx-1")))
+        assertThat(problems(runbook("open-vstorage-shutdown", "vx-1")))
                 .containsExactly("The cluster 'ovs' has no node 'vx-1'; it has ovs-m1.");
-        assertThat(problems(List.of(OVS, VX), runbook("vxvm-rejoin", "vx-1"))).isEmpty();
+        assertThat(problems(runbook("vxvm-rejoin", "vx-1"))).isEmpty();
     }
 
-    @Test
-    void aPhaseMayMeanTheNodesOfEachRunbookThatCallsIt() {
-        BpmnModelInstance phase = phase("vx-1");
+    @ParameterizedTest
+    @ValueSource(strings = {"vx-1", "node"})
+    void aPhaseMayMeanTheNodesOfEachRunbookThatCallsIt(String nodes) {
+        BpmnModelInstance phase = phase(nodes);
 
-        assertThat(problems(List.of(OVS, VX), calls("open-vstorage-shutdown"), phase))
-                .hasSize(1);
-        assertThat(problems(List.of(OVS, VX), calls("open-vstorage-shutdown"), calls("vxvm-rejoin"), phase))
+        assertThat(problems(calls("open-vstorage-shutdown"), phase)).hasSize(1);
+        assertThat(problems(calls("open-vstorage-shutdown"), calls("vxvm-rejoin"), phase))
                 .isEmpty();
         // another rule already reports the uncalled phase
-        assertThat(problems(List.of(OVS, VX), phase)).isEmpty();
+        assertThat(problems(phase)).isEmpty();
     }
 
     @Test
@@ -61,24 +63,14 @@ class UnknownNodesTest {
     void onlyARunbookForOneNodeHasANodeOfItsOwn() {
         String none = "Its runs are about a whole cluster, so there is no node that 'node' stands for.";
 
-        assertThat(problems(List.of(OVS, VX), runbook("open-vstorage-shutdown", "node")))
-                .containsExactly(none);
-        assertThat(problems(List.of(OVS, VX), runbook("open-vstorage-shutdown-rack-9", "node")))
-                .containsExactly(none);
-        assertThat(problems(List.of(OVS, VX), runbook("vxvm-rejoin", "node"))).isEmpty();
-        assertThat(problems(List.of(OVS, VX), runbook("vxvm-rejoin-slowly", "node")))
-                .isEmpty();
+        assertThat(problems(runbook("open-vstorage-shutdown", "node"))).containsExactly(none);
+        assertThat(problems(runbook("open-vstorage-shutdown-rack-9", "node"))).containsExactly(none);
+        assertThat(problems(runbook("vxvm-rejoin", "node"))).isEmpty();
+        assertThat(problems(runbook("vxvm-rejoin-slowly", "node"))).isEmpty();
     }
 
-    @Test
-    void aPhaseHasTheNodeOfEachRunbookThatCallsIt() {
-        BpmnModelInstance phase = phase("node");
-
-        assertThat(problems(List.of(OVS, VX), calls("open-vstorage-shutdown"), phase))
-                .hasSize(1);
-        assertThat(problems(List.of(OVS, VX), calls("open-vstorage-shutdown"), calls("vxvm-rejoin"), phase))
-                .isEmpty();
-        assertThat(problems(List.of(OVS, VX), phase)).isEmpty();
+    private static List<String> problems(BpmnModelInstance... diagrams) {
+        return problems(List.of(OVS, VX), diagrams);
     }
 
     private static List<String> problems(List<Cluster> clusters, BpmnModelInstance... diagrams) {

@@ -32,7 +32,7 @@ class WrittenColumnsTest {
     }
 
     @Test
-    void knowNothingOfAnotherForm() {
+    void knowNoFieldsOfOtherStatements() {
         assertThat(WrittenColumns.of("delete from ACT_RU_TASK where ID_ = ?", List.of("id")))
                 .isEmpty();
         assertThat(WrittenColumns.of("update T set A_ = coalesce(?, A_), B_ = ?", List.of("a", "b")))

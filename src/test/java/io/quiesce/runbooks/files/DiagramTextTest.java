@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -62,7 +63,7 @@ class DiagramTextTest {
                 "<a><![CDATA[<b xsi:schemaLocation='u v'/>]]></a>",
                 "<a><!-- <b xsi:schemaLocation='u v'/> --></a>"
             })
-    void keepsWhatPeopleWriteAboutSuchPlaces(String text) {
+    void keepsTextThatOnlyMentionsASchemaLocation(String text) {
         assertThat(DiagramText.forParser(text)).isEqualTo(text);
     }
 
@@ -78,16 +79,7 @@ class DiagramTextTest {
 
             assertThat(DiagramText.read(diagram).getDefinitions().getId()).isNotEmpty();
 
-            assertThat(isAsked(server)).isFalse();
-        }
-    }
-
-    private static boolean isAsked(ServerSocket server) throws IOException {
-        try {
-            server.accept().close();
-            return true;
-        } catch (SocketTimeoutException nobody) {
-            return false;
+            assertThatThrownBy(server::accept).isInstanceOf(SocketTimeoutException.class);
         }
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.runbooks.files.FileText.DecodingFault;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,7 +46,7 @@ class FileTextTest {
     void namesTheLineAndTheByteThatAreNotInItsEncoding() {
         String diagram = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<a name=\"Prüfung\"/>";
 
-        assertThat(fault(diagram.getBytes(StandardCharsets.ISO_8859_1)))
+        assertThat(FileText.of(diagram.getBytes(StandardCharsets.ISO_8859_1)).fault())
                 .contains(new DecodingFault(
                         "It should be written in UTF-8, and line 2 is not: the byte FC there is no character."
                                 + " In Windows-1252 it is 'ü'.",
@@ -58,12 +57,8 @@ class FileTextTest {
     void namesAnEncodingThatDoesNotExist() {
         byte[] diagram = "<?xml version=\"1.0\" encoding=\"latin\"?><a/>".getBytes(StandardCharsets.UTF_8);
 
-        assertThat(fault(diagram))
+        assertThat(FileText.of(diagram).fault())
                 .contains(new DecodingFault(
                         "Its first line names the encoding 'latin', which does not exist.", "Save it as UTF-8."));
-    }
-
-    private static Optional<DecodingFault> fault(byte[] bytes) {
-        return FileText.of(bytes).fault();
     }
 }

@@ -81,14 +81,12 @@ class FormReaderTest {
         assertThat(shipped("decide-long-flush").choices().get(1).cost()).contains("confirmed by another person");
     }
 
-    static Stream<String> shippedForms() throws IOException {
+    static List<String> shippedForms() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("forms"))) {
-            return files
-                    .map(file -> file.getFileName().toString())
+            return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith(".data.json"))
                     .map(name -> name.replace(".data.json", ""))
-                    .toList()
-                    .stream();
+                    .toList();
         }
     }
 
@@ -146,17 +144,11 @@ class FormReaderTest {
                 """,
                 Map.of("nodes", List.of(Map.of("label", "The first", "value", "n1"), "n2")));
 
+        List<FormOption> nodes = List.of(new FormOption("n1", "The first"), new FormOption("n2", "n2"));
         assertThat(form.comment()).isEqualTo("Comment");
         assertThat(form.fields())
                 .containsExactly(
                         new FormField("hours", "number", "Hours more", "", true, List.of(), 2),
-                        new FormField(
-                                "node",
-                                "select",
-                                "Node",
-                                "",
-                                false,
-                                List.of(new FormOption("n1", "The first"), new FormOption("n2", "n2")),
-                                null));
+                        new FormField("node", "select", "Node", "", false, nodes, null));
     }
 }

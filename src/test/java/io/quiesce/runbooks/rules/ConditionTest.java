@@ -27,7 +27,7 @@ class ConditionTest {
     }
 
     @Test
-    void teachesWhatItAskedFor() {
+    void impliesValuesOnceItsResultIsKnown() {
         assertThat(Condition.of("${a == 'x' && !b}").impliedValues(true)).isEqualTo(Map.of("a", "x", "b", "false"));
         assertThat(Condition.of("${a == 'x'}").impliedValues(false)).isEmpty();
         assertThat(Condition.of("${b}").impliedValues(false)).isEqualTo(Map.of("b", "false"));

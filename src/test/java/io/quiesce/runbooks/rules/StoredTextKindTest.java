@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.rules;
 
-import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -8,6 +7,8 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,40 +32,36 @@ class StoredTextKindTest {
             "(?m)^\\s*(\\w+)\\s+(?:character varying|n?varchar) ?\\((\\d+)\\)", Pattern.CASE_INSENSITIVE);
 
     /** The columns that store each text. A column without a table stands for all columns of that name. */
-    private static final Map<StoredTextKind, List<String>> COLUMNS = Map.ofEntries(
-            entry(StoredTextKind.FILE_NAME, List.of("act_ge_bytearray.name_", "act_re_procdef.resource_name_")),
-            entry(StoredTextKind.NAMESPACE, List.of("act_re_procdef.category_")),
-            entry(
-                    StoredTextKind.PROCESS_ID,
-                    List.of("act_re_procdef.key_", "proc_def_key_", "process_def_key_", "runbook")),
-            entry(StoredTextKind.PROCESS_NAME, List.of("act_re_procdef.name_")),
-            entry(StoredTextKind.VERSION_TAG, List.of("version_tag_")),
-            entry(
-                    StoredTextKind.ELEMENT_ID,
-                    List.of(
-                            "act_id_",
-                            "activity_id_",
-                            "task_def_key_",
-                            "start_act_id_",
-                            "end_act_id_",
-                            "work.step",
-                            "command.step",
-                            "decision.task",
-                            "flow")),
-            entry(StoredTextKind.ELEMENT_NAME, List.of("act_name_", "act_ru_task.name_", "act_hi_taskinst.name_")),
-            entry(StoredTextKind.DOCUMENTATION, List.of("description_")),
-            entry(StoredTextKind.PERSON, List.of("assignee_", "user_id_")),
-            entry(StoredTextKind.GROUP, List.of("act_ru_identitylink.group_id_", "act_hi_identitylink.group_id_")),
-            entry(StoredTextKind.CHOICE, List.of("choice")),
-            entry(StoredTextKind.EVENT_NAME, List.of("event_name_")),
-            entry(StoredTextKind.TIMER, List.of("job_configuration_", "job_def_configuration_")),
-            entry(
-                    StoredTextKind.VARIABLE_NAME,
-                    List.of("act_ru_variable.name_", "act_hi_varinst.name_", "act_hi_detail.name_")),
-            entry(
-                    StoredTextKind.VALUE,
-                    List.of("act_ru_variable.text_", "act_hi_varinst.text_", "act_hi_detail.text_")),
-            entry(StoredTextKind.FORM_ID, List.of("act_re_camformdef.key_")));
+    private static List<String> columnsOf(StoredTextKind text) {
+        return switch (text) {
+            case FILE_NAME -> List.of("act_ge_bytearray.name_", "act_re_procdef.resource_name_");
+            case NAMESPACE -> List.of("act_re_procdef.category_");
+            case PROCESS_ID -> List.of("act_re_procdef.key_", "proc_def_key_", "process_def_key_", "runbook");
+            case PROCESS_NAME -> List.of("act_re_procdef.name_");
+            case VERSION_TAG -> List.of("version_tag_");
+            case ELEMENT_ID ->
+                List.of(
+                        "act_id_",
+                        "activity_id_",
+                        "task_def_key_",
+                        "start_act_id_",
+                        "end_act_id_",
+                        "work.step",
+                        "command.step",
+                        "decision.task",
+                        "flow");
+            case ELEMENT_NAME -> List.of("act_name_", "act_ru_task.name_", "act_hi_taskinst.name_");
+            case DOCUMENTATION -> List.of("description_");
+            case PERSON -> List.of("assignee_", "user_id_");
+            case GROUP -> List.of("act_ru_identitylink.group_id_", "act_hi_identitylink.group_id_");
+            case CHOICE -> List.of("choice");
+            case EVENT_NAME -> List.of("event_name_");
+            case TIMER -> List.of("job_configuration_", "job_def_configuration_");
+            case VARIABLE_NAME -> List.of("act_ru_variable.name_", "act_hi_varinst.name_", "act_hi_detail.name_");
+            case VALUE -> List.of("act_ru_variable.text_", "act_hi_varinst.text_", "act_hi_detail.text_");
+            case FORM_ID -> List.of("act_re_camformdef.key_");
+        };
+    }
 
     /** The engine keeps the kind of a timer in front of its time. */
     private static final int KIND_OF_TIMER = "DURATION: ".length();
@@ -74,13 +71,13 @@ class StoredTextKindTest {
     void isAsLongAsTheNarrowestOfItsColumns(StoredTextKind text) throws IOException {
         int beside = text == StoredTextKind.TIMER ? KIND_OF_TIMER : 0;
 
-        assertThat(COLUMNS.get(text))
-                .allSatisfy(column -> assertThat(widths(column)).isNotEmpty());
-        assertThat(text.longest() + beside)
-                .isEqualTo(COLUMNS.get(text).stream()
-                        .flatMap(column -> widths(column).stream())
-                        .min(Integer::compare)
-                        .orElseThrow());
+        List<Integer> all = new ArrayList<>();
+        for (String column : columnsOf(text)) {
+            List<Integer> widths = widths(column);
+            assertThat(widths).as(column).isNotEmpty();
+            all.addAll(widths);
+        }
+        assertThat(text.longest() + beside).isEqualTo(Collections.min(all));
     }
 
     @ParameterizedTest
@@ -89,21 +86,16 @@ class StoredTextKindTest {
         assertThat(columns(engineTables(database))).hasSizeGreaterThan(200);
     }
 
-    private static List<Integer> widths(String column) {
-        try {
-            String ours = "";
-            for (Path migration : migrations()) {
-                ours += Files.readString(migration) + "\n";
-            }
-            return Stream.of(engineTables("h2"), engineTables("postgres"), ours)
-                    .flatMap(tables -> columns(tables).entrySet().stream())
-                    .filter(found ->
-                            found.getKey().equals(column) || found.getKey().endsWith("." + column))
-                    .map(Map.Entry::getValue)
-                    .toList();
-        } catch (IOException e) {
-            throw new AssertionError(e);
+    private static List<Integer> widths(String column) throws IOException {
+        String ours = "";
+        for (Path migration : migrations()) {
+            ours += Files.readString(migration) + "\n";
         }
+        return Stream.of(engineTables("h2"), engineTables("postgres"), ours)
+                .flatMap(tables -> columns(tables).entrySet().stream())
+                .filter(found -> found.getKey().equals(column) || found.getKey().endsWith("." + column))
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     private static List<Path> migrations() throws IOException {
