@@ -21,8 +21,8 @@ public final class Moments {
     private Moments() {}
 
     /** From now on times are shown in this zone. */
-    public static void showIn(ZoneId people) {
-        zone = people;
+    public static void showIn(ZoneId displayZone) {
+        zone = displayZone;
     }
 
     public static ZoneId zone() {

@@ -2,7 +2,7 @@ package io.quiesce.vxvm;
 
 /** The ways in which a {@link Holder} keeps a volume open. */
 public enum HolderKind {
-    /** A program that has files on the volume's file system open, or the device itself. */
+    /** A program that has opened the volume's device or a file on its file system. */
     PROCESS,
     MOUNT,
     NFS_EXPORT,

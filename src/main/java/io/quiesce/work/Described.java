@@ -71,8 +71,8 @@ public @interface Described {
     String inOrder() default "";
 
     /**
-     * The variable that the step sets to true when its work is done; a leading {@code !} means false. If empty, the
-     * work is done when the step ends.
+     * The boolean variable that tells when the work is done. {@code x} means done when x is true, {@code !x} when x is
+     * false. If empty, the work is done when the step ends.
      */
     String doneWhen() default "";
 
@@ -105,14 +105,14 @@ public @interface Described {
         boolean required() default false;
 
         /**
-         * Whether it is a variable that the run or a step before sets, for which the template has no field. Any other input
-         * is a parameter of the task itself.
+         * Whether the input is a process variable, set by the run or an earlier step. The template has no field for it.
+         * Any other input is a parameter of the task itself.
          */
         boolean variable() default false;
 
         /**
          * Whether the call activity of the step's phase may supply the input. The value comes from the deployed
-         * diagram, because users can write variables. A value on the task itself takes precedence.
+         * diagram, never from a variable, which a user could overwrite. A value on the task takes precedence.
          */
         boolean ofCall() default false;
 

@@ -98,7 +98,7 @@ class NoSecretTest {
             askEverything(control);
             controller.answers(PretendedController.SYSTEMS + "/1", "{\"PowerState\": \"s3cret\"}");
             askEverything(control);
-            controller.leads(PretendedController.SYSTEMS + "/1", "http://s3cret@127.0.0.9/");
+            controller.redirects(PretendedController.SYSTEMS + "/1", "http://s3cret@127.0.0.9/");
             askEverything(control);
         }
 

@@ -185,7 +185,7 @@ class PowerControlsTest {
 
     @Test
     void goesWhereAControllerWantsItsSlash() {
-        controller.leads(SYSTEMS + "/1", SYSTEMS + "/1/").answers(SYSTEMS + "/1/", "{\"PowerState\": \"On\"}");
+        controller.redirects(SYSTEMS + "/1", SYSTEMS + "/1/").answers(SYSTEMS + "/1/", "{\"PowerState\": \"On\"}");
 
         assertThat(read("1")).isEqualTo(new On());
     }
@@ -193,7 +193,7 @@ class PowerControlsTest {
     @Test
     void takesThePasswordNowhereElse() {
         try (PretendedController other = PretendedController.plain()) {
-            controller.leads(SYSTEMS + "/1", other.url() + SYSTEMS + "/1");
+            controller.redirects(SYSTEMS + "/1", other.url() + SYSTEMS + "/1");
 
             assertThat(whyUnknown(read("1")))
                     .contains("answered 308", other.url().toString(), "no password is sent");
@@ -203,7 +203,7 @@ class PowerControlsTest {
 
     @Test
     void followsOnlyOneRedirect() {
-        controller.leads(SYSTEMS + "/1", SYSTEMS + "/1");
+        controller.redirects(SYSTEMS + "/1", SYSTEMS + "/1");
 
         assertThat(whyUnknown(read("1"))).contains("answered 308");
         assertThat(controller.asked).hasSize(2);

@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 
 /**
- * A management controller on loopback that answers by path; its login is {@code admin}, {@code s3cret}, with each request
- * or for a session.
+ * A Redfish controller on loopback, with one handler for each path. It accepts {@code admin} with the password {@code
+ * s3cret}, by Basic authentication or a session.
  */
 final class PretendedController implements AutoCloseable {
 
@@ -103,7 +103,7 @@ final class PretendedController implements AutoCloseable {
         return handles(path, exchange -> json(exchange, status, text));
     }
 
-    PretendedController leads(String path, String location) {
+    PretendedController redirects(String path, String location) {
         return handles(path, exchange -> {
             exchange.getResponseHeaders().set("Location", location);
             exchange.sendResponseHeaders(308, -1);
@@ -131,7 +131,7 @@ final class PretendedController implements AutoCloseable {
                         .collect(Collectors.joining(",", "{\"Members\": [", "]}")));
     }
 
-    /** Adds a system that accepts resets and announces these types, if any. Only On and ForceOff change its power. */
+    /** Adds a system that accepts every reset. It advertises {@code allowed} as its reset types, if given. */
     PretendedController takesResets(String id, String... allowed) {
         return takesResets(id, exchange -> exchange.sendResponseHeaders(204, -1), allowed);
     }

@@ -432,7 +432,7 @@ class RedfishSwitchTest {
 
         @Test
         void areOpenedWhereTheControllerWantsItsSlash() {
-            controller.takesResets("1").leads(SESSIONS, SESSIONS + "/");
+            controller.takesResets("1").redirects(SESSIONS, SESSIONS + "/");
             controller.handles(SESSIONS + "/", exchange -> {
                 controller.sessions.put(SESSIONS + "/7", "t0ken");
                 exchange.getResponseHeaders().set("X-Auth-Token", "t0ken");

@@ -43,59 +43,58 @@ final class CrashPage {
     }
 
     /** @param all the results of all versions, oldest first */
-    static String text(List<Line> all, String today) {
-        String ofSteps = lastWhole(all, today, lines -> cellsWithTooFewKills(lines) == 0);
-        String atAnyTime = lastWhole(
+    static String text(List<Line> all, String currentVersion) {
+        String stepTableVersion = lastCompleteVersion(all, currentVersion, lines -> cellsWithTooFewKills(lines) == 0);
+        String randomTableVersion = lastCompleteVersion(
                 all,
-                today,
-                lines -> deaths(randomVoyages(lines)) >= LEAST_AT_ANY_TIME
-                        && deaths(of(randomVoyages(lines), Store.TWO_ENGINES)) >= LEAST_WITH_TWO_ENGINES);
+                currentVersion,
+                lines -> enginesKilled(randomVoyages(lines)) >= LEAST_AT_ANY_TIME
+                        && enginesKilled(of(randomVoyages(lines), Store.TWO_ENGINES)) >= LEAST_WITH_TWO_ENGINES);
         StringBuilder page = new StringBuilder();
         page.append(
                 """
                 # Crash matrix
 
-                Written by `mvn -Pcrash verify`, which kills engines by SIGKILL and starts them again; not by hand. What was killed
-                is the packaged jar, in a process of its own. Four runs at a time were on their way. They worked on the clusters of a
-                lab in another process that lived on.
+                `mvn -Pcrash verify` generates this page. Its tests kill the packaged jar by SIGKILL and start it again.
+                Four runs were active at a time. The lab ran in a separate process, which was not killed.
 
-                A voyage counts only if all of this was true afterwards:
+                A voyage is one such test. It counts only if all of this was true afterwards:
 
                 * Its effects on the hosts were the same as when nobody harms the engine.
-                * Each run had ended as it does then.
+                * Each run had ended as it does without a kill.
                 * Nothing was left on the hosts: no snapshots, test files or job directories.
                 * No lease was held, and no work was open.
                 * Every command that a host had received stood in the transcript.
 
                 Any other voyage is named at the end.
 
-                The whole takes hours, and counts for one version of the product. The digest `%s` names the product that was tested
-                last. It is a digest of `src/main`, `src/lab`, `processes` and `forms` without the pages of runs. Each table is that of
-                the last version for which it is whole.
+                The full test takes hours, and its results apply to one version of the product. The digest `%s` names the product that was tested
+                last. It is a digest of `src/main`, `src/lab`, `processes` and `forms` without the pages of runs. Each table shows
+                the last version with complete results.
 
                 ## At each step
 
-                Version `%s`. *Before*: the step is claimed and has sent nothing. *During*: a command, the first act if there is one,
-                was sent or answered; where a step sends none, what it found is not committed. *After*: the step is over and what it
-                found is not kept, or is just being kept. Each number counts engines killed there: on an H2 file + on PostgreSQL.
+                Version `%s`. *Before*: the step is claimed and has sent nothing. *During*: a command was sent or answered.
+                That command is the first act, if the step has one. A step without commands has not committed its result.
+                *After*: the step is over, and its result is not yet stored. `2 + 1` means two kills on H2 and one on PostgreSQL.
 
                 """
-                        .formatted(today, ofSteps));
-        steps(page, faultlessLines(all, ofSteps));
-        page.append("## At any time%n%nVersion `%s`.%n%n".formatted(atAnyTime));
-        appendRandomKills(page, randomVoyages(faultlessLines(all, atAnyTime)));
-        appendTotals(page, all, today);
+                        .formatted(currentVersion, stepTableVersion));
+        appendStepTables(page, faultlessLines(all, stepTableVersion));
+        page.append("## At any time%n%nVersion `%s`.%n%n".formatted(randomTableVersion));
+        appendRandomKills(page, randomVoyages(faultlessLines(all, randomTableVersion)));
+        appendTotals(page, all, currentVersion);
         return page.toString();
     }
 
-    private static String lastWhole(List<Line> all, String today, Predicate<List<Line>> whole) {
+    private static String lastCompleteVersion(List<Line> all, String currentVersion, Predicate<List<Line>> whole) {
         List<String> versions =
                 new ArrayList<>(all.stream().map(Line::version).distinct().toList());
         Collections.reverse(versions);
         return versions.stream()
                 .filter(version -> whole.test(faultlessLines(all, version)))
                 .findFirst()
-                .orElse(today);
+                .orElse(currentVersion);
     }
 
     private static List<Line> faultlessLines(List<Line> all, String version) {
@@ -112,7 +111,7 @@ final class CrashPage {
         return lines.stream().filter(line -> line.store() == store).toList();
     }
 
-    private static int deaths(List<Line> lines) {
+    private static int enginesKilled(List<Line> lines) {
         return lines.stream().mapToInt(Line::deaths).sum();
     }
 
@@ -123,7 +122,7 @@ final class CrashPage {
                 .count();
     }
 
-    private static void steps(StringBuilder page, List<Line> lines) {
+    private static void appendStepTables(StringBuilder page, List<Line> lines) {
         for (String runbook : RUNBOOKS) {
             page.append("### `%s`%n%n| process | step | before | during | after |%n|---|---|---|---|---|%n"
                     .formatted(runbook));
@@ -163,19 +162,19 @@ final class CrashPage {
                                             Store.POSTGRESQL, "one engine on PostgreSQL",
                                             Store.TWO_ENGINES, "one of two engines on PostgreSQL")
                                     .get(store),
-                            deaths(lines),
+                            enginesKilled(lines),
                             lines.stream()
                                     .mapToInt(line -> line.killed().size())
                                     .sum(),
                             slowest == 0 ? "" : "%.1f s".formatted(slowest / 1000.0)));
         }
-        page.append("%nSteps in which runs were then, each with how often:%n%n".formatted());
+        page.append("%nSteps that these kills interrupted, with counts:%n%n".formatted());
         Map<String, Integer> struck = new TreeMap<>();
         random.stream().flatMap(line -> line.killed().stream()).forEach(step -> struck.merge(step, 1, Integer::sum));
         struck.forEach((step, times) -> page.append("* `%s`: %d%n".formatted(step, times)));
     }
 
-    private static void appendTotals(StringBuilder page, List<Line> all, String today) {
+    private static void appendTotals(StringBuilder page, List<Line> all, String currentVersion) {
         page.append(
                 """
 
@@ -190,9 +189,9 @@ final class CrashPage {
             page.append("| `%s`%s | %d | %d | %d |%n"
                     .formatted(
                             version,
-                            version.equals(today) ? ", today's" : "",
+                            version.equals(currentVersion) ? ", currentVersion's" : "",
                             lines.size(),
-                            deaths(lines),
+                            enginesKilled(lines),
                             lines.size() - faultlessLines(all, version).size()));
         }
         List<Line> bad = all.stream().filter(line -> !line.faults().isEmpty()).toList();

@@ -83,7 +83,7 @@ class SwappedInventoryIT {
         return Map.of("cluster", cluster, "node", node, "reason", "a new memory module");
     }
 
-    private static List<Effect> acts(LabHosts hosts) {
+    private static List<Effect> effectsExceptServices(LabHosts hosts) {
         return hosts.effects().stream()
                 .filter(effect -> !effect.effect().startsWith("service"))
                 .toList();
@@ -104,8 +104,8 @@ class SwappedInventoryIT {
         assertThat(leave.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve", "comment", "go"))
                         .ok())
                 .isFalse();
-        assertThat(acts(new LabHosts(lab, "ovs-lab-systemd"))).isEmpty();
-        assertThat(acts(new LabHosts(lab, "vx-lab"))).isEmpty();
+        assertThat(effectsExceptServices(new LabHosts(lab, "ovs-lab-systemd"))).isEmpty();
+        assertThat(effectsExceptServices(new LabHosts(lab, "vx-lab"))).isEmpty();
     }
 
     @Test
@@ -116,8 +116,8 @@ class SwappedInventoryIT {
         Run stop = start(STOP, startValues(LabHosts.CLUSTER, "ovs-e1"));
         assertThat(stop.shown("Task_ApprovePlan", "planView").asText())
                 .contains("needs consent", "belongs to ovs-m1", "belongs to ovs-e1");
-        goesOffWhileItsControllerSaysOn(stop, hosts);
-        Run restart = start(RESTART, restart());
+        approveThenAbandonAsPowerStaysOn(stop, hosts);
+        Run restart = start(RESTART, restartValues());
 
         assertBlocked(
                 restart, "ovs-m1 answers, and the controller at https://127.0.0.1:", "is the controller of ovs-e1");
@@ -126,13 +126,13 @@ class SwappedInventoryIT {
     }
 
     @Test
-    void withoutUuidsAnAnsweringNodeExposesAControllerThatSaysOff() throws IOException {
+    void withoutUuidsANodeThatAnswersWhileSaidToBeOffBlocks() throws IOException {
         LabHosts hosts = new LabHosts(lab);
         hosts.nodes().forEach(node -> hosts.fault(node, "bmc-uuid", Map.of()));
         startWith(swap(inventory(), "ovs-e1", "ovs-m1", CONTROLLER));
 
-        goesOffWhileItsControllerSaysOn(start(STOP, startValues(LabHosts.CLUSTER, "ovs-e1")), hosts);
-        Run restart = start(RESTART, restart());
+        approveThenAbandonAsPowerStaysOn(start(STOP, startValues(LabHosts.CLUSTER, "ovs-e1")), hosts);
+        Run restart = start(RESTART, restartValues());
 
         assertBlocked(
                 restart,
@@ -142,11 +142,11 @@ class SwappedInventoryIT {
         assertThat(hosts.off()).containsExactly("ovs-e1");
     }
 
-    private static Map<String, Object> restart() {
+    private static Map<String, Object> restartValues() {
         return Map.of("cluster", LabHosts.CLUSTER, "reason", "the memory is in", "drainLimit", "PT5S");
     }
 
-    private void goesOffWhileItsControllerSaysOn(Run stop, LabHosts hosts) {
+    private void approveThenAbandonAsPowerStaysOn(Run stop, LabHosts hosts) {
         stop.approve();
         assertThat(stop.shown("Task_ResolveFailure", "failure").asText())
                 .contains("ovs-e1", "but its power is still on");

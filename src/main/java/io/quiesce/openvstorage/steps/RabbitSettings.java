@@ -6,7 +6,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How long a run waits for RabbitMQ. These are settings because no command reports how long a broker has waited.
+ * How long a run waits for RabbitMQ. No command reports how long a broker has waited, so the run keeps time itself.
  *
  * @param bootsWithin how long the init system may take to start the broker after a master boots
  * @param waitsWithin how long a started broker may wait for the others: 3.6.7 and later wait five minutes, earlier

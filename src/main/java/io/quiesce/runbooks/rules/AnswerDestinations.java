@@ -56,7 +56,7 @@ final class AnswerDestinations {
         }
         String[] answer = path.answer().split("/", 3);
         AskingTask asked = new AskingTask(answer[0], answer[1]);
-        if (path.mayHaveDoneAnything()) {
+        if (path.passedUnpredictableElement()) {
             unreported.add(asked);
         }
         String[] choice = answer[2].split(">", 2);

@@ -48,10 +48,10 @@ record Path(
     }
 
     boolean has(String fact) {
-        return done.contains(fact) || mayHaveDoneAnything();
+        return done.contains(fact) || passedUnpredictableElement();
     }
 
-    boolean mayHaveDoneAnything() {
+    boolean passedUnpredictableElement() {
         return done.contains(ANYTHING);
     }
 

@@ -25,7 +25,7 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaInputParameter;
  */
 final class Safety {
 
-    /** A breach of these rules sends a run along other paths than the editor intended. */
+    /** Rules that other classes check, and whose breach sends a run along unintended paths. */
     private static final Set<Rule> MISLEADING = EnumSet.of(
             Rule.BROKEN_EXPRESSION,
             Rule.UNDEFINED_VARIABLE,
@@ -43,10 +43,10 @@ final class Safety {
     private final Set<Breach> breaches = new LinkedHashSet<>();
     private final Set<OrderedVisit> orderedVisits = new LinkedHashSet<>();
 
-    /** The tasks at which a second person may be asked although the first has not asked for force. */
-    private final Map<UserTask, Diagram> unasked = new LinkedHashMap<>();
+    /** The confirmation tasks that a run can reach although nobody has requested force. */
+    private final Map<UserTask, Diagram> unrequested = new LinkedHashMap<>();
 
-    /** A visit to a step for one of its ordered choices. The path tells which choices came before. */
+    /** A step, reached with one value of its {@code inOrder} input. The path has the earlier values. */
     private record OrderedVisit(Diagram diagram, ServiceTask task, OrderedChoice choice, Path path) {}
 
     private Safety(Contents contents, List<Breach> broken) {
@@ -56,7 +56,11 @@ final class Safety {
         this.walk = new Walk(contents, effects, this::checkElement, broken);
     }
 
-    /** @param others the breaches of other rules, whose consequences are not reported again */
+    /**
+     * Returns no breaches if the walk reached its limit of steps.
+     *
+     * @param others the breaches of other rules, whose consequences are not reported again
+     */
     static List<Breach> of(Contents contents, List<Breach> others) {
         List<Breach> broken = others.stream()
                 .filter(breach -> MISLEADING.contains(breach.rule()))
@@ -67,7 +71,7 @@ final class Safety {
         safety.checkConfirmations();
         safety.walk.standstills().forEach(safety::reportStandstill);
         safety.breaches.addAll(safety.answers.breaches());
-        return safety.walk.isWhole() ? List.copyOf(safety.breaches) : List.of();
+        return safety.walk.followedEveryPath() ? List.copyOf(safety.breaches) : List.of();
     }
 
     private void follow(Diagram runbook) {
@@ -113,8 +117,8 @@ final class Safety {
 
     private void checkStep(Diagram diagram, ServiceTask task, StepDescription step, Path path) {
         StepOrder order = step.order();
-        boolean isApproved = isActOfEditor(task) ? mayAct(path) : !order.plan() || path.has(Path.APPROVED);
-        if (!isApproved) {
+        boolean needsApproval = isActOfEditor(task) ? !path.has(PathEffects.NO_PLAN) : order.plan();
+        if (needsApproval && !path.has(Path.APPROVED)) {
             breaches.add(SafetySentences.notApproved(diagram, task));
         }
         if (!order.force().isEmpty() && !path.has(StepOrder.FORCE + order.force())) {
@@ -133,13 +137,9 @@ final class Safety {
         return acts != null && acts.getTextContent().strip().equals("yes");
     }
 
-    private static boolean mayAct(Path path) {
-        return path.has(Path.APPROVED) || path.has(PathEffects.NO_PLAN);
-    }
-
     private void checkQuestion(Diagram diagram, UserTask task, Path path) {
-        if (DrawnQuestion.of(task).isConfirmation() && path.asked() == null && !path.mayHaveDoneAnything()) {
-            unasked.put(task, diagram);
+        if (DrawnQuestion.of(task).isConfirmation() && path.asked() == null && !path.passedUnpredictableElement()) {
+            unrequested.put(task, diagram);
         }
         if (DrawnQuestion.of(task).isApproval() && !path.has(PathEffects.SURVEYED) && !path.has(PathEffects.NO_PLAN)) {
             breaches.add(SafetySentences.approvalBeforeSurvey(diagram, task));
@@ -148,7 +148,7 @@ final class Safety {
 
     /** A phase must not end with the outcome "done" when its own probe last found the work unfinished. */
     private void checkEnd(Diagram diagram, EndEvent end, Path path) {
-        if (path.mayHaveDoneAnything()
+        if (path.passedUnpredictableElement()
                 || diagram.isStartable()
                 || !Outcomes.value(end).equals(Optional.of("done"))) {
             return;
@@ -158,8 +158,12 @@ final class Safety {
                 .filter(step -> !step.order().doneWhen().isEmpty())
                 // STEP_WITHOUT_ITS_END covers the steps that owe a follow-up
                 .filter(step -> step.order().owes().isEmpty())
-                .filter(step -> path.undone().contains(Path.NOT_SEEN + step.bean()))
+                .filter(step -> probeFoundUnfinished(path, step))
                 .forEach(step -> breaches.add(SafetySentences.doneUnseen(diagram, end, step)));
+    }
+
+    private static boolean probeFoundUnfinished(Path path, StepDescription step) {
+        return path.undone().contains(Path.NOT_SEEN + step.bean());
     }
 
     /** Reports confirmations without a request for force, unless the file already breaks FORCE_NOT_CONFIRMED. */
@@ -168,7 +172,7 @@ final class Safety {
                 .filter(breach -> breach.rule() == Rule.FORCE_NOT_CONFIRMED)
                 .map(Breach::file)
                 .collect(Collectors.toSet());
-        unasked.forEach((task, diagram) -> {
+        unrequested.forEach((task, diagram) -> {
             if (!refused.contains(diagram.file())) {
                 breaches.add(SafetySentences.nothingToConfirm(diagram, task));
             }

@@ -77,7 +77,7 @@ final class Walk {
     }
 
     /** Whether every path was followed to its end. */
-    boolean isWhole() {
+    boolean followedEveryPath() {
         return steps < MOST_STEPS;
     }
 
@@ -164,18 +164,18 @@ final class Walk {
                     .filter(start -> isHandler || start.getEventDefinitions().isEmpty())
                     .forEach(start -> arrive(start, entry));
             do {
-                while (!open.isEmpty() && isWhole()) {
+                while (!open.isEmpty() && followedEveryPath()) {
                     steps++;
                     Map.Entry<FlowNode, Path> next = open.pop();
                     pass(next.getKey(), next.getValue());
                 }
-            } while (isWhole() && join());
+            } while (followedEveryPath() && join());
             noteStandstills();
             return exits();
         }
 
         private void noteStandstills() {
-            if (isWhole() && !mayFork) {
+            if (followedEveryPath() && !mayFork) {
                 joins.forEach((join, arrived) -> {
                     if (arrived.size() < diagram.flowsTo(join) || !Branches.meet(arrived.values())) {
                         standstills.put(join, diagram);
