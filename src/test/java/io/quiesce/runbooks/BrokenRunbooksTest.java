@@ -485,6 +485,7 @@ class BrokenRunbooksTest {
     }
 
     private static Stream<Mutation> forms() {
+        String shutdownStart = form("open-vstorage-shutdown-start");
         return Stream.of(
                 when("a form with a typing error", SHUTDOWN, FLUSH)
                         .redrawing(it -> question(it, "Task_DecideLongFlush").setCamundaFormRef("decide-longflush"))
@@ -493,16 +494,10 @@ class BrokenRunbooksTest {
                         .redrawing(it -> question(it, "Task_ResolveServices").removeAttributeNs(CAMUNDA, "formRef"))
                         .breaks(MISSING_FORM, "Task_ResolveServices"),
                 when("a start variable with a typing error", SHUTDOWN)
-                        .replacingIn(
-                                form("open-vstorage-shutdown-start"),
-                                "\"key\": \"powerOffBackend\"",
-                                "\"key\": \"powerOfBackend\"")
+                        .replacingIn(shutdownStart, "\"key\": \"powerOffBackend\"", "\"key\": \"powerOfBackend\"")
                         .breaks(START_FORM_MISFIT, "Start_ShutdownRequested"),
                 when("a field for a variable that steps use for themselves", SHUTDOWN)
-                        .replacingIn(
-                                form("open-vstorage-shutdown-start"),
-                                "\"key\": \"powerOffBackend\"",
-                                "\"key\": \"planHash\"")
+                        .replacingIn(shutdownStart, "\"key\": \"powerOffBackend\"", "\"key\": \"planHash\"")
                         .breaks(START_FORM_MISFIT, "Start_ShutdownRequested"),
                 when("a start form that does not ask for the node", REJOIN)
                         .editing(form("vxvm-rejoin-start"), text -> text.replaceFirst("\"key\": \"node\",", ""))

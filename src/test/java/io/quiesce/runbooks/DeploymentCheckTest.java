@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.Breach;
+import io.quiesce.runbooks.rules.DeploymentRules;
 import io.quiesce.runbooks.rules.Rule;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -51,12 +52,11 @@ class DeploymentCheckTest {
 
     @Test
     void handsTheRulesWhatIsInTheFiles() {
-        DeploymentCheck check = new DeploymentCheck(
-                submission -> {
-                    assertThat(submission.files()).containsEntry("x.bpmn", FileText.of("<ü/>"));
-                    return List.of();
-                },
-                SHIPPED);
+        DeploymentRules rules = submission -> {
+            assertThat(submission.files()).containsEntry("x.bpmn", FileText.of("<ü/>"));
+            return List.of();
+        };
+        DeploymentCheck check = new DeploymentCheck(rules, SHIPPED);
 
         assertThatCode(() -> check.deploy(deployment(true))).doesNotThrowAnyException();
     }

@@ -121,19 +121,17 @@ class DrawnActTest {
         assertThat(acts)
                 .extracting(DrawnAct::bean)
                 .containsSubsequence("askVirtualMachinesToStop", "beginFlush", "deleteSnapshots", "powerOffNodes");
-        assertThat(acts)
-                .filteredOn(act -> act.bean().equals("destroyVirtualMachines"))
-                .singleElement()
-                .satisfies(act -> {
-                    assertThat(act.when()).anyMatch(when -> when.contains("destroy"));
-                    assertThat(act.forceful()).isTrue();
-                });
-        assertThat(acts)
-                .filteredOn(act -> act.bean().equals("beginFlush"))
-                .singleElement()
-                .satisfies(act -> {
-                    assertThat(act.after()).contains("Stop virtual machines");
-                    assertThat(act.forceful()).isFalse();
-                });
+        DrawnAct destroy = only(acts, "destroyVirtualMachines");
+        assertThat(destroy.when()).anyMatch(when -> when.contains("destroy"));
+        assertThat(destroy.forceful()).isTrue();
+        DrawnAct flush = only(acts, "beginFlush");
+        assertThat(flush.after()).contains("Stop virtual machines");
+        assertThat(flush.forceful()).isFalse();
+    }
+
+    private static DrawnAct only(List<DrawnAct> acts, String bean) {
+        var found = acts.stream().filter(act -> act.bean().equals(bean)).toList();
+        assertThat(found).hasSize(1);
+        return found.get(0);
     }
 }

@@ -7,8 +7,9 @@ import io.quiesce.Runs;
 import io.quiesce.plan.Finding;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class DrawnExceptionsIT {
 
     @Test
     void areToldToWhoeverApprovesThePlanOfARun() throws IOException {
-        Sketch sketch = Sketch.of(text("/engine/decide.bpmn20.xml"));
+        Sketch sketch = Sketch.of(Files.readString(Path.of("src/test/resources/engine/decide.bpmn20.xml")));
         sketch.annotate(sketch.byId("Task_Decide"), "Exception to endless-wait: the night shift looks every hour");
         String run = runs.start(
                 Bpmn.readModelFromStream(new ByteArrayInputStream(sketch.text().getBytes(StandardCharsets.UTF_8))),
@@ -40,11 +41,5 @@ class DrawnExceptionsIT {
                                 "Decide long drain",
                                 "The diagram breaks the rule 'endless-wait' here on purpose: the night shift looks every hour"));
         runtime.deleteProcessInstance(run, "the test is over");
-    }
-
-    private static String text(String resource) throws IOException {
-        try (InputStream file = DrawnExceptionsIT.class.getResourceAsStream(resource)) {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 }

@@ -3,7 +3,6 @@ package io.quiesce.runbooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,13 +23,13 @@ class EarlierRunbooksTest {
     @ParameterizedTest
     @MethodSource("runbooks")
     void passEveryRuleWithThePhasesOfToday(String runbook) {
-        assertThat(Shipped.broken(Shipped.earlier(runbook))).isEqualTo(List.of());
+        assertThat(Shipped.broken(Shipped.earlier(runbook))).isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("runbooks")
     void passEveryRuleAsTheyWere(String runbook) {
-        assertThat(Shipped.broken(Shipped.released(runbook))).isEqualTo(List.of());
+        assertThat(Shipped.broken(Shipped.released(runbook))).isEmpty();
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.identity.User;
@@ -39,6 +40,13 @@ final class EngineRest {
         return answered(request("/engine-rest/deployment/create", "edith", "editor")
                 .header("Content-Type", "multipart/form-data; boundary=frontier")
                 .POST(BodyPublishers.ofString(body)));
+    }
+
+    /** Drops the folders from the names of the files. */
+    static Map<String, String> byFileName(Map<String, String> files) {
+        Map<String, String> named = new TreeMap<>();
+        files.forEach((name, text) -> named.put(name.substring(name.indexOf('/') + 1), text));
+        return named;
     }
 
     JsonNode get(String path) throws IOException {

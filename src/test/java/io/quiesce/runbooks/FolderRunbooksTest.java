@@ -67,13 +67,11 @@ class FolderRunbooksTest {
         put(ASSESS + ".bpmn", diagram(ASSESS));
         put("watch-recovery.bpmn", "<bpmn");
 
-        FolderRunbooks found = found();
-
-        assertThat(found.runbooks())
+        assertThat(found().runbooks())
                 .extracting(one -> one.runbook().id())
                 .containsExactlyInAnyOrder(ASSESS, "watch-recovery.bpmn");
-        assertThat(broken(found, "watch-recovery.bpmn")).containsExactly(Rule.UNREADABLE_FILE);
-        assertThat(broken(found, ASSESS)).containsExactly(Rule.MISSING_PROCESS);
+        assertThat(broken("watch-recovery.bpmn")).containsExactly(Rule.UNREADABLE_FILE);
+        assertThat(broken(ASSESS)).containsExactly(Rule.MISSING_PROCESS);
         assertThat(faults()).isEmpty();
     }
 
@@ -84,7 +82,7 @@ class FolderRunbooksTest {
         folder.put("forms/vxvm-assess-recovery-start.form", new FolderFileContent.Unusable("It is early.", "2"));
 
         assertThat(found().runbooks()).hasSize(1);
-        assertThat(broken(found(), ASSESS)).containsExactlyInAnyOrder(Rule.MISSING_PROCESS, Rule.MISSING_FORM);
+        assertThat(broken(ASSESS)).containsExactlyInAnyOrder(Rule.MISSING_PROCESS, Rule.MISSING_FORM);
         assertThat(faults())
                 .containsExactly(
                         "The file forms/vxvm-assess-recovery-start.form in /runbooks is not deployed: It is early.",
@@ -144,8 +142,8 @@ class FolderRunbooksTest {
         assertThat(faults()).isEmpty();
     }
 
-    private static List<Rule> broken(FolderRunbooks found, String runbook) {
-        return found.runbooks().stream()
+    private List<Rule> broken(String runbook) {
+        return found().runbooks().stream()
                 .filter(one -> one.runbook().id().equals(runbook))
                 .flatMap(one -> Shipped.broken(one.runbook().resources()).stream())
                 .map(Breach::rule)

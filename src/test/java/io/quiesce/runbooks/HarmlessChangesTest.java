@@ -43,14 +43,11 @@ class HarmlessChangesTest {
     }
 
     private static Map<String, String> withTicket(Map<String, String> runbook) {
-        return Shipped.edited(
-                runbook,
-                START,
-                form -> form.replaceFirst(
-                        "\"components\": \\[",
-                        """
-                        "components": [ { "label": "Ticket", "type": "textfield", "id": "Field_Ticket", "key": "ticket",
-                          "validate": { "maxLength": 40 } },"""));
+        String ticketFirst =
+                """
+                "components": [ { "label": "Ticket", "type": "textfield", "id": "Field_Ticket", "key": "ticket",
+                  "validate": { "maxLength": 40 } },""";
+        return Shipped.edited(runbook, START, form -> form.replaceFirst("\"components\": \\[", ticketFirst));
     }
 
     private static Change drawn(String does, Consumer<BpmnModelInstance> change) {

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks;
 
+import static io.quiesce.runbooks.EngineRest.byFileName;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,7 +13,6 @@ import io.quiesce.lease.Leases;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.Map;
-import java.util.TreeMap;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.model.bpmn.Bpmn;
@@ -119,18 +119,16 @@ class PlainStackIT {
     }
 
     private String started() throws IOException {
-        JsonNode run = rest.post("/engine-rest/process-definition/key/plain-look/start", variables("test-plain"));
+        JsonNode run = start("test-plain", "ticket");
         runs.awaitTask(run.path("id").asText(), "Task_ReadIt");
         return run.path("id").asText();
     }
 
-    private static String variables(String cluster) {
-        return variables(cluster, "ticket");
-    }
-
-    private static String variables(String cluster, String further) {
-        return "{\"variables\": {\"cluster\": {\"value\": \"%s\"}, \"reason\": {\"value\": \"a look\"}, \"%s\": {\"value\": \"T-1\"}}}"
-                .formatted(cluster, further);
+    private JsonNode start(String cluster, String further) throws IOException {
+        String variables =
+                "{\"variables\": {\"cluster\": {\"value\": \"%s\"}, \"reason\": {\"value\": \"a look\"}, \"%s\": {\"value\": \"T-1\"}}}"
+                        .formatted(cluster, further);
+        return rest.post("/engine-rest/process-definition/key/plain-look/start", variables);
     }
 
     private JsonNode live(String run) throws IOException {
@@ -209,16 +207,13 @@ class PlainStackIT {
 
     @Test
     void takesAFurtherVariableOnlyIfItsStartFormAsksForIt() throws IOException {
-        assertThat(rest.post("/engine-rest/process-definition/key/plain-look/start", variables("test-plain", "tickte"))
-                        .toString())
+        assertThat(start("test-plain", "tickte").toString())
                 .contains("The runbook 'plain-look' does not know the variable 'tickte'");
     }
 
     @Test
     void mayBeBuiltOfTemplatesAloneOnceTheirFieldsAreFilledIn() throws IOException {
-        Map<String, String> files = new TreeMap<>();
-        TemplateRunbook.files("plain-of-templates")
-                .forEach((file, text) -> files.put(file.substring(file.indexOf('/') + 1), text));
+        Map<String, String> files = byFileName(TemplateRunbook.files("plain-of-templates"));
         Map<String, String> unfilled =
                 Shipped.swapped(files, "plain-of-templates.bpmn", "sourceExpression=\"test ! -e /run/busy\" ", "");
 
@@ -234,8 +229,7 @@ class PlainStackIT {
 
     @Test
     void isNotForAClusterOfAnotherStack() throws IOException {
-        assertThat(rest.post("/engine-rest/process-definition/key/plain-look/start", variables("test-ovs"))
-                        .toString())
+        assertThat(start("test-ovs", "ticket").toString())
                 .contains(
                         "The cluster 'test-ovs' runs open-vstorage, and the runbook 'plain-look' is not for that stack.");
     }

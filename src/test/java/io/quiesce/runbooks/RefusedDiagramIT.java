@@ -1,5 +1,6 @@
 package io.quiesce.runbooks;
 
+import static io.quiesce.runbooks.EngineRest.byFileName;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.DeploymentBuilder;
@@ -54,6 +54,9 @@ class RefusedDiagramIT {
     @LocalServerPort
     int port;
 
+    private final Map<String, String> misspelled =
+            Shipped.swapped(Shipped.runbook(RUNBOOK), DIAGRAM, "${assessRecovery}", "${assesRecovery}");
+
     private EngineRest rest;
 
     @BeforeEach
@@ -63,12 +66,8 @@ class RefusedDiagramIT {
 
     @Test
     void throughJavaEachPlaceIsNamedAndTheActiveVersionStays() {
-        ProcessDefinition before = active();
-        Map<String, String> broken = Shipped.swapped(
-                Shipped.swapped(Shipped.runbook(RUNBOOK), DIAGRAM, "${assessRecovery}", "${assesRecovery}"),
-                DIAGRAM,
-                " camunda:historyTimeToLive=\"P180D\"",
-                "");
+        ProcessDefinition before = active(RUNBOOK);
+        Map<String, String> broken = Shipped.swapped(misspelled, DIAGRAM, " camunda:historyTimeToLive=\"P180D\"", "");
 
         assertThatThrownBy(() -> deployment(broken).deploy())
                 .isInstanceOfSatisfying(DeploymentRefused.class, refused -> assertThat(refused.breaches())
@@ -80,7 +79,7 @@ class RefusedDiagramIT {
                         + ", Task_AssessRecovery [unknown-step]: There is no step named 'assesRecovery'."
                         + " Apply the template of a step to it.");
 
-        assertThat(active().getId()).isEqualTo(before.getId());
+        assertThat(active(RUNBOOK).getId()).isEqualTo(before.getId());
         assertThat(repository.createDeploymentQuery().deploymentName("refused").count())
                 .isZero();
     }
@@ -160,12 +159,6 @@ class RefusedDiagramIT {
                 .hasMessageContaining("Gateway_Whither [refused-by-engine]: The engine cannot run it: ");
     }
 
-    private static Map<String, String> byFileName(Map<String, String> files) {
-        Map<String, String> named = new TreeMap<>();
-        files.forEach((name, text) -> named.put(name.substring(name.indexOf('/') + 1), text));
-        return named;
-    }
-
     @Test
     void overRestAStartFormGetsTheClustersOfTheInventory() throws IOException {
         Map<String, String> files = byFileName(Shipped.swapped(
@@ -194,28 +187,18 @@ class RefusedDiagramIT {
     @Test
     void atTheStartOnlyTheRefusedRunbookKeepsItsLastVersion(@TempDir Path folder, CapturedOutput log)
             throws IOException {
-        ProcessDefinition before = active();
+        ProcessDefinition before = active(RUNBOOK);
         String rejoin = "processes/vxvm-rejoin.bpmn";
-        write(folder, Shipped.swapped(Shipped.runbook(RUNBOOK), DIAGRAM, "${assessRecovery}", "${assesRecovery}"));
-        write(
-                folder,
-                Shipped.swapped(
-                        Shipped.runbook("vxvm-rejoin"),
-                        rejoin,
-                        "name=\"Bring node back into the cluster\"",
-                        "name=\"Bring it back\""));
+        write(folder, misspelled);
+        String name = "name=\"Bring node back into the cluster\"";
+        write(folder, Shipped.swapped(Shipped.runbook("vxvm-rejoin"), rejoin, name, "name=\"Bring it back\""));
 
         ShippedFiles files = new ShippedFiles(folder.resolve("processes"), folder.resolve("forms"));
         NotDeployed notDeployed = new NotDeployed();
-        new RunbookDeployer(
-                        files,
-                        new WatchedFolder("", files, deployments, notDeployed),
-                        deployments,
-                        notDeployed,
-                        new Inventory(List.of()))
-                .deployAll();
+        WatchedFolder noFolder = new WatchedFolder("", files, deployments, notDeployed);
+        new RunbookDeployer(files, noFolder, deployments, notDeployed, new Inventory(List.of())).deployAll();
 
-        assertThat(active().getId()).isEqualTo(before.getId());
+        assertThat(active(RUNBOOK).getId()).isEqualTo(before.getId());
         assertThat(active("vxvm-rejoin").getName()).isEqualTo("Bring it back");
         assertThat(log).contains("The runbook " + RUNBOOK, "Task_AssessRecovery [unknown-step]");
         repository.deleteDeployment(active("vxvm-rejoin").getDeploymentId(), true);
@@ -227,10 +210,6 @@ class RefusedDiagramIT {
             Files.createDirectories(file.getParent());
             Files.writeString(file, resource.getValue());
         }
-    }
-
-    private ProcessDefinition active() {
-        return active(RUNBOOK);
     }
 
     private ProcessDefinition active(String runbook) {

@@ -3,13 +3,10 @@ package io.quiesce.runbooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
-import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.junit.jupiter.api.Test;
 
 /** Tests which path leads to which end of a runbook, and its steps. A run's outcome is the id of its end. */
 class RunbookEndsTest {
-
-    private static final JavaDelegate SWITCHED_ON = step -> step.setVariable("answerLimit", "PT10M");
 
     private static DryRun of(String runbook) {
         return new DryRun(Shipped.runbook(runbook))
@@ -19,7 +16,7 @@ class RunbookEndsTest {
                 .sets("countMasters", "quorumStays", true)
                 .sets("reportNodeStates", "mayBeOff", false)
                 .sets("selectNodes", "nodesLeft", true)
-                .tell("switchOnNodes", SWITCHED_ON)
+                .sets("switchOnNodes", "answerLimit", "PT10M")
                 .sets("lookForNodes", "nodesUp", true)
                 .sets("lookAtRabbitMq", "rabbitRuns", true)
                 .sets("lookAtServices", "healthy", true)
@@ -108,7 +105,7 @@ class RunbookEndsTest {
     }
 
     @Test
-    void aRestartIsAbandonedByARejectedPlanAPhaseOrTheCheckOfServices() {
+    void aRestartIsAbandonedByARejectedPlanOrAPhase() {
         try (DryRun run = of("open-vstorage-restart")) {
             restart(run).answer("Task_ApprovePlan", "reject");
             assertThat(run.end()).isEqualTo("End_RestartWasAbandoned");
@@ -116,12 +113,15 @@ class RunbookEndsTest {
             run.fail("switchOnNodes");
             restart(run).answer("Task_ApprovePlan", "approve").answer("Task_ResolveFailure", "abandon");
             assertThat(run.end()).isEqualTo("End_RestartWasAbandoned");
+        }
+    }
 
-            run.tell("switchOnNodes", SWITCHED_ON)
-                    .tell(
-                            "lookAtServices",
-                            step -> step.setVariables(Map.of(
-                                    "healthy", false, "repairable", false, "worthWaiting", false, "nextLook", "PT1H")));
+    @Test
+    void noVirtualMachineStartsAfterAnAbandonedCheckOfServices() {
+        try (DryRun run = of("open-vstorage-restart")) {
+            Map<String, Object> hopeless =
+                    Map.of("healthy", false, "repairable", false, "worthWaiting", false, "nextLook", "PT1H");
+            run.tell("lookAtServices", step -> step.setVariables(hopeless));
             restart(run).answer("Task_ApprovePlan", "approve").answer("Task_ResolveServices", "abandon");
             assertThat(run.end()).isEqualTo("End_RestartWasAbandoned");
             assertThat(run.steps()).doesNotContain("startVirtualMachines");

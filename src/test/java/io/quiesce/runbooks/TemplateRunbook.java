@@ -22,16 +22,8 @@ final class TemplateRunbook {
         choose(diagram, "Task_ApprovePlan", "approvePlan");
         choose(diagram, "Task_TellUsers", "notifyPeople", "Text", "{{cluster}} goes off soon");
         choose(diagram, "Task_AskForUsers", "askPerson", "Question", "Have all users of ${cluster} logged out?");
-        choose(
-                diagram,
-                "Task_Count",
-                "runCommand",
-                "Nodes",
-                "all",
-                "Command",
-                "who | wc -l",
-                "Keep the answer as",
-                "users");
+        String count = "who | wc -l";
+        choose(diagram, "Task_Count", "runCommand", "Nodes", "all", "Command", count, "Keep the answer as", "users");
         choose(diagram, "Task_ResolveCount", "resolveFailure");
         choose(diagram, "Task_DecideOnUsers", "decideOnLongDrain", "What does it cost?", "Users lose what they type.");
         choose(diagram, "Task_ConfirmForce", "confirmForce");

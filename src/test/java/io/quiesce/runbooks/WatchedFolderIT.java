@@ -1,5 +1,6 @@
 package io.quiesce.runbooks;
 
+import static io.quiesce.runbooks.EngineRest.byFileName;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.IdentityService;
@@ -282,7 +282,7 @@ class WatchedFolderIT {
     }
 
     @Test
-    void aBrokenOneIsNoReasonToHaveNoneAtAll() throws IOException {
+    void theShippedRunbookStandsInUntilABrokenCopyIsMended() throws IOException {
         for (ProcessDefinition each = latest(ASSESS); each != null; each = latest(ASSESS)) {
             repository.deleteDeployment(each.getDeploymentId(), true);
         }
@@ -346,8 +346,7 @@ class WatchedFolderIT {
 
     /** Deploys a diagram in place of that of a shipped runbook, by the Modeler's button. */
     private void byHand(String runbook, String diagram) throws IOException {
-        Map<String, String> files = new TreeMap<>();
-        Shipped.runbook(runbook).forEach((name, text) -> files.put(name.substring(name.indexOf('/') + 1), text));
+        Map<String, String> files = byFileName(Shipped.runbook(runbook));
         files.put(runbook + ".bpmn", diagram);
 
         var answer = rest.deploy("by hand", files);
@@ -374,10 +373,8 @@ class WatchedFolderIT {
     }
 
     private void awaitNamed(String runbook, String name) {
-        await().atMost(Runs.PATIENCE).untilAsserted(() -> {
-            assertThat(latest(runbook)).isNotNull();
-            assertThat(active(runbook).getName()).isEqualTo(name);
-        });
+        await().atMost(Runs.PATIENCE)
+                .untilAsserted(() -> assertThat(active(runbook).getName()).isEqualTo(name));
     }
 
     private ProcessDefinition active(String runbook) {

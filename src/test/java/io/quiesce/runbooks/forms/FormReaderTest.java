@@ -33,6 +33,8 @@ class FormReaderTest {
 
     @Test
     void readsTheHeadingTheTextAndTheRowsOfALongFlush() throws IOException {
+        String volume = "vpool1/5e1c3f0a-0d7b-4c51-9f2e-0b6a2f4d7c11";
+        List<String> row = List.of("db7.raw of db7", "ovs-e1", "on its way to the backend", "1.2 GiB", volume);
         AskedForm form = shipped("decide-long-flush");
 
         assertThat(form.title()).startsWith("ovs-lab: ");
@@ -41,14 +43,7 @@ class FormReaderTest {
                 .singleElement()
                 .satisfies(table -> {
                     assertThat(table.columns()).hasSize(5);
-                    assertThat(table.rows())
-                            .hasSize(3)
-                            .contains(List.of(
-                                    "db7.raw of db7",
-                                    "ovs-e1",
-                                    "on its way to the backend",
-                                    "1.2 GiB",
-                                    "vpool1/5e1c3f0a-0d7b-4c51-9f2e-0b6a2f4d7c11"));
+                    assertThat(table.rows()).hasSize(3).contains(row);
                 });
         assertThat(form.parts())
                 .flatExtracting(FormPart::lines)
