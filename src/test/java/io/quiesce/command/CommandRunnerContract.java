@@ -53,6 +53,11 @@ public abstract class CommandRunnerContract {
         return "test." + UUID.randomUUID();
     }
 
+    /** The result of a command that succeeded and wrote no error. */
+    protected static Exited printed(String text) {
+        return new Exited(0, Output.of(text), Output.EMPTY);
+    }
+
     protected final CommandResult read(String line) {
         return runner().run(node(), Command.read(newId(), line, PATIENT));
     }

@@ -158,8 +158,8 @@ public abstract class RealNodeContract extends CommandRunnerContract {
         Command act = Command.act(newId(), "cat", PATIENT).withInput(text);
 
         assertThat(runner().run(node(), Command.read(newId(), "cat", PATIENT).withInput(text)))
-                .isEqualTo(new Exited(0, Output.of(text), Output.EMPTY));
-        assertThat(runner().run(node(), act)).isEqualTo(new Exited(0, Output.of(text), Output.EMPTY));
+                .isEqualTo(printed(text));
+        assertThat(runner().run(node(), act)).isEqualTo(printed(text));
         runner().stop(node(), act.id());
     }
 
@@ -172,8 +172,8 @@ public abstract class RealNodeContract extends CommandRunnerContract {
         String expected = String.join("|", nasty) + "|";
         Command act = Command.act(newId(), line, PATIENT);
 
-        assertThat(read(line)).isEqualTo(new Exited(0, Output.of(expected), Output.EMPTY));
-        assertThat(runner().run(node(), act)).isEqualTo(new Exited(0, Output.of(expected), Output.EMPTY));
+        assertThat(read(line)).isEqualTo(printed(expected));
+        assertThat(runner().run(node(), act)).isEqualTo(printed(expected));
         runner().stop(node(), act.id());
     }
 
@@ -223,7 +223,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
         runner().run(node(), Command.read(id, "sleep 42.444", Duration.ofMillis(300)));
 
-        assertThat(running.join()).isEqualTo(new Exited(0, Output.of("alive\n"), Output.EMPTY));
+        assertThat(running.join()).isEqualTo(printed("alive\n"));
         runner().stop(node(), id);
     }
 
@@ -279,7 +279,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
         assertThat(first.join()).isInstanceOf(ConnectionLost.class);
         goOn(id);
-        assertThat(runner().run(node(), act)).isEqualTo(new Exited(0, Output.of("survived\n"), Output.EMPTY));
+        assertThat(runner().run(node(), act)).isEqualTo(printed("survived\n"));
         runner().stop(node(), act.id());
     }
 
@@ -344,10 +344,10 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     final void aLongActThatHasEndedWellIsNotStartedAgain() {
         Command act = Command.longAct(newId(), "echo left", PATIENT);
 
-        Exited left = new Exited(0, Output.of("left\n"), Output.EMPTY);
+        Exited left = printed("left\n");
         await().atMost(10, SECONDS).until(() -> runner().run(node(), act).equals(left));
 
-        assertThat(runner().run(node(), act)).isEqualTo(new Exited(0, Output.of("left\n"), Output.EMPTY));
+        assertThat(runner().run(node(), act)).isEqualTo(printed("left\n"));
         runner().stop(node(), act.id());
     }
 
@@ -432,13 +432,13 @@ public abstract class RealNodeContract extends CommandRunnerContract {
         Command act = Command.act(id, untilToldToGoOn(id) + "; echo done", PATIENT);
 
         assertThat(interrupted(read, () -> read("ps axww -o command= | awk '$1 == \"sleep\" && $2 == \"44.777\"'")
-                        .equals(new Exited(0, Output.of("sleep 44.777\n"), Output.EMPTY))))
+                        .equals(printed("sleep 44.777\n"))))
                 .isInstanceOfSatisfying(
                         TimedOut.class, e -> assertThat(e.left()).isIn(0, -1));
         await().atMost(10, SECONDS).until(() -> processes("44.777").equals(Output.EMPTY));
         assertThat(interrupted(act, () -> kept().contains(act.id()))).isInstanceOf(TimedOut.class);
         goOn(id);
-        assertThat(runner().run(node(), act)).isEqualTo(new Exited(0, Output.of("done\n"), Output.EMPTY));
+        assertThat(runner().run(node(), act)).isEqualTo(printed("done\n"));
         runner().stop(node(), act.id());
     }
 

@@ -18,7 +18,7 @@ final class ScriptedCommandRunnerTest extends CommandRunnerContract {
             .when("sleep .*")
             .hangs()
             .when("mktemp .*")
-            .by((target, command) -> new Exited(0, Output.of("once-" + drawn.incrementAndGet() + "\n"), Output.EMPTY));
+            .by((target, command) -> printed("once-" + drawn.incrementAndGet() + "\n"));
 
     @Override
     protected CommandRunner runner() {
@@ -55,13 +55,12 @@ final class ScriptedCommandRunnerTest extends CommandRunnerContract {
     void theRuleAddedLastAnswers() {
         nodes.when("exit 3").prints("changed");
 
-        assertThat(read("exit 3")).isEqualTo(new Exited(0, Output.of("changed"), Output.EMPTY));
+        assertThat(read("exit 3")).isEqualTo(printed("changed"));
     }
 
     @Test
     void answersOneAfterTheOther() {
-        nodes.when("next")
-                .answers(new Exited(0, Output.of("1"), Output.EMPTY), new Exited(0, Output.of("2"), Output.EMPTY));
+        nodes.when("next").answers(printed("1"), printed("2"));
 
         assertThat(((Exited) read("next")).out().text()).isEqualTo("1");
         assertThat(((Exited) read("next")).out().text()).isEqualTo("2");

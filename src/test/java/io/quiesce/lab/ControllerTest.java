@@ -231,7 +231,7 @@ class ControllerTest {
         String at = begun.headers().get("Location");
         assertThat(at).startsWith(SESSIONS + "/");
         assertThat(begun.body().orElseThrow().toString()).contains(at).doesNotContain(token(begun));
-        assertThat(ask("GET", SYSTEM, token(begun, Map.of()), "").status()).isEqualTo(200);
+        assertThat(ask("GET", SYSTEM, sessionLogin(begun), "").status()).isEqualTo(200);
         assertThat(read(SESSIONS).at("/Members/0/@odata.id").asText()).isEqualTo(at);
     }
 
@@ -240,9 +240,9 @@ class ControllerTest {
         ControllerAnswer begun = beginSession("admin", password);
         String at = begun.headers().get("Location");
 
-        assertThat(ask("DELETE", at, token(begun, Map.of()), "").status()).isEqualTo(204);
+        assertThat(ask("DELETE", at, sessionLogin(begun), "").status()).isEqualTo(204);
 
-        assertThat(ask("GET", SYSTEM, token(begun, Map.of()), "").status()).isEqualTo(401);
+        assertThat(ask("GET", SYSTEM, sessionLogin(begun), "").status()).isEqualTo(401);
         assertThat(ask("DELETE", at, login(), "").status()).isEqualTo(404);
     }
 
@@ -255,6 +255,10 @@ class ControllerTest {
             assertThat(message(answer)).isEqualTo("Base.1.8.ResourceAtUriUnauthorized");
             assertThat(answer.headers()).doesNotContainKeys("X-Auth-Token", "Location");
         }
+    }
+
+    @Test
+    void refusesASessionForAnIncompleteRequest() {
         assertThat(post(SESSIONS, Map.of(), "{\"UserName\": \"admin\"}").status())
                 .isEqualTo(400);
         assertThat(post(SESSIONS, Map.of(), "{").status()).isEqualTo(400);
@@ -287,7 +291,7 @@ class ControllerTest {
         machine.faults().switchOn("bmc-wrong-password", StateFile.JSON.createObjectNode());
 
         assertThat(ask("GET", SYSTEM, login(), "").status()).isEqualTo(401);
-        assertThat(ask("GET", SYSTEM, token(before, Map.of()), "").status()).isEqualTo(401);
+        assertThat(ask("GET", SYSTEM, sessionLogin(before), "").status()).isEqualTo(401);
         assertThat(beginSession("admin", password).status()).isEqualTo(401);
         assertThat(ask("GET", "/redfish/v1", Map.of(), "").status()).isEqualTo(200);
     }
@@ -359,10 +363,8 @@ class ControllerTest {
         return begun.headers().get("X-Auth-Token");
     }
 
-    private static Map<String, String> token(ControllerAnswer begun, Map<String, String> more) {
-        Map<String, String> headers = new HashMap<>(more);
-        headers.put("x-auth-token", token(begun));
-        return headers;
+    private static Map<String, String> sessionLogin(ControllerAnswer begun) {
+        return Map.of("x-auth-token", token(begun));
     }
 
     private static Map<String, String> login() {

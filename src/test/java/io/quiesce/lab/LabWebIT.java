@@ -159,7 +159,7 @@ class LabWebIT {
         assertThat(asked.at("/0/request").asText()).isEqualTo("GET " + RedfishClient.SYSTEM);
         assertThat(asked.at("/0/status").asInt()).isEqualTo(200);
         assertThat(Instant.parse(asked.at("/0/time").asText())).isBeforeOrEqualTo(Instant.now());
-        assertThat(shown().toString())
+        assertThat(shownController().toString())
                 .isEqualTo("{\"port\":%d,\"answers\":true,\"power\":\"On\"}"
                         .formatted(controller.url().getPort()));
     }
@@ -167,10 +167,10 @@ class LabWebIT {
     @Test
     void showsAControllerThatDoesNotAnswer() throws Exception {
         ask("PUT", NODE + "/faults/bmc-dead", "");
-        assertThat(shown().path("answers").asBoolean()).isFalse();
+        assertThat(shownController().path("answers").asBoolean()).isFalse();
 
         ask("DELETE", NODE + "/faults/bmc-dead", "");
-        assertThat(shown().path("answers").asBoolean()).isTrue();
+        assertThat(shownController().path("answers").asBoolean()).isTrue();
     }
 
     @Test
@@ -191,7 +191,7 @@ class LabWebIT {
     }
 
     /** Returns the controller of ovs-e1 as the lab's API shows it. */
-    private static JsonNode shown() throws Exception {
+    private static JsonNode shownController() throws Exception {
         for (JsonNode node : ask("GET", "/lab/clusters/ovs-lab", "").json().path("nodes")) {
             if (node.path("name").asText().equals("ovs-e1")) {
                 return node.path("controller");

@@ -181,7 +181,7 @@ final class DeadPeerIT {
         }
         servers.putBehind(silence.node(), full.getLocalPort(), server);
         await().pollDelay(Duration.ofMillis(200)).until(() -> true);
-        return run(silence, Command.read(silence.node(), "true", PATIENT));
+        return probe(silence);
     }
 
     private Noticed behindAWire(Silence silence) throws IOException {
@@ -192,20 +192,20 @@ final class DeadPeerIT {
             case BEFORE_CONNECT -> throw new IllegalArgumentException(silence + " has no wire");
             case AFTER_CONNECT -> {
                 wire.meets(Trouble.BLACK_HOLE);
-                yield run(silence, Command.read(silence.node(), "true", PATIENT));
+                yield probe(silence);
             }
             case IN_KEY_EXCHANGE -> {
                 wire.meets(Trouble.BLACK_HOLE, Wire.Phase.KEY_EXCHANGE);
-                yield run(silence, Command.read(silence.node(), "true", PATIENT));
+                yield probe(silence);
             }
             case IN_LOGIN -> {
                 wire.meets(Trouble.BLACK_HOLE, Wire.Phase.LOGIN);
-                yield run(silence, Command.read(silence.node(), "true", PATIENT));
+                yield probe(silence);
             }
             case BETWEEN_COMMANDS -> {
                 connect(silence);
                 wire.meets(Trouble.BLACK_HOLE);
-                yield run(silence, Command.read(silence.node(), "true", PATIENT));
+                yield probe(silence);
             }
             case AT_THE_JUMP_HOST -> {
                 servers.put(
@@ -215,7 +215,7 @@ final class DeadPeerIT {
                         Optional.of(new JumpHost("jumper", "127.0.0.1", wire.port())));
                 connect(silence);
                 wire.meets(Trouble.BLACK_HOLE);
-                yield run(silence, Command.read(silence.node(), "true", PATIENT));
+                yield probe(silence);
             }
             case IN_A_LONG_READ ->
                 silentOncePrinted(silence, Command.read(silence.node(), "echo begun; sleep 170.111", PATIENT));
@@ -272,5 +272,9 @@ final class DeadPeerIT {
 
     private static Target target(Silence silence) {
         return SshServerFixture.target(silence.node());
+    }
+
+    private Noticed probe(Silence silence) {
+        return run(silence, Command.read(silence.node(), "true", PATIENT));
     }
 }

@@ -46,7 +46,7 @@ class FloodIT {
 
     /** A command may print a binary file. Each byte that is no UTF-8 takes two bytes as text. */
     @Test
-    void soItIsOfBytesThatAreNoText() {
+    void aFloodOfBinaryBytesIsTruncatedAndCounted() {
         String line = Floods.zeroes(30 * MEBIBYTE) + " | tr '\\0' '\\377'";
 
         assertThat(floods.of(1, "read", 120, 64, line)).singleElement().satisfies(answer -> {
@@ -57,7 +57,7 @@ class FloodIT {
     }
 
     @Test
-    void soItIsOfAnAct() {
+    void theFloodOfAnActIsTruncated() {
         List<Floods.Answer> answers = floods.of(1, "act", 120, 64, Floods.zeroes(100 * MEBIBYTE));
 
         assertThat(answers).singleElement().satisfies(answer -> {

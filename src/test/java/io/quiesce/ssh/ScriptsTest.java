@@ -43,14 +43,14 @@ class ScriptsTest {
         assertThat(node.waitFor(500, TimeUnit.MILLISECONDS))
                 .as("cannot speak yet")
                 .isFalse();
-        assertThat(said(node)).endsWith("quiesce started\nquiesce running\n");
+        assertThat(output(node)).endsWith("quiesce started\nquiesce running\n");
     }
 
     @Test
     void aTimerWhoseSleepWasEndedRingsAtOnce() throws Exception {
         program("sleep", "kill $$");
 
-        assertThat(said(start(launch(LONG, Duration.ofMinutes(1))))).isEqualTo("quiesce started\nquiesce running\n");
+        assertThat(output(start(launch(LONG, Duration.ofMinutes(1))))).isEqualTo("quiesce started\nquiesce running\n");
         // the act has only just begun, and would create files while JUnit removes the home directory
         await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(home.resolve(".quiesce/one/rc")));
     }
@@ -59,14 +59,14 @@ class ScriptsTest {
     void anActThatCouldNotBeginIsLostAndNotRunning() throws Exception {
         program("setsid", "exit 127");
 
-        assertThat(said(start(launch("true", Duration.ofMinutes(1))))).isEqualTo("quiesce started\nquiesce lost\n");
+        assertThat(output(start(launch("true", Duration.ofMinutes(1))))).isEqualTo("quiesce started\nquiesce lost\n");
     }
 
     @Test
     void aFullDiskKeepsNoExitCodeRatherThanAnEmptyOne() throws Exception {
-        String said = said(start(launch("ln -s /dev/full .quiesce/one/rc", Duration.ofMinutes(1))));
+        String output = output(start(launch("ln -s /dev/full .quiesce/one/rc", Duration.ofMinutes(1))));
 
-        assertThat(said).isEqualTo("quiesce started\nquiesce lost\n");
+        assertThat(output).isEqualTo("quiesce started\nquiesce lost\n");
         assertThat(Files.isSymbolicLink(home.resolve(".quiesce/one/rc"))).isFalse();
     }
 
@@ -79,7 +79,7 @@ class ScriptsTest {
             input.write("four".getBytes(StandardCharsets.UTF_8));
         }
 
-        assertThat(said(node))
+        assertThat(output(node))
                 .isEqualTo(
                         "quiesce refused the input did not arrive whole: cat: write error: No space left on device\n");
         assertThat(home.resolve(".quiesce")).isEmptyDirectory();
@@ -88,13 +88,14 @@ class ScriptsTest {
     /** Imitates a ps that supports none of the script's options. */
     @Test
     void whereProcessesCannotBeListedNothingIsSaidToBeGone() throws Exception {
-        said(start(launch(LONG, Duration.ofMillis(10))));
+        output(start(launch(LONG, Duration.ofMillis(10))));
         program("ps", "echo 'ps: invalid option -- a' >&2; exit 1");
 
         Process stop = start(Scripts.stop("one", true, false));
-        assertThat(said(stop)).isEmpty();
+        assertThat(output(stop)).isEmpty();
         assertThat(stop.waitFor()).isEqualTo(1);
-        assertThat(said(start(launch("true", Duration.ofMillis(10))))).isEqualTo("quiesce attached\nquiesce running\n");
+        assertThat(output(start(launch("true", Duration.ofMillis(10)))))
+                .isEqualTo("quiesce attached\nquiesce running\n");
     }
 
     private static String launch(String line, Duration patience) {
@@ -112,7 +113,7 @@ class ScriptsTest {
         return shell.start();
     }
 
-    private static String said(Process node) throws IOException {
+    private static String output(Process node) throws IOException {
         return new String(node.getInputStream().readAllBytes()).replace("\0", "");
     }
 }

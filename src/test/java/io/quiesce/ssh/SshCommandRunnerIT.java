@@ -170,13 +170,13 @@ final class SshCommandRunnerIT extends RealNodeContract {
     void runsAReadOnAHostThatIsNoNode() throws Exception {
         Server bastion = servers.start("bastion");
         Server management = servers.start("management");
-        SshAccess like = access(Optional.of(new JumpHost("jumper", "127.0.0.1", bastion.port())), true);
+        SshAccess like = access(jumpHostAt(bastion.port()), true);
 
         assertThat(runner.runOn(
                         new JumpHost("ops", "127.0.0.1", management.port()),
                         like,
                         Command.read(newId(), "cat", PATIENT).withInput("read from standard input")))
-                .isEqualTo(new Exited(0, Output.of("read from standard input"), Output.EMPTY));
+                .isEqualTo(printed("read from standard input"));
         assertThat(management.received).singleElement().satisfies(line -> assertThat(line)
                 .doesNotContain("sudo", "read from standard input"));
         assertThat(bastion.logins).containsExactly("jumper");
@@ -269,7 +269,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
 
         server.cutLines();
 
-        assertThat(read("echo again")).isEqualTo(new Exited(0, Output.of("again\n"), Output.EMPTY));
+        assertThat(read("echo again")).isEqualTo(printed("again\n"));
         assertThat(server.logins).hasSize(2);
     }
 
@@ -284,7 +284,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
 
             assertThat(server.kept()).isEmpty();
             assertThat(hasty.run(NODE, Command.read(newId(), "echo back", PATIENT)))
-                    .isEqualTo(new Exited(0, Output.of("back\n"), Output.EMPTY));
+                    .isEqualTo(printed("back\n"));
         }
     }
 
@@ -391,9 +391,9 @@ final class SshCommandRunnerIT extends RealNodeContract {
         servers.withSudo(server, "[ \"$1\" = -n ] && shift && exec env AS_ROOT=yes \"$@\"");
         Command act = Command.act(newId(), "echo $AS_ROOT", PATIENT);
 
-        assertThat(read("echo $AS_ROOT")).isEqualTo(new Exited(0, Output.of("yes\n"), Output.EMPTY));
-        assertThat(runner.run(NODE, act)).isEqualTo(new Exited(0, Output.of("yes\n"), Output.EMPTY));
-        assertThat(runner.stop(NODE, act.id())).isEqualTo(new Exited(0, Output.of("0\n"), Output.EMPTY));
+        assertThat(read("echo $AS_ROOT")).isEqualTo(printed("yes\n"));
+        assertThat(runner.run(NODE, act)).isEqualTo(printed("yes\n"));
+        assertThat(runner.stop(NODE, act.id())).isEqualTo(printed("0\n"));
         assertThat(server.kept()).isEmpty();
         assertThat(server.received).hasSize(3).allMatch(line -> line.contains("exec sudo -n "));
     }
@@ -422,8 +422,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
         server.profile = "echo Welcome; echo 'no mail' >&2; printf '$ '; ";
 
         assertThat(read("echo up; echo odd >&2")).isEqualTo(new Exited(0, Output.of("up\n"), Output.of("odd\n")));
-        assertThat(runner.run(NODE, Command.act(newId(), "echo done", PATIENT)))
-                .isEqualTo(new Exited(0, Output.of("done\n"), Output.EMPTY));
+        assertThat(runner.run(NODE, Command.act(newId(), "echo done", PATIENT))).isEqualTo(printed("done\n"));
     }
 
     @Test
@@ -440,8 +439,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
     void anUnknownHostKeyIsShownAsOpenSshShowsIt() throws Exception {
         Server stranger = servers.startUnknown("stranger");
 
-        NotStarted result =
-                (NotStarted) runner.run(SshServerFixture.target("stranger"), Command.read(newId(), "true", PATIENT));
+        NotStarted result = (NotStarted) readOn("stranger", "true");
 
         assertThat(result.why())
                 .contains("c/stranger", "127.0.0.1:" + stranger.port(), "unknown", "nothing was sent")
@@ -473,14 +471,9 @@ final class SshCommandRunnerIT extends RealNodeContract {
         Server bastion = servers.start("bastion");
         for (String name : List.of("behind1", "behind2")) {
             Server behind = servers.start(name);
-            servers.put(
-                    name,
-                    behind.port(),
-                    servers.identityFile(),
-                    Optional.of(new JumpHost("jumper", "127.0.0.1", bastion.port())));
+            servers.put(name, behind.port(), servers.identityFile(), jumpHostAt(bastion.port()));
 
-            assertThat(runner.run(SshServerFixture.target(name), Command.read(newId(), "echo " + name, PATIENT)))
-                    .isEqualTo(new Exited(0, Output.of(name + "\n"), Output.EMPTY));
+            assertThat(readOn(name, "echo " + name)).isEqualTo(printed(name + "\n"));
         }
         assertThat(bastion.logins).containsExactly("jumper");
         assertThat(bastion.received).isEmpty();
@@ -489,33 +482,23 @@ final class SshCommandRunnerIT extends RealNodeContract {
     @Test
     void saysThatTheJumpHostDoesNotGetThrough() throws Exception {
         Server bastion = servers.start("bastion");
-        servers.put(
-                "behind",
-                closedPort(),
-                servers.identityFile(),
-                Optional.of(new JumpHost("jumper", "127.0.0.1", bastion.port())));
+        servers.put("behind", closedPort(), servers.identityFile(), jumpHostAt(bastion.port()));
 
-        assertThat(runner.run(SshServerFixture.target("behind"), Command.read(newId(), "true", PATIENT)))
-                .isInstanceOfSatisfying(NotStarted.class, not -> {
-                    assertThat(not.reason()).isIn(Reason.REFUSED, Reason.UNREACHABLE);
-                    assertThat(not.why()).contains("jump host");
-                });
+        assertThat(readOn("behind", "true")).isInstanceOfSatisfying(NotStarted.class, not -> {
+            assertThat(not.reason()).isIn(Reason.REFUSED, Reason.UNREACHABLE);
+            assertThat(not.why()).contains("jump host");
+        });
     }
 
     @Test
     void aJumpHostThatIsAwaySaysNothingOfTheNodeBehindIt() throws Exception {
         for (int port : List.of(closedPort(), silentPort())) {
-            servers.put(
-                    "behind" + port,
-                    server.port(),
-                    servers.identityFile(),
-                    Optional.of(new JumpHost("jumper", "127.0.0.1", port)));
+            servers.put("behind" + port, server.port(), servers.identityFile(), jumpHostAt(port));
 
-            assertThat(runner.run(SshServerFixture.target("behind" + port), Command.read(newId(), "true", PATIENT)))
-                    .isInstanceOfSatisfying(NotStarted.class, not -> {
-                        assertThat(not.reason()).isEqualTo(Reason.NO_WAY);
-                        assertThat(not.why()).contains("no way through", "jump host", String.valueOf(port));
-                    });
+            assertThat(readOn("behind" + port, "true")).isInstanceOfSatisfying(NotStarted.class, not -> {
+                assertThat(not.reason()).isEqualTo(Reason.NO_WAY);
+                assertThat(not.why()).contains("no way through", "jump host", String.valueOf(port));
+            });
         }
     }
 
@@ -529,9 +512,8 @@ final class SshCommandRunnerIT extends RealNodeContract {
             port = full.getLocalPort();
             servers.put("away", port, servers.identityFile(), Optional.empty());
 
-            assertThat(runner.run(SshServerFixture.target("away"), Command.read(newId(), "true", PATIENT)))
-                    .isInstanceOfSatisfying(
-                            NotStarted.class, not -> assertThat(not.reason()).isEqualTo(Reason.UNREACHABLE));
+            assertThat(readOn("away", "true")).isInstanceOfSatisfying(NotStarted.class, not -> assertThat(not.reason())
+                    .isEqualTo(Reason.UNREACHABLE));
         }
     }
 
@@ -539,11 +521,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
     void aSilentNodeIsNotTakenForOffOnAnyRoute() throws Exception {
         Server bastion = servers.start("bastion");
         servers.put("hangs", silentPort(), servers.identityFile(), Optional.empty());
-        servers.put(
-                "behind",
-                silentPort(),
-                servers.identityFile(),
-                Optional.of(new JumpHost("jumper", "127.0.0.1", bastion.port())));
+        servers.put("behind", silentPort(), servers.identityFile(), jumpHostAt(bastion.port()));
 
         Duration second = Duration.ofSeconds(1);
         try (SshCommandRunner hasty = new SshCommandRunner(servers::find, settings(PATIENT, second, second))) {
@@ -582,11 +560,10 @@ final class SshCommandRunnerIT extends RealNodeContract {
         Path garbage = Files.writeString(dir.resolve("garbage"), "no key\n");
         servers.put("n2", server.port(), garbage, Optional.empty());
 
-        assertThat(runner.run(SshServerFixture.target("n2"), Command.read(newId(), "true", PATIENT)))
-                .isInstanceOfSatisfying(NotStarted.class, not -> {
-                    assertThat(not.reason()).isEqualTo(Reason.LOGIN_REFUSED);
-                    assertThat(not.why()).contains(garbage.toString());
-                });
+        assertThat(readOn("n2", "true")).isInstanceOfSatisfying(NotStarted.class, not -> {
+            assertThat(not.reason()).isEqualTo(Reason.LOGIN_REFUSED);
+            assertThat(not.why()).contains(garbage.toString());
+        });
     }
 
     @Test
@@ -596,7 +573,14 @@ final class SshCommandRunnerIT extends RealNodeContract {
         both.alsoShow(rsa);
         servers.trust(both, rsa);
 
-        assertThat(runner.run(SshServerFixture.target("both"), Command.read(newId(), "echo rsa", PATIENT)))
-                .isEqualTo(new Exited(0, Output.of("rsa\n"), Output.EMPTY));
+        assertThat(readOn("both", "echo rsa")).isEqualTo(printed("rsa\n"));
+    }
+
+    private CommandResult readOn(String node, String line) {
+        return runner.run(SshServerFixture.target(node), Command.read(newId(), line, PATIENT));
+    }
+
+    private static Optional<JumpHost> jumpHostAt(int port) {
+        return Optional.of(new JumpHost("jumper", "127.0.0.1", port));
     }
 }

@@ -71,10 +71,9 @@ class BrokerTest {
             says("node1", "rabbitmq-diagnostics ping", "rabbit-diag-ping");
             says("node2", "rabbitmq-diagnostics ping", "rabbit-diag-ping-stopapp");
             says("node1", "rabbitmqctl cluster_status", "rabbit-cluster_status-stopapp-from-peer");
-            assertThat(hosts.on(
-                                    "node2",
-                                    "systemctl is-active rabbitmq-server; rabbitmqctl -q force_boot; rabbitmqctl start_app")
-                            .code())
+            assertThat(hosts.exitCode(
+                            "node2",
+                            "systemctl is-active rabbitmq-server; rabbitmqctl -q force_boot; rabbitmqctl start_app"))
                     .isZero();
             says("node1", "rabbitmqctl cluster_status", "rabbit-cluster_status-healthy");
         }
@@ -146,8 +145,7 @@ class BrokerTest {
             assertThat(Duration.between(begun, Instant.now())).isGreaterThan(Duration.ofMillis(1500));
             assertThat(alone.code()).isEqualTo(1);
             assertThat(alone.out()).contains("FAILED - check /var/log/rabbitmq/startup_");
-            assertThat(lab.on("ovs-m1", "service rabbitmq-server status").code())
-                    .isEqualTo(3);
+            assertThat(lab.exitCode("ovs-m1", "service rabbitmq-server status")).isEqualTo(3);
             assertThat(lab.on("ovs-m1", "rabbitmqctl force_boot"))
                     .matches(it -> it.code() == 1 && it.err().startsWith("Error: could not recognise command\n"));
         }
@@ -162,7 +160,7 @@ class BrokerTest {
                     .toList();
 
             assertThat(starts).extracting(CompletableFuture::join).allMatch(it -> it.code() == 0);
-            assertThat(lab.on("ovs-m1", STATUS).out())
+            assertThat(lab.output("ovs-m1", STATUS))
                     .contains("{running_nodes,['rabbit@ovs-m2','rabbit@ovs-m3','rabbit@ovs-m1']}");
         }
 
@@ -171,26 +169,25 @@ class BrokerTest {
             stopAll();
 
             for (String node : List.of("ovs-m3", "ovs-m2", "ovs-m1")) {
-                assertThat(lab.on(node, "service rabbitmq-server start").code()).isZero();
+                assertThat(lab.exitCode(node, "service rabbitmq-server start")).isZero();
             }
         }
 
         private void stopAll() {
             for (String node : List.of("ovs-m1", "ovs-m2", "ovs-m3")) {
-                assertThat(lab.on(node, "service rabbitmq-server stop").code()).isZero();
+                assertThat(lab.exitCode(node, "service rabbitmq-server stop")).isZero();
             }
         }
 
         @Test
         void answersWithoutRunningNodesWhileItsApplicationIsStopped() {
-            assertThat(lab.on("ovs-m2", "rabbitmqctl stop_app; rabbitmqctl cluster_status")
-                            .out())
+            assertThat(lab.output("ovs-m2", "rabbitmqctl stop_app; rabbitmqctl cluster_status"))
                     .isEqualTo("Stopping node 'rabbit@ovs-m2' ...\n...done.\n"
                             + "Cluster status of node 'rabbit@ovs-m2' ...\n"
                             + "[{nodes,[{disc,['rabbit@ovs-m1','rabbit@ovs-m2','rabbit@ovs-m3']}]}]\n...done.\n");
             assertThat(lab.on("ovs-m2", "rabbitmqctl list_queues"))
                     .matches(it -> it.code() == 2 && it.err().startsWith("Error: {aborted,{no_exists,[rabbit_queue"));
-            assertThat(lab.on("ovs-m2", "rabbitmqctl start_app; " + STATUS).out())
+            assertThat(lab.output("ovs-m2", "rabbitmqctl start_app; " + STATUS))
                     .contains("{running_nodes,['rabbit@ovs-m2','rabbit@ovs-m3','rabbit@ovs-m1']}");
             assertThat(lab.effects("ovs-m2"))
                     .containsExactly("broker stopped rabbitmq-server", "broker started rabbitmq-server");
@@ -199,12 +196,12 @@ class BrokerTest {
         @Test
         void isWholeAgainAfterTheUntrustedSideWasRestarted() {
             lab.faults("ovs-m3", "{\"partition\": {}}");
-            assertThat(lab.on("ovs-m1", STATUS).out()).contains("{partitions,[{'rabbit@ovs-m1',['rabbit@ovs-m3']}");
+            assertThat(lab.output("ovs-m1", STATUS)).contains("{partitions,[{'rabbit@ovs-m1',['rabbit@ovs-m3']}");
 
             lab.on("ovs-m3", "service rabbitmq-server restart");
 
             for (String node : List.of("ovs-m1", "ovs-m3")) {
-                assertThat(lab.on(node, STATUS).out()).contains("'rabbit@ovs-m1']},\n {partitions,[]}]");
+                assertThat(lab.output(node, STATUS)).contains("'rabbit@ovs-m1']},\n {partitions,[]}]");
             }
         }
 
@@ -213,22 +210,22 @@ class BrokerTest {
             String queue = "rabbitmqctl -q list_queues name messages | awk '$1 == \"ovs_Xw2sHc8ZyQ4uGfRb\" {print $2}'";
             lab.faults("ovs-e1", "{\"queues-grow\": {\"perSecond\": 20}}");
 
-            int first = Integer.parseInt(lab.on("ovs-m1", queue).out().strip());
+            int first = Integer.parseInt(lab.output("ovs-m1", queue).strip());
             await().untilAsserted(() -> assertThat(
-                            Integer.parseInt(lab.on("ovs-m1", queue).out().strip()))
+                            Integer.parseInt(lab.output("ovs-m1", queue).strip()))
                     .isGreaterThan(first + 20));
             lab.faults("ovs-e1", "{}");
-            assertThat(lab.on("ovs-m1", queue).out()).isEqualTo("0\n");
+            assertThat(lab.output("ovs-m1", queue)).isEqualTo("0\n");
         }
 
         @Test
         void hasTheQueueOfAWorkerOnlyWhileItIsConnected() {
             String queues = "rabbitmqctl -q list_queues name messages";
-            assertThat(lab.on("ovs-m1", queues).out()).contains("celery@ovs-e1.celery.pidbox\t0\n");
+            assertThat(lab.output("ovs-m1", queues)).contains("celery@ovs-e1.celery.pidbox\t0\n");
 
             lab.on("ovs-e1", "stop ovs-workers");
 
-            assertThat(lab.on("ovs-m1", queues).out()).doesNotContain("celery@ovs-e1");
+            assertThat(lab.output("ovs-m1", queues)).doesNotContain("celery@ovs-e1");
         }
 
         @Test
@@ -237,7 +234,7 @@ class BrokerTest {
             past.shutDown("ovs-e1", 10);
             past.boots("ovs-e1", 100);
 
-            assertThat(lab.on("ovs-e1", STATUS).out())
+            assertThat(lab.output("ovs-e1", STATUS))
                     .isEqualTo("[{nodes,[{disc,['rabbit@ovs-e1']}]},\n"
                             + " {running_nodes,['rabbit@ovs-e1']},\n {partitions,[]}]\n");
         }

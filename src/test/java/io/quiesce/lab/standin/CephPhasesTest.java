@@ -57,7 +57,7 @@ class CephPhasesTest {
                 Map<String, String> inputs = inputs(task);
                 List<String> hosts = HOSTS.get(inputs.get("nodes"));
                 for (String host : inputs.get("atOnce").equals("any") ? hosts.subList(0, 1) : hosts) {
-                    assertThat(lab.on(host, inputs.get("command")).code())
+                    assertThat(lab.exitCode(host, inputs.get("command")))
                             .as("%s on %s", task.getName(), host)
                             .isZero();
                 }
@@ -86,8 +86,7 @@ class CephPhasesTest {
 
         assertThat(begin("ceph-stop-services")).isEmpty();
 
-        assertThat(lab.on("ce-3", "systemctl is-active 'ceph-mon@*' 'ceph-osd@*'")
-                        .code())
+        assertThat(lab.exitCode("ce-3", "systemctl is-active 'ceph-mon@*' 'ceph-osd@*'"))
                 .isNotZero();
     }
 
@@ -97,16 +96,16 @@ class CephPhasesTest {
 
         String agree = begin("ceph-wait-until-whole");
 
-        await().atMost(Duration.ofSeconds(60)).until(() -> lab.on("ce-1", agree).code() == 0);
+        await().atMost(Duration.ofSeconds(60)).until(() -> lab.exitCode("ce-1", agree) == 0);
     }
 
     @Test
     void aClientIsSeenUntilItHasGone() {
         String clients = commandOf((CallActivity) element("ceph-stop-clients", "Call_ClientsLeft"));
-        assertThat(lab.on("ce-1", clients).out()).startsWith("10.79.0.15:0 uses rbd_header.");
+        assertThat(lab.output("ce-1", clients)).startsWith("10.79.0.15:0 uses rbd_header.");
 
         lab.on("ce-4", "systemctl stop 'ceph-osd@*'");
-        assertThat(lab.on("ce-1", clients).out()).startsWith("10.79.0.15:0 uses rbd_header.");
+        assertThat(lab.output("ce-1", clients)).startsWith("10.79.0.15:0 uses rbd_header.");
 
         lab.on("ce-c1", "systemctl stop ledger");
         Answer afterwards = lab.on("ce-1", clients);

@@ -21,8 +21,8 @@ class CephTest {
     private static final Map<String, String> HOSTS =
             Map.of("basalt", "ce-1", "granite", "ce-2", "slate", "ce-3", "gravel", "ce-4", "clay", "ce-c1");
 
-    private static final String MONITORS = "systemctl stop 'ceph-mon@*'";
-    private static final String OSDS = "systemctl stop 'ceph-osd@*' 'ceph-*@osd.*'";
+    private static final String STOP_MONITORS = "systemctl stop 'ceph-mon@*'";
+    private static final String STOP_OSDS = "systemctl stop 'ceph-osd@*' 'ceph-*@osd.*'";
     private static final String CLEAN = "33 pgs: 33 active+clean;";
 
     @TempDir
@@ -36,7 +36,7 @@ class CephTest {
     }
 
     private void awaitClean() {
-        awaitUntil(() -> lab.on("ce-2", "ceph pg stat").out().startsWith(CLEAN));
+        awaitUntil(() -> lab.output("ce-2", "ceph pg stat").startsWith(CLEAN));
     }
 
     @Test
@@ -46,20 +46,19 @@ class CephTest {
 
     @Test
     void withoutAQuorumOnlyATimeOutOfTheMonitorsHelps() {
-        lab.on("ce-1", MONITORS);
-        assertThat(lab.on("ce-2", "ceph health").out()).isEqualTo("HEALTH_WARN 1/3 mons down, quorum ce-2,ce-3\n");
-        lab.on("ce-3", MONITORS);
+        lab.on("ce-1", STOP_MONITORS);
+        assertThat(lab.output("ce-2", "ceph health")).isEqualTo("HEALTH_WARN 1/3 mons down, quorum ce-2,ce-3\n");
+        lab.on("ce-3", STOP_MONITORS);
 
-        assertThat(lab.on("ce-2", "timeout 1 ceph health").code()).isEqualTo(124);
-        assertThat(lab.on("ce-2", "timeout 1 ceph --rados-mon-op-timeout 1 health")
-                        .code())
+        assertThat(lab.exitCode("ce-2", "timeout 1 ceph health")).isEqualTo(124);
+        assertThat(lab.exitCode("ce-2", "timeout 1 ceph --rados-mon-op-timeout 1 health"))
                 .isEqualTo(124);
         assertThat(lab.on("ce-2", "ceph --connect-timeout 5 osd set noout"))
                 .isEqualTo(new Answer(1, "", "timed out\n"));
-        assertThat(lab.on("ce-2", "ceph daemon mon.ce-2 mon_status").out()).contains("\"state\": \"probing\"");
+        assertThat(lab.output("ce-2", "ceph daemon mon.ce-2 mon_status")).contains("\"state\": \"probing\"");
 
         lab.on("ce-1", "systemctl start ceph-mon@ce-1");
-        assertThat(lab.on("ce-2", "ceph osd dump -f json").out())
+        assertThat(lab.output("ce-2", "ceph osd dump -f json"))
                 .as("it was not carried out later")
                 .doesNotContain("noout");
     }
@@ -70,37 +69,38 @@ class CephTest {
             lab.on(host, "systemctl stop 'ceph-mgr@*'");
         }
 
-        assertThat(lab.on("ce-1", "timeout 1 ceph --connect-timeout 1 pg stat").code())
+        assertThat(lab.exitCode("ce-1", "timeout 1 ceph --connect-timeout 1 pg stat"))
                 .isEqualTo(124);
-        assertThat(lab.on("ce-1", "timeout 1 ceph osd ok-to-stop 0").code()).isEqualTo(124);
-        assertThat(lab.on("ce-1", "ceph osd stat").out()).startsWith("5 osds: 5 up");
-        awaitUntil(() -> lab.on("ce-1", "ceph health").out().equals("HEALTH_WARN no active mgr\n"));
+        assertThat(lab.exitCode("ce-1", "timeout 1 ceph osd ok-to-stop 0")).isEqualTo(124);
+        assertThat(lab.output("ce-1", "ceph osd stat")).startsWith("5 osds: 5 up");
+        awaitUntil(() -> lab.output("ce-1", "ceph health").equals("HEALTH_WARN no active mgr\n"));
     }
 
     @Test
     void theNextManagerFirstHasToHearOfThePlacementGroups() {
         lab.on("ce-1", "ceph mgr fail ce-1");
-        awaitUntil(() -> lab.on("ce-1", "ceph mgr stat").out().contains("\"active_name\": \"ce-2\""));
+        awaitUntil(() -> lab.output("ce-1", "ceph mgr stat").contains("\"active_name\": \"ce-2\""));
         PretendedCluster slow = lab.atPace(100);
 
         Answer stat = slow.on("ce-1", "ceph pg stat");
         assertThat(stat.out()).startsWith("33 pgs: 33 unknown; 0 B data");
         assertThat(stat.err()).startsWith("Warning: due to ceph-mgr restart");
-        assertThat(slow.on("ce-1", "ceph osd ok-to-stop 0").code()).isEqualTo(11);
-        assertThat(slow.on("ce-1", "ceph health").out()).isEqualTo("HEALTH_OK\n");
+        assertThat(slow.exitCode("ce-1", "ceph osd ok-to-stop 0")).isEqualTo(11);
+        assertThat(slow.output("ce-1", "ceph health")).isEqualTo("HEALTH_OK\n");
         awaitClean();
     }
 
     @Test
     void theLastOsdNeverCountsAsDown() {
         for (String host : new String[] {"ce-4", "ce-3", "ce-2", "ce-1"}) {
-            assertThat(lab.on(host, OSDS + " && ! systemctl --quiet is-active 'ceph-osd@*' && ! pgrep -x ceph-osd"))
+            assertThat(lab.on(
+                            host, STOP_OSDS + " && ! systemctl --quiet is-active 'ceph-osd@*' && ! pgrep -x ceph-osd"))
                     .isEqualTo(new Answer(0, "", ""));
         }
-        assertThat(lab.on("ce-1", "ceph osd stat").out()).startsWith("5 osds: 1 up");
+        assertThat(lab.output("ce-1", "ceph osd stat")).startsWith("5 osds: 1 up");
 
         for (String host : new String[] {"ce-4", "ce-3", "ce-2", "ce-1"}) {
-            assertThat(lab.on(host, "systemctl start ceph.target").code()).isZero();
+            assertThat(lab.exitCode(host, "systemctl start ceph.target")).isZero();
         }
         awaitClean();
     }
@@ -108,18 +108,17 @@ class CephTest {
     @Test
     void anOsdThatFoundNoMonitorsStartsOnlyOnceItsFailureIsReset() {
         PretendedCluster fast = lab.atPace(0.0005);
-        fast.on("ce-1", MONITORS);
-        fast.on("ce-2", MONITORS);
+        fast.on("ce-1", STOP_MONITORS);
+        fast.on("ce-2", STOP_MONITORS);
         fast.on("ce-4", "systemctl stop ceph-osd@3; systemctl start ceph-osd@3");
-        awaitUntil(() -> fast.on("ce-4", "systemctl is-active ceph-osd@3").out().equals("failed\n"));
+        awaitUntil(() -> fast.output("ce-4", "systemctl is-active ceph-osd@3").equals("failed\n"));
         fast.on("ce-1", "systemctl start ceph.target");
 
         assertThat(fast.on("ce-4", "systemctl start ceph-osd.target; systemctl is-active ceph-osd@3"))
                 .isEqualTo(new Answer(3, "failed\n", ""));
         assertThat(fast.on("ce-4", "systemctl start ceph-osd@3").err())
                 .startsWith("Job for ceph-osd@3.service failed because the control process exited with error code.");
-        assertThat(fast.on("ce-4", "systemctl reset-failed 'ceph-osd@*'; systemctl start ceph.target")
-                        .code())
+        assertThat(fast.exitCode("ce-4", "systemctl reset-failed 'ceph-osd@*'; systemctl start ceph.target"))
                 .isZero();
         awaitClean();
     }
@@ -128,23 +127,23 @@ class CephTest {
     void withoutNooutTheDataOfAnOsdIsCopiedAndTheHealthIsGoodAgain() {
         PretendedCluster fast = lab.atPace(0.0005);
         fast.on("ce-1", "ceph osd set-group noout ce-2");
-        fast.on("ce-2", OSDS);
+        fast.on("ce-2", STOP_OSDS);
         fast.on("ce-1", "sleep 0.5; ceph osd stat");
         assertThat(lab.effects("ce-2")).doesNotContain("osd marked out osd.1");
-        assertThat(fast.on("ce-1", "ceph osd ok-to-stop 0").code()).isEqualTo(16);
+        assertThat(fast.exitCode("ce-1", "ceph osd ok-to-stop 0")).isEqualTo(16);
 
         fast.on("ce-1", "ceph osd unset-group noout ce-2");
 
-        awaitUntil(() -> fast.on("ce-1", "ceph health").out().equals("HEALTH_OK\n"));
-        assertThat(fast.on("ce-1", "ceph osd stat").out()).contains("4 up", "4 in");
+        awaitUntil(() -> fast.output("ce-1", "ceph health").equals("HEALTH_OK\n"));
+        assertThat(fast.output("ce-1", "ceph osd stat")).contains("4 up", "4 in");
         assertThat(lab.effects("ce-2")).contains("osd marked out osd.1");
     }
 
     @Test
     void processesGoAndReturnWithTheirHost() {
         lab.power("ce-4", "{\"power\": \"off\"}");
-        awaitUntil(() -> lab.on("ce-1", "ceph osd stat").out().startsWith("5 osds: 3 up"));
-        assertThat(lab.on("ce-1", "ceph health").out()).contains("2 osds down; 1 host (2 osds) down", "8/24 objects");
+        awaitUntil(() -> lab.output("ce-1", "ceph osd stat").startsWith("5 osds: 3 up"));
+        assertThat(lab.output("ce-1", "ceph health")).contains("2 osds down; 1 host (2 osds) down", "8/24 objects");
 
         lab.power("ce-4", "{\"power\": \"on\"}");
         awaitClean();
@@ -153,15 +152,15 @@ class CephTest {
     @Test
     void aClientHasItsImageOpenWhileItRunsAndLongerByAFault() {
         lab.on("ce-c1", "systemctl stop ledger");
-        assertThat(lab.on("ce-1", "rbd status vms/ledger").out()).isEqualTo("Watchers: none\n");
+        assertThat(lab.output("ce-1", "rbd status vms/ledger")).isEqualTo("Watchers: none\n");
         lab.on("ce-c1", "systemctl start ledger");
         lab.faults("ce-c1", "{\"image-held\": {}}");
 
         lab.on("ce-c1", "systemctl stop ledger");
 
-        assertThat(lab.on("ce-1", "rbd status vms/ledger").out()).startsWith("Watchers:\n\twatcher=10.79.0.15:0/");
+        assertThat(lab.output("ce-1", "rbd status vms/ledger")).startsWith("Watchers:\n\twatcher=10.79.0.15:0/");
         lab.faults("ce-c1", "{}");
-        assertThat(lab.on("ce-1", "rbd status vms/ledger --format json").out()).isEqualTo("{\"watchers\":[]}\n");
+        assertThat(lab.output("ce-1", "rbd status vms/ledger --format json")).isEqualTo("{\"watchers\":[]}\n");
     }
 
     /** Recorded on a real Ceph, without the numbers for object, client, cookie and nonce. */
@@ -194,18 +193,18 @@ class CephTest {
         assertThat(answer.out().replaceAll("(?<=rbd_header\\.)\\w+|(?<=: )\\d{4,}", "#"))
                 .contains(WATCHER);
         assertThat(answer.out()).contains("osd.0: []\n").containsOnlyOnce("\"addr\": \"10.79.0.15:0\"");
-        lab.on("ce-1", OSDS);
-        assertThat(lab.on("ce-1", "ceph tell 'osd.*' dump_watchers").code()).isEqualTo(6);
+        lab.on("ce-1", STOP_OSDS);
+        assertThat(lab.exitCode("ce-1", "ceph tell 'osd.*' dump_watchers")).isEqualTo(6);
     }
 
     @Test
     void faultsKeepAnOsdDownAndAGroupDegraded() {
         lab.faults("ce-3", "{\"degraded-group\": {\"group\": \"2.c\"}}");
-        assertThat(lab.on("ce-1", "ceph health detail").out())
+        assertThat(lab.output("ce-1", "ceph health detail"))
                 .contains("pg 2.c is active+undersized+degraded, acting [3,0]");
         lab.faults("ce-3", "{\"osd-stays-down\": {\"osd\": \"2\"}}");
-        lab.on("ce-3", OSDS + "; systemctl reset-failed 'ceph-osd@*'; systemctl start ceph.target");
-        assertThat(lab.on("ce-3", "systemctl is-active ceph-osd@2").out()).isEqualTo("failed\n");
+        lab.on("ce-3", STOP_OSDS + "; systemctl reset-failed 'ceph-osd@*'; systemctl start ceph.target");
+        assertThat(lab.output("ce-3", "systemctl is-active ceph-osd@2")).isEqualTo("failed\n");
 
         lab.faults("ce-3", "{}");
 
@@ -220,8 +219,7 @@ class CephTest {
                                 "echo '{\"a\": 3}' | python3 -c 'import json, sys; print(json.load(sys.stdin)[\"a\"], sys.argv[1])' x"))
                 .isEqualTo(new Answer(0, "3 x\n", ""));
         assertThat(lab.on("ce-1", "python3 -c 'import sys; sys.exit(\"no\")'")).isEqualTo(new Answer(1, "", "no\n"));
-        assertThat(lab.on("ce-1", "python3 -c 'print(open(\"/etc/hostname\").read())'")
-                        .out())
+        assertThat(lab.output("ce-1", "python3 -c 'print(open(\"/etc/hostname\").read())'"))
                 .isEqualTo("ce-1\n\n");
         for (String module : new String[] {"os", "subprocess", "socket"}) {
             assertThat(lab.on("ce-1", "python3 -c 'import %s'".formatted(module))

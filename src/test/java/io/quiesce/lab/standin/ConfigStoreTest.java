@@ -57,8 +57,8 @@ class ConfigStoreTest {
         assertThat(lab.on("os-m1", type)).isEqualTo(new Answer(0, "MASTER\n", ""));
         assertThat(lab.on("os-e1", type)).isEqualTo(new Answer(0, "EXTRA\n", ""));
         assertThat(lab.on("os-e1", "ovs config get ovs/nosuch")).isEqualTo(new Answer(0, "", ""));
-        assertThat(lab.on("os-e1", "ovs config list ovs/vpools").out().lines()).hasSize(4);
-        assertThat(lab.on("os-e1", "cat /opt/OpenvStorage/config/ovs.json").code())
+        assertThat(lab.output("os-e1", "ovs config list ovs/vpools").lines()).hasSize(4);
+        assertThat(lab.exitCode("os-e1", "cat /opt/OpenvStorage/config/ovs.json"))
                 .isEqualTo(1);
     }
 
@@ -78,9 +78,8 @@ class ConfigStoreTest {
             assertThat(lab.on("os-m2", "arakoon --who-master -config " + inStore(database)))
                     .isEqualTo(new Answer(0, "7gTnQ2vXyB5cRk1L\n", ""));
         }
-        assertThat(lab.on("os-m2", "arakoon --who-master -config " + INI).out()).isEqualTo("7gTnQ2vXyB5cRk1L\n");
-        assertThat(lab.on("os-m2", "arakoon --who-master -config " + inStore("nosuch"))
-                        .code())
+        assertThat(lab.output("os-m2", "arakoon --who-master -config " + INI)).isEqualTo("7gTnQ2vXyB5cRk1L\n");
+        assertThat(lab.exitCode("os-m2", "arakoon --who-master -config " + inStore("nosuch")))
                 .isEqualTo(2);
         loseTheQuorum();
         for (String config : new String[] {INI, inStore("ovsdb")}) {
@@ -97,17 +96,16 @@ class ConfigStoreTest {
         assertThat(lab.on("os-m3", ask + "Hd9sWp3JzFa6MuEo")).isEqualTo(new Answer(0, "Slave_steady_state\n", ""));
         assertThat(lab.on("os-m3", ask + "zz").err()).contains("zz is not known in config");
         assertThat(lab.atPace(1)
-                        .on(
+                        .output(
                                 "os-m2",
                                 "service ovs-arakoon-ovsdb stop; service ovs-arakoon-ovsdb start; "
                                         + ask
-                                        + "Hd9sWp3JzFa6MuEo")
-                        .out())
+                                        + "Hd9sWp3JzFa6MuEo"))
                 .endsWith("Slave_discovered_other_master\n");
         lab.on("os-m2", "service ovs-arakoon-ovsdb stop");
         assertThat(lab.on("os-m2", ask + "Hd9sWp3JzFa6MuEo").err()).contains("ECONNREFUSED");
         lab.on("os-m3", "service ovs-arakoon-ovsdb stop");
-        assertThat(lab.on("os-m1", ask + "7gTnQ2vXyB5cRk1L").out()).isEqualTo("Wait_for_promises\n");
+        assertThat(lab.output("os-m1", ask + "7gTnQ2vXyB5cRk1L")).isEqualTo("Wait_for_promises\n");
     }
 
     private static String inStore(String database) {
@@ -158,7 +156,7 @@ class ConfigStoreTest {
     void printsItsServicesOnlyUnbufferedOrWhenTheLoopEnds() {
         assertThat(lab.on("os-m1", "timeout 0.8 ovs monitor services")).isEqualTo(new Answer(124, "", ""));
 
-        assertThat(lab.on("os-m1", "timeout -s INT 5 ovs monitor services").out())
+        assertThat(lab.output("os-m1", "timeout -s INT 5 ovs monitor services"))
                 .startsWith("\u001b[2J\u001b[H\nRunning processes\n=================\n\n")
                 .contains("ovs-workers")
                 .contains("\n\nNon-running processes\n=====================\n");

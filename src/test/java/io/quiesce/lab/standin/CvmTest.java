@@ -21,14 +21,14 @@ class CvmTest {
 
     @Test
     void showsAMemberInTheLayoutOfItsRelease() {
-        assertThat(lab.on("vx-2", "vxclustadm -v nodestate").out())
+        assertThat(lab.output("vx-2", "vxclustadm -v nodestate"))
                 .isEqualTo(
                         "state: cluster member\nnodeId=1\nmasterId=0\nneighborId=2\nmembers[0]=0xf\njoiners[0]=0x0\n"
                                 + "leavers[0]=0x0\nmembers[1]=0x0\njoiners[1]=0x0\nleavers[1]=0x0\nreconfig_seqnum=0x9f9767\nvxfen=on\n");
-        assertThat(lab.on("vx-2", "vxclustadm nodestate").out()).isEqualTo("state: cluster member\n");
+        assertThat(lab.output("vx-2", "vxclustadm nodestate")).isEqualTo("state: cluster member\n");
 
         lab.faults("vx-2", "{\"nodestate-layout\": {\"layout\": \"old\"}}");
-        assertThat(lab.on("vx-2", "vxclustadm -v nodestate").out())
+        assertThat(lab.output("vx-2", "vxclustadm -v nodestate"))
                 .isEqualTo("state: cluster member\n        nodeId=1\n        masterId=0\n        neighborId=2\n"
                         + "        members=0xf\n        joiners=0x0\n        leavers=0x0\n"
                         + "        reconfig_seqnum=0x9f9767\n        vxfen=on\n");
@@ -36,39 +36,40 @@ class CvmTest {
 
     @Test
     void mapsNumbersOfTheClusterToThoseOfItsMonitor() {
-        assertThat(lab.on("vx-3", "vxclustadm nidmap").out().lines().map(String::strip))
+        assertThat(lab.output("vx-3", "vxclustadm nidmap").lines().map(String::strip))
                 .containsExactly(
                         "Name                             CVM Nid    CM Nid     State",
                         "vx-1                            0          0          Joined: Master",
                         "vx-2                            1          1          Joined: Slave",
                         "vx-3                            2          2          Joined: Slave",
                         "vx-4                            3          3          Joined: Slave");
+    }
 
+    @Test
+    void aNodeMayHaveAnotherNumberInItsMonitor() {
         assertThat(PretendedCluster.vxLabBare(directory.resolve("bare"))
-                        .on("vb-2", "vxclustadm nidmap | tail -2")
-                        .out()
+                        .output("vb-2", "vxclustadm nidmap | tail -2")
                         .replaceAll(" +", " "))
                 .isEqualTo("vb-1 1 0 Joined: Master \nvb-2 0 1 Joined: Slave \n");
     }
 
     @Test
     void showsItsRoleItsDiskGroupsAndItsPorts() {
-        assertThat(lab.on("vx-1", "vxdctl -c mode").out())
+        assertThat(lab.output("vx-1", "vxdctl -c mode"))
                 .isEqualTo("mode: enabled: cluster active - MASTER\nmaster: vx-1\n");
-        assertThat(lab.on("vx-4", "vxdctl -c mode; vxdctl protocolversion; vxdctl mode")
-                        .out())
+        assertThat(lab.output("vx-4", "vxdctl -c mode; vxdctl protocolversion; vxdctl mode"))
                 .isEqualTo(
                         "mode: enabled: cluster active - SLAVE\nmaster: vx-1\nCluster running at protocol 160\nmode: enabled\n");
-        assertThat(lab.on("vx-4", "vxdg list").out())
+        assertThat(lab.output("vx-4", "vxdg list"))
                 .isEqualTo("NAME         STATE           ID\n"
                         + "oradg        enabled,shared,cds 1231954112.163.vx-1\n"
                         + "webdg        enabled,shared,cds 1231954149.171.vx-1\n"
                         + "rawdg        enabled,shared,cds 1231954186.179.vx-1\n"
                         + "localdg      enabled,cds     1231954223.187.vx-1\n");
-        assertThat(lab.on("vx-4", "vxdg list oradg").out())
+        assertThat(lab.output("vx-4", "vxdg list oradg"))
                 .contains("flags:     shared cds\n", "local-activation: shared-write\n", "detach-policy: local\n")
                 .contains("cluster-actv-modes: vx-1=sw vx-2=sw vx-3=sw vx-4=sw\n");
-        assertThat(lab.on("vx-4", "gabconfig -a").out())
+        assertThat(lab.output("vx-4", "gabconfig -a"))
                 .startsWith("GAB Port Memberships\n" + "=".repeat(63) + "\nPort a gen 967901 membership 0123\n")
                 .contains("Port h gen 967908 membership 0123\n");
     }
@@ -81,16 +82,15 @@ class CvmTest {
         lab.on("vx-1", "hagrp -offline web_mnt -sys vx-1; hagrp -offline ora_mnt -sys vx-1");
         lab.letPass(3600);
 
-        assertThat(lab.on("vx-1", "vxclustadm nodestate; ps -e -o comm= | grep -c vxclustadm")
-                        .out())
+        assertThat(lab.output("vx-1", "vxclustadm nodestate; ps -e -o comm= | grep -c vxclustadm"))
                 .isEqualTo("state: cluster member\n0\n");
-        assertThat(lab.on("vx-2", "vxclustadm -v nodestate | grep leavers").out())
+        assertThat(lab.output("vx-2", "vxclustadm -v nodestate | grep leavers"))
                 .isEqualTo("leavers[0]=0x0\nleavers[1]=0x0\n");
 
         lab.begin("vx-1", "collectorctl stop");
         await().until(() -> lab.text("state/vxvm.json").contains("stopping"));
         lab.letPass(7);
-        assertThat(lab.on("vx-1", "vxclustadm nodestate").out())
+        assertThat(lab.output("vx-1", "vxclustadm nodestate"))
                 .isEqualTo("state: out of cluster\nreason: user initiated stop\n");
         assertThat(lab.effects("vx-1"))
                 .containsOnlyOnce("leave begun vx-1")
@@ -102,21 +102,20 @@ class CvmTest {
         lab.closeAll("vx-4");
         lab.leave("vx-4");
 
-        assertThat(lab.on("vx-4", "vxclustadm nidmap; vxdctl -c mode; vxdg list")
-                        .out())
+        assertThat(lab.output("vx-4", "vxclustadm nidmap; vxdctl -c mode; vxdg list"))
                 .isEqualTo("Out of cluster: No mapping information available\nmode: enabled: cluster inactive\n"
                         + "NAME         STATE           ID\nlocaldg      enabled,cds     1231954223.187.vx-1\n");
         assertThat(lab.on("vx-4", "vxprint -g oradg -lv").err()).contains("No such disk group");
-        assertThat(lab.on("vx-4", "gabconfig -a | cut -c1-6 | tail -n +3").out())
+        assertThat(lab.output("vx-4", "gabconfig -a | cut -c1-6 | tail -n +3"))
                 .isEqualTo("Port a\nPort b\nPort d\nPort f\nPort h\n");
-        assertThat(lab.on("vx-4", "fsclustadm cfsdeinit; gabconfig -a").out()).doesNotContain("Port f");
-        assertThat(lab.on("vx-1", "gabconfig -a | sed -n 's/gen *[0-9a-f]*//p'").out())
+        assertThat(lab.output("vx-4", "fsclustadm cfsdeinit; gabconfig -a")).doesNotContain("Port f");
+        assertThat(lab.output("vx-1", "gabconfig -a | sed -n 's/gen *[0-9a-f]*//p'"))
                 .contains("Port a  membership 0123\n", "Port f  membership 012\n", "Port v  membership 012\n");
-        assertThat(lab.on("vx-1", "vxclustadm -v nodestate").out())
+        assertThat(lab.output("vx-1", "vxclustadm -v nodestate"))
                 .contains("members[0]=0x7\n", "leavers[0]=0x0\n", "reconfig_seqnum=0x9f9768\n");
-        assertThat(lab.on("vx-1", "vxclustadm nidmap | grep vx-4").out()).contains("Out of Cluster");
-        assertThat(lab.on("vx-1", "ls /dev/vx/dsk").out()).isEqualTo("localdg\noradg\nrawdg\nwebdg\n");
-        assertThat(lab.on("vx-4", "ls /dev/vx/dsk").out()).isEqualTo("localdg\n");
+        assertThat(lab.output("vx-1", "vxclustadm nidmap | grep vx-4")).contains("Out of Cluster");
+        assertThat(lab.output("vx-1", "ls /dev/vx/dsk")).isEqualTo("localdg\noradg\nrawdg\nwebdg\n");
+        assertThat(lab.output("vx-4", "ls /dev/vx/dsk")).isEqualTo("localdg\n");
     }
 
     @Test
@@ -125,26 +124,24 @@ class CvmTest {
         lab.begin("vx-4", "vxclustadm stopnode");
         await().until(() -> lab.effects("vx-4").contains("leave begun vx-4"));
 
-        assertThat(lab.on("vx-1", "vxclustadm -v nodestate").out())
+        assertThat(lab.output("vx-1", "vxclustadm -v nodestate"))
                 .contains("members[0]=0xf\n", "leavers[0]=0x8\n", "reconfig_seqnum=0x9f9768\n");
-        assertThat(lab.on("vx-1", "vxclustadm nidmap; vxdctl -c mode").out())
-                .contains("Joined: Slave", "master: vx-1\n");
+        assertThat(lab.output("vx-1", "vxclustadm nidmap; vxdctl -c mode")).contains("Joined: Slave", "master: vx-1\n");
         lab.letPass(4);
-        assertThat(lab.on("vx-1", "vxclustadm -v nodestate").out())
+        assertThat(lab.output("vx-1", "vxclustadm -v nodestate"))
                 .contains("members[0]=0x7\n", "leavers[0]=0x0\n", "reconfig_seqnum=0x9f9768\n");
     }
 
     @Test
     void theMasterMovesInAWhileAndNobodyMovesItMeanwhile() {
-        assertThat(lab.on("vx-3", "vxclustadm setmaster vx-2; vxclustadm nodestate; vxclustadm setmaster vx-3")
-                        .out())
+        assertThat(lab.output("vx-3", "vxclustadm setmaster vx-2; vxclustadm nodestate; vxclustadm setmaster vx-3"))
                 .isEqualTo("state: cluster member\nstate: master switching in progress\nreconfig: vxconfigd in join\n");
         lab.letPass(4);
         assertThat(lab.effects("vx-2")).containsExactly("master moved vx-2");
 
-        assertThat(lab.on("vx-1", "vxdctl -c mode").out())
+        assertThat(lab.output("vx-1", "vxdctl -c mode"))
                 .isEqualTo("mode: enabled: cluster active - SLAVE\nmaster: vx-2\n");
-        assertThat(lab.on("vx-1", "vxclustadm nidmap").out().replaceAll(" +", " "))
+        assertThat(lab.output("vx-1", "vxclustadm nidmap").replaceAll(" +", " "))
                 .contains("vx-2 1 1 Joined: Master")
                 .contains("vx-1 0 0 Joined: Slave");
         assertThat(lab.effects("vx-3")).isEmpty();
@@ -169,7 +166,7 @@ class CvmTest {
         lab.leave("vx-1");
 
         assertThat(lab.effects("vx-3")).contains("master moved vx-3");
-        assertThat(lab.on("vx-2", "vxdctl -c mode").out()).contains("master: vx-3\n");
+        assertThat(lab.output("vx-2", "vxdctl -c mode")).contains("master: vx-3\n");
     }
 
     @Test
@@ -179,9 +176,9 @@ class CvmTest {
         lab.leave("vx-4");
 
         lab.letPass(60);
-        assertThat(lab.on("vx-1", "vxclustadm -v nodestate").out())
+        assertThat(lab.output("vx-1", "vxclustadm -v nodestate"))
                 .contains("members[0]=0xf\n", "joiners[0]=0x10\n", "leavers[0]=0x0\n");
-        assertThat(lab.on("vx-4", "vxclustadm nodestate").out()).isEqualTo("state: cluster member\n");
+        assertThat(lab.output("vx-4", "vxclustadm nodestate")).isEqualTo("state: cluster member\n");
 
         lab.faults("vx-2", "{}");
         lab.letPass(4);
@@ -192,10 +189,10 @@ class CvmTest {
     void aLeaveThatIsTooFarAdvancedFinishesFirst() {
         lab.closeAll("vx-4");
         lab.faults("vx-2", "{\"other-reconfiguration\": {\"seconds\": 0, \"tooLate\": 1}}");
-        assertThat(lab.on("vx-1", "vxclustadm -v nodestate").out()).contains("joiners[0]=0x10\n");
+        assertThat(lab.output("vx-1", "vxclustadm -v nodestate")).contains("joiners[0]=0x10\n");
 
         lab.leave("vx-4");
-        assertThat(lab.on("vx-1", "vxclustadm -v nodestate").out()).contains("members[0]=0x7\n", "joiners[0]=0x10\n");
+        assertThat(lab.output("vx-1", "vxclustadm -v nodestate")).contains("members[0]=0x7\n", "joiners[0]=0x10\n");
     }
 
     @Test
@@ -209,12 +206,12 @@ class CvmTest {
             await().until(() -> lab.effects(node).contains("leave begun " + node));
         }
 
-        assertThat(lab.on("vx-1", "vxclustadm -v nodestate").out()).contains("members[0]=0xf\n", "leavers[0]=0x8\n");
+        assertThat(lab.output("vx-1", "vxclustadm -v nodestate")).contains("members[0]=0xf\n", "leavers[0]=0x8\n");
         lab.letPass(3.5);
-        assertThat(lab.on("vx-1", "vxclustadm -v nodestate").out())
+        assertThat(lab.output("vx-1", "vxclustadm -v nodestate"))
                 .contains("members[0]=0x7\n", "leavers[0]=0x2\n", "reconfig_seqnum=0x9f9769\n");
         lab.letPass(4);
-        assertThat(lab.on("vx-1", "vxclustadm -v nodestate").out()).contains("members[0]=0x5\n", "leavers[0]=0x0\n");
+        assertThat(lab.output("vx-1", "vxclustadm -v nodestate")).contains("members[0]=0x5\n", "leavers[0]=0x0\n");
     }
 
     @Test
@@ -224,21 +221,21 @@ class CvmTest {
         lab.begin("vx-4", "vxclustadm -m vcs -t gab startnode");
         await().until(() -> lab.effects("vx-4").contains("join begun vx-4"));
 
-        assertThat(lab.on("vx-4", "vxclustadm nodestate; vxdctl -c mode").out())
+        assertThat(lab.output("vx-4", "vxclustadm nodestate; vxdctl -c mode"))
                 .isEqualTo(
                         "state: joining\nreason: user initiated stop\n"
                                 + "mode: enabled: cluster active - role not set\nmaster: vx-1\nstate: joining\nreconfig: master update\n");
-        assertThat(lab.on("vx-1", "vxclustadm -v nodestate").out()).contains("members[0]=0x7\n", "joiners[0]=0x8\n");
+        assertThat(lab.output("vx-1", "vxclustadm -v nodestate")).contains("members[0]=0x7\n", "joiners[0]=0x8\n");
         lab.letPass(3);
-        assertThat(lab.on("vx-4", "vxdctl -c mode").out())
+        assertThat(lab.output("vx-4", "vxdctl -c mode"))
                 .isEqualTo("mode: enabled: cluster active - SLAVE\nmaster: vx-1\nstate: joining\n");
         lab.letPass(5);
         assertThat(lab.effects("vx-4")).contains("joined cluster vx-4");
-        assertThat(lab.on("vx-4", "vxclustadm nodestate; vxdctl -c mode").out())
+        assertThat(lab.output("vx-4", "vxclustadm nodestate; vxdctl -c mode"))
                 .isEqualTo("state: cluster member\nreason: user initiated stop\n"
                         + "mode: enabled: cluster active - SLAVE\nmaster: vx-1\n");
-        assertThat(lab.on("vx-4", "vxdg list").out()).contains("rawdg");
-        assertThat(lab.on("vx-4", "cat /proc/mounts").out()).doesNotContain("/oradata");
+        assertThat(lab.output("vx-4", "vxdg list")).contains("rawdg");
+        assertThat(lab.output("vx-4", "cat /proc/mounts")).doesNotContain("/oradata");
     }
 
     @Test
@@ -256,11 +253,11 @@ class CvmTest {
         for (String program :
                 "hastatus hagrp hares hasys haclus hastop hastart cfscluster cfsmntadm cfsdgadm cfsmount cfsumount"
                         .split(" ")) {
-            assertThat(bare.on("vb-1", program + " -x").code()).as(program).isEqualTo(127);
+            assertThat(bare.exitCode("vb-1", program + " -x")).as(program).isEqualTo(127);
         }
-        assertThat(bare.on("vb-1", "gabconfig -a | cut -c1-6 | tail -n +3").out())
+        assertThat(bare.output("vb-1", "gabconfig -a | cut -c1-6 | tail -n +3"))
                 .isEqualTo("Port a\nPort d\nPort f\nPort m\nPort u\nPort v\nPort w\nPort y\n");
-        assertThat(bare.on("vb-1", "vxclustadm -v nodestate").out())
+        assertThat(bare.output("vb-1", "vxclustadm -v nodestate"))
                 .contains("        members=0x3\n", "        vxfen=off\n");
     }
 
@@ -268,12 +265,11 @@ class CvmTest {
     void leavesAClusterWithoutVcsOnceItIsUnmountedAndStopped() {
         PretendedCluster bare = PretendedCluster.vxLabBare(directory.resolve("bare"));
         bare.leave("vb-2");
-        assertThat(bare.on("vb-2", "batchctl status; umount /data").code()).isZero();
-        assertThat(bare.on("vb-2", "vxprint -g datadg -lv | grep -E '^(Volume|flags)'")
-                        .out())
+        assertThat(bare.exitCode("vb-2", "batchctl status; umount /data")).isZero();
+        assertThat(bare.output("vb-2", "vxprint -g datadg -lv | grep -E '^(Volume|flags)'"))
                 .isEqualTo("Volume:   datavol\nflags:    closed writecopy writeback\n"
                         + "Volume:   journal\nflags:    open writecopy writeback\n");
-        assertThat(bare.on("vb-2", "vxclustadm nodestate").out()).isEqualTo("state: cluster member\n");
+        assertThat(bare.output("vb-2", "vxclustadm nodestate")).isEqualTo("state: cluster member\n");
 
         bare.begin("vb-2", "batchctl stop");
         await().until(() -> bare.text("state/vxvm.json").contains("stopping"));
@@ -281,20 +277,20 @@ class CvmTest {
         assertThat(bare.effects("vb-2"))
                 .containsExactly(
                         "leave begun vb-2", "unmounted /data", "application stopped batch", "left cluster vb-2");
-        assertThat(bare.on("vb-1", "vxclustadm nidmap").out()).contains("Out of Cluster");
+        assertThat(bare.output("vb-1", "vxclustadm nidmap")).contains("Out of Cluster");
     }
 
     @Test
     void anApplicationStopsInAWhileAndStartsOnlyWhereItsVolumeIs() {
-        assertThat(lab.on("vx-1", "collectorctl status").code()).isZero();
-        assertThat(lab.on("vx-2", "collectorctl status").code()).isEqualTo(1);
+        assertThat(lab.exitCode("vx-1", "collectorctl status")).isZero();
+        assertThat(lab.exitCode("vx-2", "collectorctl status")).isEqualTo(1);
         lab.begin("vx-1", "collectorctl stop");
-        await().until(() -> lab.on("vx-1", "collectorctl status").out().equals("collector is stopping\n"));
+        await().until(() -> lab.output("vx-1", "collectorctl status").equals("collector is stopping\n"));
         lab.letPass(4);
-        assertThat(lab.on("vx-1", "collectorctl status").code()).isEqualTo(1);
+        assertThat(lab.exitCode("vx-1", "collectorctl status")).isEqualTo(1);
         assertThat(lab.effects("vx-1")).containsExactly("application stopped collector");
 
-        assertThat(lab.on("vx-1", "collectorctl start; collectorctl status").code())
+        assertThat(lab.exitCode("vx-1", "collectorctl start; collectorctl status"))
                 .isZero();
         lab.closeAll("vx-4");
         lab.leave("vx-4");

@@ -21,7 +21,7 @@ class PackagesTest {
 
     @Test
     void listsWhatMatchesByName() {
-        assertThat(lab.on("ovs-m1", QUERY + "'volumedriver*' openvstorage-core").out())
+        assertThat(lab.output("ovs-m1", QUERY + "'volumedriver*' openvstorage-core"))
                 .isEqualTo(
                         "openvstorage-core 2.6.0-eugene.30\nvolumedriver-base 5.5.0.0\nvolumedriver-server 5.5.0.0\n");
     }

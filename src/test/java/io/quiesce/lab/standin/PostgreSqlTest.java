@@ -32,8 +32,8 @@ class PostgreSqlTest {
         lab = PretendedCluster.hostsLab(directory);
     }
 
-    private String said(String node, String line) {
-        return lab.on(node, line).out().strip();
+    private String strippedOutput(String node, String line) {
+        return lab.output(node, line).strip();
     }
 
     @Test
@@ -46,34 +46,33 @@ class PostgreSqlTest {
     @Test
     void theServiceIsStoppedBeforeItsServer() {
         PretendedCluster slow = lab.atPace(5);
-        assertThat(slow.on(
-                                "db-1",
-                                "systemctl stop postgresql; systemctl is-active postgresql postgresql@15-main; pg_isready")
-                        .out())
+        assertThat(slow.output(
+                        "db-1",
+                        "systemctl stop postgresql; systemctl is-active postgresql postgresql@15-main; pg_isready"))
                 .isEqualTo("inactive\ndeactivating\n/var/run/postgresql:5432 - rejecting connections\n");
-        assertThat(slow.on("db-1", "systemctl status postgresql@15-main").out())
+        assertThat(slow.output("db-1", "systemctl status postgresql@15-main"))
                 .contains("Active: deactivating (stop-sigterm) since ", "Main PID: ");
     }
 
     @Test
     void aServerThatWasStoppedSaysSoAndStreamsAgainOnceItIsBack() {
         lab.on("db-2", "systemctl stop postgresql@15-main");
-        assertThat(said("db-2", "systemctl is-active postgresql")).isEqualTo("active");
-        assertThat(said("db-2", STATE)).isEqualTo("shut down in recovery");
-        assertThat(said("db-2", "pg_lsclusters -h")).contains(" down,recovery ");
+        assertThat(strippedOutput("db-2", "systemctl is-active postgresql")).isEqualTo("active");
+        assertThat(strippedOutput("db-2", STATE)).isEqualTo("shut down in recovery");
+        assertThat(strippedOutput("db-2", "pg_lsclusters -h")).contains(" down,recovery ");
         assertThat(lab.on("db-2", "pg_isready"))
                 .isEqualTo(new Answer(2, "/var/run/postgresql:5432 - no response\n", ""));
-        assertThat(said("db-1", STREAMING)).isEqualTo("0");
+        assertThat(strippedOutput("db-1", STREAMING)).isEqualTo("0");
 
         lab.on("db-1", "systemctl stop postgresql@15-main");
-        assertThat(said("db-1", STATE)).isEqualTo("shut down");
+        assertThat(strippedOutput("db-1", STATE)).isEqualTo("shut down");
         assertThat(lab.on("db-1", STREAMING).err()).contains("Is the server running locally");
 
         lab.on("db-2", "systemctl start postgresql@15-main");
         lab.on("db-1", "systemctl start postgresql@15-main");
         await().atMost(Duration.ofSeconds(60))
-                .until(() -> said("db-1", STREAMING).equals("1"));
-        assertThat(said("db-1", STATE)).isEqualTo("in production");
+                .until(() -> strippedOutput("db-1", STREAMING).equals("1"));
+        assertThat(strippedOutput("db-1", STATE)).isEqualTo("in production");
     }
 
     @Test
@@ -90,6 +89,6 @@ class PostgreSqlTest {
 
         assertThat(lab.on("db-1", "systemctl stop ledger").err())
                 .startsWith("Failed to stop ledger.service: Operation refused");
-        assertThat(said("db-1", "systemctl is-active ledger")).isEqualTo("active");
+        assertThat(strippedOutput("db-1", "systemctl is-active ledger")).isEqualTo("active");
     }
 }

@@ -133,6 +133,16 @@ final class PretendedCluster {
         });
     }
 
+    /** Runs a command line and returns its standard output. */
+    String output(String node, String line) {
+        return on(node, line).out();
+    }
+
+    /** Runs a command line and returns its exit code. */
+    int exitCode(String node, String line) {
+        return on(node, line).code();
+    }
+
     /** Runs one command line on a node and waits for its end. */
     Answer on(String node, String line) {
         return on(node, line, "");

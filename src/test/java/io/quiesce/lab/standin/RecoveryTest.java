@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.quiesce.lab.WhenTheLabChanges;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,12 +20,7 @@ class RecoveryTest {
     @TempDir
     static Path directory;
 
-    private PretendedCluster lab;
-
-    @BeforeEach
-    void seed() {
-        lab = PretendedCluster.vxLab(directory.resolve("vxLab"));
-    }
+    private PretendedCluster lab = PretendedCluster.vxLab(directory.resolve("vxLab"));
 
     private void cut(String node) {
         double now = System.currentTimeMillis() / 1000.0;
@@ -43,26 +37,26 @@ class RecoveryTest {
     @Test
     void theSurvivorsTakeOutACrashedNodeAndRecoverWhatItHadOpen() {
         cut("vx-3");
-        assertThat(lab.on("vx-1", "vxprint -g rawdg -hvt").out())
+        assertThat(lab.output("vx-1", "vxprint -g rawdg -hvt"))
                 .contains("v  rawvol       -            ENABLED  NEEDSYNC");
         lab.letPass(3.5);
         assertThat(lab.effects("vx-3")).contains("left cluster uncleanly vx-3");
 
-        assertThat(lab.on("vx-1", STATES).out())
+        assertThat(lab.output("vx-1", STATES))
                 .isEqualTo("oravol SYNC\narchvol SYNC\nlogvol SYNC\nrawvol SYNC\nrawvol_dcl ACTIVE\n");
-        assertThat(lab.on("vx-1", "vxtask list").out())
+        assertThat(lab.output("vx-1", "vxtask list"))
                 .startsWith("TASKID  PTID TYPE/STATE    PCT   PROGRESS\n")
                 .containsPattern("(?m)^ +160 +RDWRBACK/R +\\d+\\.\\d\\d% 0/83886080/\\d+ VOLSTART oravol$");
-        assertThat(lab.on("vx-2", "vxtask list").out().lines()).hasSize(1);
-        assertThat(lab.on("vx-1", "vxstat -g webdg -f b").out()).contains("vol logvol");
-        assertThat(lab.on("vx-1", "vxclustadm -v nodestate").out()).contains("members[0]=0xb\n", "leavers[0]=0x0\n");
+        assertThat(lab.output("vx-2", "vxtask list").lines()).hasSize(1);
+        assertThat(lab.output("vx-1", "vxstat -g webdg -f b")).contains("vol logvol");
+        assertThat(lab.output("vx-1", "vxclustadm -v nodestate")).contains("members[0]=0xb\n", "leavers[0]=0x0\n");
 
         lab.letPass(8);
-        assertThat(lab.on("vx-1", STATES).out())
+        assertThat(lab.output("vx-1", STATES))
                 .isEqualTo("oravol ACTIVE\narchvol SYNC\nlogvol SYNC\nrawvol ACTIVE\nrawvol_dcl ACTIVE\n");
         lab.letPass(60);
-        assertThat(lab.on("vx-1", STATES + "; vxtask list").out()).doesNotContain("SYNC", "RDWRBACK");
-        assertThat(lab.on("vx-1", "vxstat -g oradg -f b oravol").out())
+        assertThat(lab.output("vx-1", STATES + "; vxtask list")).doesNotContain("SYNC", "RDWRBACK");
+        assertThat(lab.output("vx-1", "vxstat -g oradg -f b oravol"))
                 .as("counters keep what is over")
                 .contains(" 83886080\n");
         assertThat(lab.effects("vx-1"))
@@ -79,16 +73,16 @@ class RecoveryTest {
         cut("vx-3");
         lab.letPass(3.5);
         lab.letPass(60);
-        assertThat(lab.on("vx-1", STATES).out()).startsWith("oravol SYNC\narchvol SYNC\n");
-        assertThat(lab.on("vx-1", "vxtask list").out())
+        assertThat(lab.output("vx-1", STATES)).startsWith("oravol SYNC\narchvol SYNC\n");
+        assertThat(lab.output("vx-1", "vxtask list"))
                 .containsPattern("RDWRBACK/R +[56]\\d\\.\\d\\d% .* oravol\n")
                 .containsPattern("RDWRBACK/R +[56]\\.\\d\\d% .* archvol\n");
 
         lab.faults("vx-1", "{}");
         lab.settle();
-        assertThat(lab.on("vx-1", "vxtask list").out()).containsPattern("RDWRBACK/R +[5-9]\\d\\.\\d\\d% .* oravol\n");
+        assertThat(lab.output("vx-1", "vxtask list")).containsPattern("RDWRBACK/R +[5-9]\\d\\.\\d\\d% .* oravol\n");
         lab.letPass(4);
-        assertThat(lab.on("vx-1", STATES).out()).startsWith("oravol ACTIVE\narchvol SYNC\n");
+        assertThat(lab.output("vx-1", STATES)).startsWith("oravol ACTIVE\narchvol SYNC\n");
     }
 
     @Test
@@ -96,10 +90,10 @@ class RecoveryTest {
         lab.faults("vx-2", "{\"other-reconfiguration\": {\"seconds\": 0}}");
         lab.settle();
         cut("vx-3");
-        assertThat(lab.on("vx-1", "vxclustadm -v nodestate").out()).contains("leavers[0]=0x4\n");
+        assertThat(lab.output("vx-1", "vxclustadm -v nodestate")).contains("leavers[0]=0x4\n");
         lab.letPass(4);
 
-        assertThat(lab.on("vx-1", "vxclustadm -v nodestate").out()).contains("members[0]=0xb\n", "joiners[0]=0x10\n");
+        assertThat(lab.output("vx-1", "vxclustadm -v nodestate")).contains("members[0]=0xb\n", "joiners[0]=0x10\n");
     }
 
     @Test
@@ -114,7 +108,7 @@ class RecoveryTest {
 
         assertThat(lab.effects("vx-2"))
                 .contains("joined cluster vx-2", "master moved vx-2", "resync begun webdg/logvol");
-        assertThat(lab.on("vx-2", "vxclustadm nidmap; " + STATES).out())
+        assertThat(lab.output("vx-2", "vxclustadm nidmap; " + STATES))
                 .contains("Joined: Master", "Out of Cluster", "logvol SYNC\n");
     }
 
@@ -124,19 +118,18 @@ class RecoveryTest {
         lab.letPass(8);
         assertThat(lab.effects("vx-1")).contains("group online oradb");
 
-        assertThat(lab.on("vx-1", "hagrp -state oradb -sys vx-1; hasys -state vx-3; lsof -w -t /oradata | wc -l")
-                        .out())
+        assertThat(lab.output("vx-1", "hagrp -state oradb -sys vx-1; hasys -state vx-3; lsof -w -t /oradata | wc -l"))
                 .isEqualTo("ONLINE\nFAULTED\n1\n");
     }
 
     @Test
     void anotherMasterIsElectedWhenItCrashes() {
         cut("vx-1");
-        assertThat(lab.on("vx-2", "vxclustadm -v nodestate").out()).contains("leavers[0]=0x1\n", "members[0]=0xf\n");
+        assertThat(lab.output("vx-2", "vxclustadm -v nodestate")).contains("leavers[0]=0x1\n", "members[0]=0xf\n");
         lab.letPass(4);
         assertThat(lab.effects("vx-2")).contains("master moved vx-2");
 
-        assertThat(lab.on("vx-3", "vxdctl -c mode").out()).contains("master: vx-2\n");
+        assertThat(lab.output("vx-3", "vxdctl -c mode")).contains("master: vx-2\n");
         assertThat(lab.effects("vx-2")).contains("resync begun oradg/archvol", "primary moved /oradata");
     }
 
@@ -147,7 +140,7 @@ class RecoveryTest {
         assertThat(lab.effects("vx-4")).contains("left cluster uncleanly vx-4");
         boot("vx-4");
 
-        assertThat(lab.on("vx-4", "vxclustadm nodestate; hagrp -state").out()).isEqualTo("state: out of cluster\n");
+        assertThat(lab.output("vx-4", "vxclustadm nodestate; hagrp -state")).isEqualTo("state: out of cluster\n");
         Answer refused = lab.on("vx-4", "vxclustadm -m vcs -t gab startnode; vxclustadm nodestate");
         assertThat(refused.err()).contains("recovery in progress");
         assertThat(refused.out()).isEqualTo("state: out of cluster\nreason: recovery in progress\n");
@@ -183,7 +176,7 @@ class RecoveryTest {
         boot("vx-4");
         lab.letPass(120);
 
-        assertThat(lab.on("vx-4", "vxclustadm nodestate; gabconfig -a").out())
+        assertThat(lab.output("vx-4", "vxclustadm nodestate; gabconfig -a"))
                 .startsWith("state: out of cluster\n")
                 .doesNotContain("Port h");
         lab.on("vx-4", "systemctl --no-block start vcs");
@@ -194,14 +187,14 @@ class RecoveryTest {
     @Test
     void anAbortIsNoCleanLeave() {
         lab.begin("vx-3", "vxclustadm abortnode");
-        await().until(() -> lab.on("vx-3", "vxclustadm nodestate").out().equals("state: cluster aborting\n"));
+        await().until(() -> lab.output("vx-3", "vxclustadm nodestate").equals("state: cluster aborting\n"));
         lab.letPass(3.5);
 
-        assertThat(lab.on("vx-3", "vxclustadm nodestate").out())
+        assertThat(lab.output("vx-3", "vxclustadm nodestate"))
                 .isEqualTo("state: out of cluster\nreason: user initiated abort\n");
         assertThat(lab.effects("vx-3")).contains("left cluster uncleanly vx-3", "application stopped collector");
-        assertThat(lab.on("vx-1", STATES).out()).contains("oravol SYNC");
-        assertThat(lab.on("vx-3", "cat /proc/mounts").out()).doesNotContain("/oradata");
+        assertThat(lab.output("vx-1", STATES)).contains("oravol SYNC");
+        assertThat(lab.output("vx-3", "cat /proc/mounts")).doesNotContain("/oradata");
     }
 
     @Test
@@ -209,7 +202,7 @@ class RecoveryTest {
         lab.on("vx-4", "hagrp -offline -propagate cvm -sys vx-4");
         lab.letPass(30);
 
-        assertThat(lab.on("vx-1", STATES).out()).doesNotContain("SYNC");
+        assertThat(lab.output("vx-1", STATES)).doesNotContain("SYNC");
         assertThat(lab.effects("vx-1")).isEmpty();
     }
 
@@ -227,10 +220,10 @@ class RecoveryTest {
     @Test
     void aVolumeIsResynchronisedByHand() {
         lab.begin("vx-1", "vxvol -g rawdg resync rawvol");
-        await().until(() -> lab.on("vx-1", STATES).out().contains("rawvol SYNC"));
+        await().until(() -> lab.output("vx-1", STATES).contains("rawvol SYNC"));
         lab.letPass(7);
 
         assertThat(lab.effects("vx-1")).containsExactly("resync begun rawdg/rawvol", "resync done rawdg/rawvol");
-        assertThat(lab.on("vx-1", "vxvol -g rawdg -f stop rawvol").code()).isNotZero();
+        assertThat(lab.exitCode("vx-1", "vxvol -g rawdg -f stop rawvol")).isNotZero();
     }
 }

@@ -19,7 +19,7 @@ class RestartOrderTest {
     /** Longer than a broker waits on upstart, and longer than a watcher or a volumedriver needs. */
     private static final int PAUSE = 120;
 
-    private static final String DOWN = "service rabbitmq-server status";
+    private static final String BROKER_STATUS = "service rabbitmq-server status";
 
     @TempDir
     Path directory;
@@ -46,19 +46,15 @@ class RestartOrderTest {
         void aFullHealthGateAfterTheFirstMasterWaitsForEver() {
             past.boots("ovs-m1", 1000);
 
-            assertThat(lab.on("ovs-m1", "status ovs-arakoon-ovsdb; status ovs-support-agent")
-                            .out())
+            assertThat(lab.output("ovs-m1", "status ovs-arakoon-ovsdb; status ovs-support-agent"))
                     .matches("(ovs-\\S+ start/running, process \\d+\n){2}");
-            assertThat(lab.on("ovs-m1", "status ovs-watcher-framework; status ovs-watcher-volumedriver")
-                            .out())
+            assertThat(lab.output("ovs-m1", "status ovs-watcher-framework; status ovs-watcher-volumedriver"))
                     .matches("(ovs-\\S+ start/pre-start, process \\d+\n){2}");
-            assertThat(lab.on("ovs-m1", "status ovs-workers; status ovs-volumedriver_vpool1")
-                            .out())
+            assertThat(lab.output("ovs-m1", "status ovs-workers; status ovs-volumedriver_vpool1"))
                     .isEqualTo("ovs-workers stop/waiting\novs-volumedriver_vpool1 stop/waiting\n");
-            assertThat(lab.on("ovs-m1", DOWN))
+            assertThat(lab.on("ovs-m1", BROKER_STATUS))
                     .matches(it -> it.code() == 3 && it.out().contains("nodedown"));
-            assertThat(lab.on("ovs-m1", "cat /var/log/rabbitmq/rabbit@ovs-m1.log")
-                            .out())
+            assertThat(lab.output("ovs-m1", "cat /var/log/rabbitmq/rabbit@ovs-m1.log"))
                     .contains("BOOT FAILED\n===========\n\n"
                             + "Timeout contacting cluster nodes: ['rabbit@ovs-m2','rabbit@ovs-m3'].\n");
             assertThat(lab.effects("ovs-m1")).contains("broker gave up rabbitmq-server");
@@ -68,9 +64,9 @@ class RestartOrderTest {
         void oneByOneInTheOrderOfTheStopLosesEveryBrokerButTheLast() {
             bootOneByOne(masters);
 
-            assertThat(lab.on("ovs-m1", DOWN).code()).isEqualTo(3);
-            assertThat(lab.on("ovs-m2", DOWN).code()).isEqualTo(3);
-            assertThat(lab.on("ovs-m3", "rabbitmqctl -q cluster_status").out())
+            assertThat(lab.exitCode("ovs-m1", BROKER_STATUS)).isEqualTo(3);
+            assertThat(lab.exitCode("ovs-m2", BROKER_STATUS)).isEqualTo(3);
+            assertThat(lab.output("ovs-m3", "rabbitmqctl -q cluster_status"))
                     .contains("{running_nodes,['rabbit@ovs-m3']}");
         }
 
@@ -101,7 +97,7 @@ class RestartOrderTest {
             bootOneByOne(masters, 0);
 
             for (String master : masters) {
-                assertThat(lab.on(master, DOWN).code()).as(master).isEqualTo(3);
+                assertThat(lab.exitCode(master, BROKER_STATUS)).as(master).isEqualTo(3);
             }
         }
 
@@ -127,20 +123,18 @@ class RestartOrderTest {
 
         private void everythingIsBack() {
             for (String master : masters) {
-                assertThat(lab.on(master, "rabbitmqctl -q cluster_status").out())
+                assertThat(lab.output(master, "rabbitmqctl -q cluster_status"))
                         .as(master)
                         .contains("{running_nodes,['rabbit@ovs-m2','rabbit@ovs-m3','rabbit@ovs-m1']}");
-                assertThat(lab.on(master, "initctl list | grep ovs- | grep -v start/running")
-                                .out())
+                assertThat(lab.output(master, "initctl list | grep ovs- | grep -v start/running"))
                         .as(master)
                         .isEmpty();
-                assertThat(lab.on(master, "mountpoint -q /mnt/vpool1 && mountpoint -q /mnt/vpool2")
-                                .code())
+                assertThat(lab.exitCode(master, "mountpoint -q /mnt/vpool1 && mountpoint -q /mnt/vpool2"))
                         .as(master)
                         .isZero();
             }
             // no machine was started by hand, and those marked for autostart could not start
-            assertThat(lab.on("ovs-m1", "virsh list --name").out()).isBlank();
+            assertThat(lab.output("ovs-m1", "virsh list --name")).isBlank();
         }
     }
 
@@ -211,14 +205,12 @@ class RestartOrderTest {
                             "ovs-volumerouter-consumer inactive",
                             "ovs-webapp-api inactive",
                             "ovs-workers inactive");
-            assertThat(lab.on("os-m1", "journalctl -u ovs-watcher-framework -n 1 -o cat --no-pager")
-                            .out())
+            assertThat(lab.output("os-m1", "journalctl -u ovs-watcher-framework -n 1 -o cat --no-pager"))
                     .isEqualTo("[framework]   No working rabbitMQ node could be found\n");
         }
 
         private List<String> monitor(String node) {
-            String shown = lab.on(node, "PYTHONUNBUFFERED=1 timeout -s INT 5 ovs monitor services")
-                    .out();
+            String shown = lab.output(node, "PYTHONUNBUFFERED=1 timeout -s INT 5 ovs monitor services");
             return shown.lines()
                     .map(line -> line.replaceAll(" {2,}\\d+$", "").replaceAll(" {2,}", " "))
                     .toList();
@@ -228,22 +220,22 @@ class RestartOrderTest {
         void aBrokerThatWasNotTheLastWaitsTenTimesAsLong() {
             past.boots("os-m1", 9750);
 
-            assertThat(lab.on("os-m1", "systemctl is-active rabbitmq-server").out())
+            assertThat(lab.output("os-m1", "systemctl is-active rabbitmq-server"))
                     .isEqualTo("activating\n");
-            assertThat(lab.on("os-m1", "cat /var/log/rabbitmq/rabbit@os-m1.log").out())
+            assertThat(lab.output("os-m1", "cat /var/log/rabbitmq/rabbit@os-m1.log"))
                     .contains("Waiting for Mnesia tables for 30000 ms, 9 retries left")
                     .contains("Waiting for Mnesia tables for 30000 ms, 1 retries left");
         }
 
         @Test
-        void andThenItsUnitHasFailed() {
+        void theUnitOfABrokerThatWaitedInVainHasFailed() {
             past.boots("os-m1", 9000);
 
             assertThat(lab.on("os-m1", "systemctl is-active rabbitmq-server")).satisfies(it -> {
                 assertThat(it.code()).isEqualTo(3);
                 assertThat(it.out()).isEqualTo("failed\n");
             });
-            assertThat(lab.on("os-m1", "cat /var/log/rabbitmq/rabbit@os-m1.log").out())
+            assertThat(lab.output("os-m1", "cat /var/log/rabbitmq/rabbit@os-m1.log"))
                     .contains("BOOT FAILED")
                     .contains("Timeout contacting cluster nodes: ['rabbit@os-m2','rabbit@os-m3'].");
         }
@@ -253,8 +245,7 @@ class RestartOrderTest {
             past.boots("os-m1", 9000);
             lab.on("os-m1", "rabbitmqctl force_boot");
 
-            assertThat(lab.on("os-m1", "systemctl start rabbitmq-server; rabbitmq-diagnostics -q check_running")
-                            .code())
+            assertThat(lab.exitCode("os-m1", "systemctl start rabbitmq-server; rabbitmq-diagnostics -q check_running"))
                     .isZero();
             assertThat(lab.effects("os-m1"))
                     .containsSubsequence("broker gave up rabbitmq-server", "broker boot forced rabbitmq-server");
@@ -268,8 +259,8 @@ class RestartOrderTest {
             past.boots("os-m3", 9900);
             past.boots("os-m2", 9900);
 
-            await().untilAsserted(() -> assertThat(lab.on("os-m2", "rabbitmqctl -q cluster_status --formatter json")
-                            .out())
+            await().untilAsserted(() -> assertThat(
+                            lab.output("os-m2", "rabbitmqctl -q cluster_status --formatter json"))
                     .contains("\"running_nodes\":[\"rabbit@os-m2\",\"rabbit@os-m3\",\"rabbit@os-m1\"]"));
         }
 
@@ -281,8 +272,7 @@ class RestartOrderTest {
             lab.on("os-m3", "systemctl stop rabbitmq-server");
 
             lab.on("os-m1", "systemctl start --no-block rabbitmq-server");
-            assertThat(lab.on("os-m1", "rabbitmqctl force_boot; rabbitmq-diagnostics -q check_running")
-                            .code())
+            assertThat(lab.exitCode("os-m1", "rabbitmqctl force_boot; rabbitmq-diagnostics -q check_running"))
                     .as("the mark is for the boot after this one")
                     .isEqualTo(69);
         }
@@ -303,17 +293,16 @@ class RestartOrderTest {
             past.shutDown("os-b1", 50);
             past.boots("os-b1", 1000);
             String disks = "systemctl is-active asd-watcher asd-manager alba-asd-yc3kti0a";
-            assertThat(lab.on("os-b1", disks).out()).isEqualTo("activating\ninactive\ninactive\n");
+            assertThat(lab.output("os-b1", disks)).isEqualTo("activating\ninactive\ninactive\n");
 
             past.boots("os-m3", 9000);
             past.boots("os-m2", 9000);
-            await().untilAsserted(() -> assertThat(lab.on("os-b1", disks).out()).isEqualTo("active\nactive\nactive\n"));
+            await().untilAsserted(() -> assertThat(lab.output("os-b1", disks)).isEqualTo("active\nactive\nactive\n"));
         }
 
         @Test
         void theBackendsDisksStayWhenTheStoreGoes() {
-            assertThat(lab.on("os-b1", "systemctl is-active asd-watcher asd-manager alba-asd-yc3kti0a")
-                            .out())
+            assertThat(lab.output("os-b1", "systemctl is-active asd-watcher asd-manager alba-asd-yc3kti0a"))
                     .isEqualTo("activating\ninactive\nactive\n");
         }
     }

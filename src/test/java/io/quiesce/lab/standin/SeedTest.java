@@ -41,7 +41,7 @@ class SeedTest {
         assertThat(lab.text("ovs-m1/faults.json")).isEqualTo("{}\n");
         assertThat(lab.text("state/volumes.json")).isEqualTo(volumes);
         assertThat(lab.effects("ovs-m1")).isEmpty();
-        assertThat(lab.on("ovs-m1", "virsh domstate db01; ls -A; ls /etc").out())
+        assertThat(lab.output("ovs-m1", "virsh domstate db01; ls -A; ls /etc"))
                 .startsWith("running\n")
                 .doesNotContain("x\n");
         assertThat(lab.node("ovs-m1").resolve("journal.jsonl")).exists();
@@ -87,7 +87,7 @@ class SeedTest {
         assertThat(state.get("kernel")).isEmpty();
         assertThat(lab.text("vx-1/root/proc/mounts")).isEqualTo(before);
         assertThat(lab.effects("vx-1")).isEmpty();
-        assertThat(lab.on("vx-1", "ls /etc/x").code()).isNotZero();
+        assertThat(lab.exitCode("vx-1", "ls /etc/x")).isNotZero();
         assertThat(new ObjectMapper()
                         .readTree(Files.readString(PretendedCluster.resource("/lab/clusters/vx-lab-bare.json")))
                         .get("nodes")
@@ -100,11 +100,11 @@ class SeedTest {
     void aNodeShowsTheUuidOfItsControllerInTheOrderOfItsBoard() throws IOException {
         PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
 
-        assertThat(lab.on("ovs-b2", "cat /sys/class/dmi/id/product_uuid").out())
+        assertThat(lab.output("ovs-b2", "cat /sys/class/dmi/id/product_uuid"))
                 .isEqualTo(UUID.nameUUIDFromBytes("system/ovs-b2".getBytes(StandardCharsets.UTF_8)) + "\n");
         String shown = UUID.nameUUIDFromBytes("system/ovs-m1".getBytes(StandardCharsets.UTF_8))
                 .toString();
-        assertThat(lab.on("ovs-m1", "cat /sys/class/dmi/id/product_uuid").out())
+        assertThat(lab.output("ovs-m1", "cat /sys/class/dmi/id/product_uuid"))
                 .startsWith(shown.substring(6, 8) + shown.substring(4, 6))
                 .endsWith(shown.substring(18) + "\n");
     }

@@ -74,8 +74,7 @@ class ServicesTest {
 
         private void sameMembers(String node, String output) throws Exception {
             ObjectMapper json = new ObjectMapper();
-            JsonNode mine = json.readTree(hosts.on(node, "rabbitmqctl -q cluster_status --formatter json")
-                    .out());
+            JsonNode mine = json.readTree(hosts.output(node, "rabbitmqctl -q cluster_status --formatter json"));
             JsonNode real = json.readTree(recorded(output).out());
             assertThat(mine.fieldNames()).toIterable().containsExactlyElementsOf(() -> real.fieldNames());
             assertThat(mine.get("running_nodes")).hasSameElementsAs(real.get("running_nodes"));
@@ -93,7 +92,7 @@ class ServicesTest {
 
         @Test
         void upstartSaysZeroForAStoppedJob() {
-            assertThat(lab.on("ovs-m1", "status ovs-snmp").out()).matches("ovs-snmp start/running, process \\d+\n");
+            assertThat(lab.output("ovs-m1", "status ovs-snmp")).matches("ovs-snmp start/running, process \\d+\n");
             assertThat(lab.on("ovs-m1", "stop ovs-snmp; service ovs-snmp status"))
                     .isEqualTo(new Answer(0, "ovs-snmp stop/waiting\novs-snmp stop/waiting\n", ""));
             assertThat(lab.on("ovs-m1", "status foo")).isEqualTo(new Answer(1, "", "status: Unknown job: foo\n"));
@@ -113,11 +112,11 @@ class ServicesTest {
                     + " else initctl list | awk '/^(ovs|alba|asd)-/{n=$1; s=$2; sub(/,$/,\"\",s); p=\"\";"
                     + " if ($3==\"process\") p=$4; print n\"|\"s\"|\"p}'; fi";
 
-            assertThat(lab.on("ovs-m1", line).out().lines())
+            assertThat(lab.output("ovs-m1", line).lines())
                     .hasSize(20)
                     .anyMatch(l -> l.startsWith("ovs-workers|start/running|"));
-            assertThat(lab.on("ovs-e2", line).out().lines()).anyMatch(l -> l.matches("ovs-workers\\|active\\|\\d+"));
-            assertThat(lab.on("ovs-b2", line).out().lines()).anyMatch(l -> l.matches("asd-watcher\\|active\\|\\d+"));
+            assertThat(lab.output("ovs-e2", line).lines()).anyMatch(l -> l.matches("ovs-workers\\|active\\|\\d+"));
+            assertThat(lab.output("ovs-b2", line).lines()).anyMatch(l -> l.matches("asd-watcher\\|active\\|\\d+"));
         }
 
         @Test
@@ -127,36 +126,33 @@ class ServicesTest {
             assertThat(lab.on("ovs-m1", ask)).isEqualTo(new Answer(0, "3K6zCllKaoL5gXUY\n", ""));
             lab.power("ovs-m1", OFF);
             assertThat(lab.atPace(1).on("ovs-m2", ask).err()).contains("No Master");
-            await().untilAsserted(() -> assertThat(lab.on("ovs-m2", ask).out()).isEqualTo("Bj5FS3YEXrgE3y0z\n"));
+            await().untilAsserted(() -> assertThat(lab.output("ovs-m2", ask)).isEqualTo("Bj5FS3YEXrgE3y0z\n"));
             lab.faults("ovs-m3", "{\"arakoon-down\": {}}");
             assertThat(lab.on("ovs-m2", ask))
                     .isEqualTo(new Answer(2, "", "Fatal error: exception Failure(\"No Master\")\n"));
-            await().untilAsserted(() -> assertThat(lab.on("ovs-m2", "status ovs-watcher-framework; status ovs-workers")
-                            .out())
+            await().untilAsserted(() -> assertThat(
+                            lab.output("ovs-m2", "status ovs-watcher-framework; status ovs-workers"))
                     .matches("ovs-watcher-framework start/pre-start, process \\d+\novs-workers stop/waiting\n"));
-            assertThat(lab.on("ovs-b2", "systemctl is-active asd-watcher").out())
-                    .isEqualTo("activating\n");
+            assertThat(lab.output("ovs-b2", "systemctl is-active asd-watcher")).isEqualTo("activating\n");
         }
 
         @Test
         void rabbitmqctlSpeaksTheOldDialect() {
-            assertThat(lab.on("ovs-m1", "rabbitmqctl cluster_status").out())
+            assertThat(lab.output("ovs-m1", "rabbitmqctl cluster_status"))
                     .isEqualTo(
                             "Cluster status of node 'rabbit@ovs-m1' ...\n"
                                     + "[{nodes,[{disc,['rabbit@ovs-m1','rabbit@ovs-m2','rabbit@ovs-m3']}]},\n"
                                     + " {running_nodes,['rabbit@ovs-m2','rabbit@ovs-m3','rabbit@ovs-m1']},\n {partitions,[]}]\n...done.\n");
-            assertThat(lab.on("ovs-m1", "rabbitmqctl -q cluster_status --formatter json")
-                            .code())
+            assertThat(lab.exitCode("ovs-m1", "rabbitmqctl -q cluster_status --formatter json"))
                     .isEqualTo(1);
             lab.faults("ovs-m3", "{\"partition\": {}}");
-            assertThat(lab.on("ovs-m3", "rabbitmqctl -q cluster_status").out())
+            assertThat(lab.output("ovs-m3", "rabbitmqctl -q cluster_status"))
                     .contains("{partitions,[{'rabbit@ovs-m3',['rabbit@ovs-m1','rabbit@ovs-m2']}]}]");
             lab.faults("ovs-m1", "{\"rabbitmq-down\": {}}");
-            assertThat(lab.on("ovs-m1", "rabbitmqctl cluster_status").code()).isEqualTo(2);
+            assertThat(lab.exitCode("ovs-m1", "rabbitmqctl cluster_status")).isEqualTo(2);
             assertThat(lab.on("ovs-m1", "rabbitmqctl cluster_status").err())
                     .startsWith("Error: unable to connect to node 'rabbit@ovs-m1': nodedown\n\nDIAGNOSTICS\n");
-            assertThat(lab.on("ovs-m2", "rabbitmqctl -q list_queues name messages")
-                            .out())
+            assertThat(lab.output("ovs-m2", "rabbitmqctl -q list_queues name messages"))
                     .contains("ovs_generic\t0\n");
         }
 
@@ -164,8 +160,8 @@ class ServicesTest {
         void ovsProvesNothingByItsExitCode() {
             assertThat(lab.on("ovs-m1", "ovs monitor services"))
                     .isEqualTo(new Answer(1, "", "Error opening terminal: unknown.\n"));
-            assertThat(lab.on("ovs-m1", "ovs monitr").code()).isZero();
-            assertThat(lab.on("ovs-m1", "ovs help").code()).isZero();
+            assertThat(lab.exitCode("ovs-m1", "ovs monitr")).isZero();
+            assertThat(lab.exitCode("ovs-m1", "ovs help")).isZero();
         }
 
         @Test
@@ -173,7 +169,7 @@ class ServicesTest {
             lab.faults("ovs-m1", "{\"odd-output\": {\"program\": \"initctl\", \"text\": \"%% what\"}}");
 
             assertThat(lab.on("ovs-m1", "initctl list")).isEqualTo(new Answer(0, "%% what\n", ""));
-            assertThat(lab.on("ovs-m1", "virsh list --name").out()).isEqualTo("db01\n\n");
+            assertThat(lab.output("ovs-m1", "virsh list --name")).isEqualTo("db01\n\n");
         }
     }
 }

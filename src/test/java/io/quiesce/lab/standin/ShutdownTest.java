@@ -27,15 +27,14 @@ class ShutdownTest {
     @Test
     void givesTheNodeATailAndStopsItsServices() throws IOException {
         double before = System.currentTimeMillis() / 1000.0;
-        assertThat(lab.on("ovs-e1", "nohup sh -c 'sleep 0.1; shutdown -h now' >/dev/null 2>&1 </dev/null")
-                        .code())
+        assertThat(lab.exitCode("ovs-e1", "nohup sh -c 'sleep 0.1; shutdown -h now' >/dev/null 2>&1 </dev/null"))
                 .isZero();
         double after = System.currentTimeMillis() / 1000.0;
 
         assertThat(power("ovs-e1").get("power").asText()).isEqualTo("on");
         assertThat(power("ovs-e1").get("goingDownAt").asDouble()).isBetween(before + 0.2, after + 5);
         assertThat(lab.effects("ovs-e1")).containsExactly("shutdown requested ovs-e1");
-        assertThat(lab.on("ovs-e1", "status ovs-workers").out()).isEqualTo("ovs-workers stop/waiting\n");
+        assertThat(lab.output("ovs-e1", "status ovs-workers")).isEqualTo("ovs-workers stop/waiting\n");
     }
 
     @Test
@@ -52,15 +51,14 @@ class ShutdownTest {
     void canBeIgnoredByTheNode() throws IOException {
         lab.faults("ovs-e1", "{\"ignores-shutdown\": {}}");
 
-        assertThat(lab.on("ovs-e1", "shutdown -h now").code()).isZero();
+        assertThat(lab.exitCode("ovs-e1", "shutdown -h now")).isZero();
         assertThat(power("ovs-e1").get("goingDownAt").isNull()).isTrue();
         assertThat(lab.effects("ovs-e1")).containsExactly("shutdown ignored ovs-e1");
     }
 
     @Test
     void waitsForItsTimeAndCanBeTakenBack() throws IOException {
-        assertThat(lab.on("ovs-e2", "shutdown -h +1; systemctl is-active ovs-workers; shutdown -c")
-                        .out())
+        assertThat(lab.output("ovs-e2", "shutdown -h +1; systemctl is-active ovs-workers; shutdown -c"))
                 .isEqualTo("active\n");
 
         assertThat(power("ovs-e2").get("goingDownAt").isNull()).isTrue();

@@ -18,6 +18,8 @@ class VirshTest {
     @TempDir
     static Path directory;
 
+    private final PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
+
     @Test
     void answersLikeTheRecordedHostThroughAWholeStory() {
         PretendedCluster hosts = PretendedCluster.recordedHosts(directory.resolve("recordedHosts"));
@@ -65,32 +67,26 @@ class VirshTest {
 
     @Test
     void speaksTheOlderDialectOnUpstartNodes() {
-        PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
-
-        assertThat(lab.on("ovs-m1", "virsh list --all").out())
+        assertThat(lab.output("ovs-m1", "virsh list --all"))
                 .isEqualTo(" Id    Name                           State\n" + "-".repeat(52)
                         + "\n 1     db01                           running\n\n");
-        assertThat(lab.on("ovs-m1", "virsh shutdown db01").out()).isEqualTo("Domain db01 is being shutdown\n\n");
-        assertThat(lab.on("ovs-m3", "virsh domstate build01").out()).isEqualTo("shut off\n\n");
+        assertThat(lab.output("ovs-m1", "virsh shutdown db01")).isEqualTo("Domain db01 is being shutdown\n\n");
+        assertThat(lab.output("ovs-m3", "virsh domstate build01")).isEqualTo("shut off\n\n");
     }
 
     @Test
     void neverStopsAVirtualMachineThatIsDeaf() {
-        PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
         lab.faults("ovs-e2", "{\"acpi-deaf-vm\": {\"vm\": \"web02\"}}");
 
-        assertThat(lab.on("ovs-e2", "virsh shutdown web02; sleep 0.5; virsh domstate web02")
-                        .out())
+        assertThat(lab.output("ovs-e2", "virsh shutdown web02; sleep 0.5; virsh domstate web02"))
                 .endsWith("running\n\n");
         lab.faults("ovs-e2", "{}");
-        assertThat(lab.on("ovs-e2", "virsh domstate web02").out()).isEqualTo("running\n\n");
+        assertThat(lab.output("ovs-e2", "virsh domstate web02")).isEqualTo("running\n\n");
         assertThat(lab.effects("ovs-e2")).containsExactly("vm shutdown asked web02");
     }
 
     @Test
     void savesWhatStillRunsWhenItsHostGoesOff() {
-        PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
-
         lab.on("ovs-e1", "shutdown -h now");
         lab.settle();
 
@@ -100,7 +96,6 @@ class VirshTest {
 
     @Test
     void losesWhatStillRunsWhenItsHostLosesItsPower() {
-        PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
         lab.power("ovs-e1", "{\"power\": \"off\", \"goingDownAt\": null, \"tailSeconds\": 3}");
 
         lab.settle();
@@ -110,25 +105,22 @@ class VirshTest {
 
     @Test
     void autostartFailsBecauseTheVpoolIsNotMountedYet() {
-        PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
         Past past = new Past(lab, 1000);
         past.shutDown("ovs-e1", 10);
         past.boots("ovs-e1", 100);
 
-        assertThat(lab.on("ovs-e1", "virsh list --all --name; virsh domstate web01; mountpoint /mnt/vpool1")
-                        .out())
+        assertThat(lab.output("ovs-e1", "virsh list --all --name; virsh domstate web01; mountpoint /mnt/vpool1"))
                 .isEqualTo("files01\nweb01\n\nshut off\n\n/mnt/vpool1 is a mountpoint\n");
         assertThat(lab.effects("ovs-e1"))
                 .containsExactly("vm suspended web01", "vm suspended files01", "vm autostart failed web01");
-        assertThat(lab.on("ovs-e1", "cat /var/log/libvirt/libvirtd.log").out())
+        assertThat(lab.output("ovs-e1", "cat /var/log/libvirt/libvirtd.log"))
                 .contains("qemuAutostartDomain:292 : Failed to autostart VM 'web01': Failed to open file"
                         + " '/mnt/vpool1/web01-root.raw': No such file or directory");
-        assertThat(lab.on("ovs-e1", "virsh start web01").code()).isZero();
+        assertThat(lab.exitCode("ovs-e1", "virsh start web01")).isZero();
     }
 
     @Test
     void startsNoMachineWhoseVpoolIsNotMountedOrWhoseVolumeIsHalted() {
-        PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
         lab.on("ovs-m1", "virsh destroy db01");
         lab.faults("ovs-m1", "{\"vpool-not-mounted\": {\"vpool\": \"vpool2\"}}");
 
@@ -146,29 +138,25 @@ class VirshTest {
 
     @Test
     void readsSavedMemoryBackWhenAMachineIsStarted() {
-        PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
         Past past = new Past(lab, 1000);
         past.shutDown("ovs-e1", 10);
         past.boots("ovs-e1", 100);
-        assertThat(lab.on("ovs-e1", "virsh dominfo files01").out()).contains("Managed save:   yes");
+        assertThat(lab.output("ovs-e1", "virsh dominfo files01")).contains("Managed save:   yes");
 
-        assertThat(lab.on("ovs-e1", "virsh start files01").out()).isEqualTo("Domain files01 started\n\n");
+        assertThat(lab.output("ovs-e1", "virsh start files01")).isEqualTo("Domain files01 started\n\n");
 
-        assertThat(lab.on("ovs-e1", "virsh domstate --reason files01").out()).isEqualTo("running (restored)\n\n");
-        assertThat(lab.on("ovs-e1", "virsh dominfo files01").out()).contains("Managed save:   no");
+        assertThat(lab.output("ovs-e1", "virsh domstate --reason files01")).isEqualTo("running (restored)\n\n");
+        assertThat(lab.output("ovs-e1", "virsh dominfo files01")).contains("Managed save:   no");
     }
 
     @Test
     void crashesAMachineSoonAfterItsStart() {
-        PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
         lab.faults("ovs-m3", "{\"vm-dies-after-start\": {\"seconds\": 40}}");
 
-        assertThat(lab.on("ovs-m3", "virsh start build01; virsh domstate build01")
-                        .out())
+        assertThat(lab.output("ovs-m3", "virsh start build01; virsh domstate build01"))
                 .isEqualTo("Domain build01 started\n\nrunning\n\n");
 
-        await().untilAsserted(() -> assertThat(
-                        lab.on("ovs-m3", "virsh domstate --reason build01").out())
+        await().untilAsserted(() -> assertThat(lab.output("ovs-m3", "virsh domstate --reason build01"))
                 .isEqualTo(recorded("virsh-domstate-crashed").out()));
         assertThat(lab.effects("ovs-m3")).containsExactly("vm started build01", "vm crashed build01");
     }

@@ -8,7 +8,6 @@ import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,12 +21,7 @@ class VolumedriverClientTest {
     @TempDir
     static Path directory;
 
-    private PretendedCluster lab;
-
-    @BeforeEach
-    void seed() {
-        lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
-    }
+    private PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
 
     private Answer script(String node, String body) {
         String head = "import sys\nimport volumedriver.storagerouter.storagerouterclient as src\n"
@@ -35,16 +29,22 @@ class VolumedriverClientTest {
         return lab.on(node, "python2.7 - " + CONFIG, head + body);
     }
 
+    private String outputOf(String node, String body) {
+        return script(node, body).out();
+    }
+
+    private String errorOf(String node, String body) {
+        return script(node, body).err();
+    }
+
     @Test
     void listsTheVolumesOfTheWholeVpoolWithTemplatesAndTheirOwners() {
-        assertThat(script("ovs-e2", "print(len(c.list_volumes()))").out()).isEqualTo("8\n");
-        assertThat(script("ovs-e2", "print(c.info_volume(v('db01-data')).vrouter_id)")
-                        .out())
+        assertThat(outputOf("ovs-e2", "print(len(c.list_volumes()))")).isEqualTo("8\n");
+        assertThat(outputOf("ovs-e2", "print(c.info_volume(v('db01-data')).vrouter_id)"))
                 .isEqualTo("vpool13K6zCllKaoL5gXUY\n");
-        assertThat(script("ovs-e2", "print(c.info_volume(v('debian-template')).object_type)")
-                        .out())
+        assertThat(outputOf("ovs-e2", "print(c.info_volume(v('debian-template')).object_type)"))
                 .isEqualTo("TEMPLATE\n");
-        assertThat(script("ovs-e2", "print(v('nosuch'))").out()).isEqualTo("None\n");
+        assertThat(outputOf("ovs-e2", "print(v('nosuch'))")).isEqualTo("None\n");
     }
 
     @Test
@@ -69,7 +69,7 @@ class VolumedriverClientTest {
         assertThat(second.err())
                 .contains("storagerouterclient.PreviousSnapshotNotOnBackendException: "
                         + "Last snapshot not on backend, can't create a new one  ");
-        assertThat(script("ovs-m1", "print(c.list_snapshots(v('db01-data')))").out())
+        assertThat(outputOf("ovs-m1", "print(c.list_snapshots(v('db01-data')))"))
                 .isEqualTo("['one']\n");
         assertThat(lab.effects("ovs-m1")).containsExactly("snapshot made db01-data.raw/one");
     }
@@ -77,24 +77,21 @@ class VolumedriverClientTest {
     @Test
     void uploadsOverTimeAndThenRefusesTheSameName() {
         Instant begun = Instant.now();
-        assertThat(script(
+        assertThat(
+                        outputOf(
                                 "ovs-m1",
-                                "v1 = v('db01-data')\nc.create_snapshot(v1, 'one')\nprint(c.info_snapshot(v1, 'one').in_backend)")
-                        .out())
+                                "v1 = v('db01-data')\nc.create_snapshot(v1, 'one')\nprint(c.info_snapshot(v1, 'one').in_backend)"))
                 .isEqualTo("False\n");
         await().atMost(Duration.ofSeconds(10))
-                .until(() -> script("ovs-m1", "print(c.info_snapshot(v('db01-data'), 'one').in_backend)")
-                        .out()
+                .until(() -> outputOf("ovs-m1", "print(c.info_snapshot(v('db01-data'), 'one').in_backend)")
                         .equals("True\n"));
 
         // 528 MiB at 32 MiB/s are 16.5 s, at this pace 0.8 s
         assertThat(Duration.between(begun, Instant.now())).isGreaterThan(Duration.ofMillis(800));
-        assertThat(script("ovs-m1", "c.create_snapshot(v('db01-data'), 'one')").err())
+        assertThat(errorOf("ovs-m1", "c.create_snapshot(v('db01-data'), 'one')"))
                 .contains("RuntimeError: got fault response snapshotCreate");
-        assertThat(script(
-                                "ovs-m1",
-                                "c.delete_snapshot(v('db01-data'), 'one')\nc.delete_snapshot(v('db01-data'), 'one')")
-                        .err())
+        assertThat(errorOf(
+                        "ovs-m1", "c.delete_snapshot(v('db01-data'), 'one')\nc.delete_snapshot(v('db01-data'), 'one')"))
                 .contains("storagerouterclient.SnapshotNotFoundException");
         assertThat(lab.effects("ovs-m1"))
                 .containsExactly("snapshot made db01-data.raw/one", "snapshot deleted db01-data.raw/one");
@@ -106,11 +103,11 @@ class VolumedriverClientTest {
         script("ovs-m2", "c.create_snapshot(v('mail01-root'), 'one')");
         String look = "print(c.info_snapshot(v('mail01-root'), 'one').in_backend)";
 
-        assertThat(lab.on("ovs-m2", "sleep 1.3").code()).isZero();
-        assertThat(script("ovs-m2", look).out()).isEqualTo("False\n");
+        assertThat(lab.exitCode("ovs-m2", "sleep 1.3")).isZero();
+        assertThat(outputOf("ovs-m2", look)).isEqualTo("False\n");
         lab.faults("ovs-m2", "{}");
         await().atMost(Duration.ofSeconds(10))
-                .until(() -> script("ovs-m2", look).out().equals("True\n"));
+                .until(() -> outputOf("ovs-m2", look).equals("True\n"));
     }
 
     @Test
@@ -119,17 +116,16 @@ class VolumedriverClientTest {
         String make = "try: c.create_snapshot(v('build01-root'), 'mine'); print('made')\n"
                 + "except src.PreviousSnapshotNotOnBackendException: print('retry')\nprint(len(c.list_snapshots(v('build01-root'))))";
 
-        assertThat(script("ovs-m3", make).out()).isEqualTo("retry\n1\n");
+        assertThat(outputOf("ovs-m3", make)).isEqualTo("retry\n1\n");
         await().atMost(Duration.ofSeconds(30))
-                .until(() -> script("ovs-m3", make).out().equals("made\n2\n"));
+                .until(() -> outputOf("ovs-m3", make).equals("made\n2\n"));
     }
 
     @Test
     void namesEachWayInWhichAVolumeCannotBeFlushed() {
-        assertThat(script("ovs-m1", "c.create_snapshot(v('debian-template'), 'x')")
-                        .err())
+        assertThat(errorOf("ovs-m1", "c.create_snapshot(v('debian-template'), 'x')"))
                 .contains("storagerouterclient.InvalidOperationException");
-        assertThat(script("ovs-m1", "c.info_volume('nosuch')").err()).contains("ObjectNotFoundException");
+        assertThat(errorOf("ovs-m1", "c.info_volume('nosuch')")).contains("ObjectNotFoundException");
         lab.faults("ovs-m1", "{\"halted-volume\": {\"volume\": \"db01-root\"}}");
         assertThat(script(
                         "ovs-m1",
@@ -138,16 +134,16 @@ class VolumedriverClientTest {
                 .satisfies(
                         answer -> assertThat(answer.err()).contains("RuntimeError: got fault response snapshotCreate"));
         lab.faults("ovs-m1", "{\"volume-not-running\": {\"volume\": \"db01-root\"}}");
-        assertThat(script("ovs-m1", "c.info_volume(v('db01-root'))").err())
+        assertThat(errorOf("ovs-m1", "c.info_volume(v('db01-root'))"))
                 .contains("MaxRedirectsExceededException: volumeInfo");
         lab.faults("ovs-m1", "{\"volumedriver-down\": {\"vpool\": \"vpool1\"}}");
-        assertThat(script("ovs-m1", "c.list_volumes()").err())
+        assertThat(errorOf("ovs-m1", "c.list_volumes()"))
                 .endsWith("storagerouterclient.ClusterNotReachableException\n");
-        assertThat(script("ovs-m2", "c.info_volume(v('db01-root'))").err())
+        assertThat(errorOf("ovs-m2", "c.info_volume(v('db01-root'))"))
                 .contains("RuntimeError: failed to send XMLRPC request volumeInfo");
         lab.faults("ovs-m1", "{}");
         lab.power("ovs-m1", "{\"power\": \"off\", \"goingDownAt\": null, \"tailSeconds\": 3}");
-        assertThat(script("ovs-m2", "c.create_snapshot(v('db01-root'), 'x')").err())
+        assertThat(errorOf("ovs-m2", "c.create_snapshot(v('db01-root'), 'x')"))
                 .contains("RuntimeError: failed to send XMLRPC request snapshotCreate");
         assertThat(lab.on(
                                 "ovs-m2",
@@ -163,17 +159,15 @@ class VolumedriverClientTest {
         Answer answer = script("ovs-m1", "import json\nc.info_volume(json.loads(json.dumps([v('db01-root')]))[0])");
 
         assertThat(answer.err()).contains("ArgumentError").contains("info_volume(LocalStorageRouterClient, unicode)");
-        assertThat(script(
-                                "ovs-m1",
-                                "import json\nprint(c.info_volume(str(json.loads(json.dumps([v('db01-root')]))[0])).halted)")
-                        .out())
+        assertThat(outputOf(
+                        "ovs-m1",
+                        "import json\nprint(c.info_volume(str(json.loads(json.dumps([v('db01-root')]))[0])).halted)"))
                 .isEqualTo("False\n");
     }
 
     @Test
     void hasNoBackendSyncOnTheOlderEraAndHasItOnTheNewer(@TempDir Path other) {
-        assertThat(script("ovs-m1", "print(hasattr(c, 'schedule_backend_sync'))")
-                        .out())
+        assertThat(outputOf("ovs-m1", "print(hasattr(c, 'schedule_backend_sync'))"))
                 .isEqualTo("False\n");
         PretendedCluster hosts = PretendedCluster.recordedHosts(other);
         String body = "import volumedriver.storagerouter.storagerouterclient as src\n"
@@ -187,33 +181,29 @@ class VolumedriverClientTest {
     void aStartWithoutHalfOfTheBackendLeavesVolumesStopped() {
         lab.faults("ovs-b1", "{\"asds-down\": {}}");
         lab.on("ovs-m1", "restart ovs-volumedriver_vpool1");
-        assertThat(script("ovs-m1", "print(c.info_volume(v('db01-root')).halted)")
-                        .out())
+        assertThat(outputOf("ovs-m1", "print(c.info_volume(v('db01-root')).halted)"))
                 .isEqualTo("False\n");
         lab.faults("ovs-b2", "{\"asds-down\": {}}");
 
         lab.on("ovs-m1", "restart ovs-volumedriver_vpool1");
 
-        assertThat(script("ovs-e1", "c.info_volume(v('db01-root'))").err())
+        assertThat(errorOf("ovs-e1", "c.info_volume(v('db01-root'))"))
                 .contains("MaxRedirectsExceededException: volumeInfo");
-        assertThat(script("ovs-e1", "print(c.info_volume(v('mail01-root')).halted)")
-                        .out())
+        assertThat(outputOf("ovs-e1", "print(c.info_volume(v('mail01-root')).halted)"))
                 .isEqualTo("False\n");
         assertThat(lab.effects("ovs-m1")).contains("volume stopped db01-root.raw", "volume stopped db01-data.raw");
-        assertThat(lab.on("ovs-m1", "tail -n 3 /var/log/ovs/volumedriver/vpool1.log")
-                        .out())
+        assertThat(lab.output("ovs-m1", "tail -n 3 /var/log/ovs/volumedriver/vpool1.log"))
                 .contains("db01-root.raw: failed to restart volume");
-        assertThat(script("ovs-m1", "c.restart_object(v('db01-root'), False)").err())
+        assertThat(errorOf("ovs-m1", "c.restart_object(v('db01-root'), False)"))
                 .contains("RuntimeError: got fault response restartVolume");
 
         lab.faults("ovs-b1", "{}");
 
-        assertThat(script(
-                                "ovs-m1",
-                                "c.restart_object(v('db01-root'), False)\nprint(c.info_volume(v('db01-root')).halted)")
-                        .out())
+        assertThat(outputOf(
+                        "ovs-m1",
+                        "c.restart_object(v('db01-root'), False)\nprint(c.info_volume(v('db01-root')).halted)"))
                 .isEqualTo("False\n");
-        assertThat(script("ovs-m1", "c.info_volume(v('db01-data'))").err())
+        assertThat(errorOf("ovs-m1", "c.info_volume(v('db01-data'))"))
                 .contains("MaxRedirectsExceededException: volumeInfo");
     }
 
@@ -222,29 +212,27 @@ class VolumedriverClientTest {
         lab.faults("ovs-m1", "{\"halted-volume\": {\"volume\": \"db01-root\"}}");
         String look = "print(c.info_volume(v('db01-root')).halted)";
 
-        assertThat(script("ovs-m1", "c.restart_object(v('db01-root'), False)\n" + look)
-                        .out())
+        assertThat(outputOf("ovs-m1", "c.restart_object(v('db01-root'), False)\n" + look))
                 .isEqualTo("True\n");
         lab.on("ovs-m1", "restart ovs-volumedriver_vpool1");
 
-        assertThat(script("ovs-m1", look).out()).isEqualTo("False\n");
+        assertThat(outputOf("ovs-m1", look)).isEqualTo("False\n");
     }
 
     @Test
     void losesAndCatchesUpWithItsOtherCopyAsItsNodeGoesAndComes() {
         String look = "print([n for n in ('db01-root', 'mail01-root', 'build01-root', 'files01-root')"
                 + " if c.info_volume(v(n)).failover_mode == '%s'])";
-        assertThat(script("ovs-m1", look.formatted("OK_SYNC")).out())
+        assertThat(outputOf("ovs-m1", look.formatted("OK_SYNC")))
                 .isEqualTo("['db01-root', 'mail01-root', 'build01-root', 'files01-root']\n");
         lab.on("ovs-e2", "systemctl stop ovs-dtl_vpool1");
-        assertThat(script("ovs-m1", look.formatted("DEGRADED")).out()).isEqualTo("['db01-root']\n");
+        assertThat(outputOf("ovs-m1", look.formatted("DEGRADED"))).isEqualTo("['db01-root']\n");
         lab.on("ovs-e2", "systemctl start ovs-dtl_vpool1");
         PretendedCluster fast = lab;
         lab = fast.atPace(1);
-        assertThat(script("ovs-m1", look.formatted("CATCHUP")).out()).isEqualTo("['db01-root']\n");
+        assertThat(outputOf("ovs-m1", look.formatted("CATCHUP"))).isEqualTo("['db01-root']\n");
         lab = fast;
-        await().untilAsserted(() -> assertThat(
-                        script("ovs-m1", look.formatted("OK_SYNC")).out())
+        await().untilAsserted(() -> assertThat(outputOf("ovs-m1", look.formatted("OK_SYNC")))
                 .isEqualTo("['db01-root', 'mail01-root', 'build01-root', 'files01-root']\n"));
     }
 
@@ -252,11 +240,10 @@ class VolumedriverClientTest {
     void runsScriptsAsPythonDoes() {
         assertThat(lab.on("ovs-m1", "python2.7 -c 'import sys; print(\"partial\"); sys.exit(7)'"))
                 .isEqualTo(PretendedCluster.recorded("python-exit7"));
-        assertThat(lab.on(
-                                "ovs-m1",
-                                "python -c 'import json;print json.load(open(\"/opt/OpenvStorage/config/ovs.json\"))"
-                                        + "[\"core\"][\"nodetype\"]'")
-                        .out())
+        assertThat(lab.output(
+                        "ovs-m1",
+                        "python -c 'import json;print json.load(open(\"/opt/OpenvStorage/config/ovs.json\"))"
+                                + "[\"core\"][\"nodetype\"]'"))
                 .isEqualTo("MASTER\n");
         assertThat(lab.on("ovs-m1", "python2.7 -c 'open(\"/etc/passwd\")'").err())
                 .contains("IOError: [Errno 2]");

@@ -31,18 +31,18 @@ class VxFaultsTest {
         lab.faults(
                 "vx-4",
                 "{\"process-holder\": {\"target\": \"rawdg/rawvol\", \"command\": \"dd\", \"user\": \"root\", \"seconds\": 30}}");
-        assertThat(lab.on("vx-4", "lsof -w -F cn /dev/vx/rdsk/rawdg/rawvol").out())
+        assertThat(lab.output("vx-4", "lsof -w -F cn /dev/vx/rdsk/rawdg/rawvol"))
                 .endsWith("cdd\nf12u\nn/dev/vx/rdsk/rawdg/rawvol\n");
         lab.letPass(31);
         assertThat(lab.effects("vx-4")).containsExactly("process ended dd");
-        assertThat(lab.on("vx-4", "lsof -w /dev/vx/rdsk/rawdg/rawvol").code()).isEqualTo(1);
+        assertThat(lab.exitCode("vx-4", "lsof -w /dev/vx/rdsk/rawdg/rawvol")).isEqualTo(1);
 
         lab.faults(
                 "vx-4", "{\"process-holder\": {\"target\": \"/oradata\", \"command\": \"vi\", \"user\": \"alice\"}}");
-        assertThat(lab.on("vx-4", "lsof -w -F pcL /oradata").out()).contains("cvi\n", "Lalice\n");
-        assertThat(lab.on("vx-4", "umount /oradata").code()).isEqualTo(32);
+        assertThat(lab.output("vx-4", "lsof -w -F pcL /oradata")).contains("cvi\n", "Lalice\n");
+        assertThat(lab.exitCode("vx-4", "umount /oradata")).isEqualTo(32);
         lab.faults("vx-4", "{}");
-        assertThat(lab.on("vx-4", "umount /oradata").code()).isZero();
+        assertThat(lab.exitCode("vx-4", "umount /oradata")).isZero();
     }
 
     @Test
@@ -50,7 +50,7 @@ class VxFaultsTest {
         lab.faults("vx-4", "{\"odm-holder\": {\"mount\": \"/oradata\"}}");
 
         assertThat(lab.on("vx-4", "lsof -w /oradata")).isEqualTo(new Answer(1, "", ""));
-        assertThat(lab.on("vx-4", "lsof -w -F cn /dev/odm/ctl /dev/odm/fid").out())
+        assertThat(lab.output("vx-4", "lsof -w -F cn /dev/odm/ctl /dev/odm/fid"))
                 .endsWith("coracle\nf20u\nn/dev/odm/fid\n");
         assertThat(lab.on("vx-4", "umount /oradata").err()).contains("Device busy");
         assertThat(new OpenVolumes(lab.runner())
@@ -70,7 +70,7 @@ class VxFaultsTest {
     void aHolderCanBeKilled() {
         lab.faults("vx-4", "{\"process-holder\": {\"target\": \"/oradata\", \"command\": \"vi\", \"user\": \"root\"}}");
 
-        assertThat(lab.on("vx-4", "pgrep vi | xargs kill; lsof -w /oradata").code())
+        assertThat(lab.exitCode("vx-4", "pgrep vi | xargs kill; lsof -w /oradata"))
                 .isEqualTo(1);
         assertThat(lab.effects("vx-4")).containsExactly("process ended vi");
     }
@@ -79,7 +79,7 @@ class VxFaultsTest {
     void anUnmanagedOpenerIsSeenOnlyInTheVolume() {
         lab.faults("vx-4", "{\"unmanaged-opener\": {\"volume\": \"rawdg/rawvol\"}}");
 
-        assertThat(lab.on("vx-4", "vxprint -g rawdg -lv rawvol | grep flags").out())
+        assertThat(lab.output("vx-4", "vxprint -g rawdg -lv rawvol | grep flags"))
                 .contains("open");
         assertThat(lab.on("vx-4", "lsof -w /dev/vx/rdsk/rawdg/rawvol; grep rawvol /proc/mounts /proc/swaps"))
                 .isEqualTo(new Answer(1, "", ""));
@@ -88,12 +88,12 @@ class VxFaultsTest {
     @Test
     void aVolumeIsOpenedAgainAWhileAfterTheSwitch() {
         lab.faults("vx-4", "{\"volume-reopened\": {\"volume\": \"rawdg/rawvol\", \"afterSeconds\": 60}}");
-        assertThat(lab.on("vx-4", "vxprint -g rawdg -lv rawvol | grep flags").out())
+        assertThat(lab.output("vx-4", "vxprint -g rawdg -lv rawvol | grep flags"))
                 .contains("closed");
 
         lab.letPass(61);
-        assertThat(lab.on("vx-4", "vxprint -g rawdg -lv rawvol | grep flags; lsof -w -F c /dev/vx/rdsk/rawdg/rawvol")
-                        .out())
+        assertThat(lab.output(
+                        "vx-4", "vxprint -g rawdg -lv rawvol | grep flags; lsof -w -F c /dev/vx/rdsk/rawdg/rawvol"))
                 .contains("open", "cdsmc");
         assertThat(lab.effects("vx-4")).containsExactly("volume opened rawdg/rawvol");
     }
@@ -105,28 +105,27 @@ class VxFaultsTest {
         assertThat(lab.on("vx-4", "vxdctl -c mode; vxdg list; vxprint -lv"))
                 .isEqualTo(new Answer(0, "mode: disabled\nNAME         STATE           ID\n", ""));
         assertThat(lab.on("vx-4", "vxprint -g oradg -lv").err()).contains("No such disk group");
-        assertThat(lab.on("vx-4", "vxclustadm nodestate").out()).isEqualTo("state: cluster member\n");
+        assertThat(lab.output("vx-4", "vxclustadm nodestate")).isEqualTo("state: cluster member\n");
     }
 
     @Test
     void aHangingVxconfigdIsEndedByKillOnly() {
         lab.faults("vx-4", "{\"vxconfigd-hangs\": {}}");
 
-        assertThat(lab.on("vx-4", "timeout -k 1 5 vxdctl -c mode; echo $?").out())
-                .isEqualTo("137\n");
-        assertThat(lab.on("vx-4", "vxclustadm nodestate; gabconfig -a").code()).isZero();
+        assertThat(lab.output("vx-4", "timeout -k 1 5 vxdctl -c mode; echo $?")).isEqualTo("137\n");
+        assertThat(lab.exitCode("vx-4", "vxclustadm nodestate; gabconfig -a")).isZero();
     }
 
     @Test
     void aStaleReasonIsReplacedByTheNextLeaveOrKept() {
         lab.faults("vx-4", "{\"stale-reason\": {\"reason\": \"klog update failed\"}}");
-        assertThat(lab.on("vx-4", "vxclustadm nodestate").out())
+        assertThat(lab.output("vx-4", "vxclustadm nodestate"))
                 .isEqualTo("state: cluster member\nreason: klog update failed\n");
 
         lab.faults("vx-4", "{\"stale-reason\": {\"reason\": \"user initiated abort\", \"until\": \"kept\"}}");
         lab.closeAll("vx-4");
         lab.leave("vx-4");
-        assertThat(lab.on("vx-4", "vxclustadm nodestate").out())
+        assertThat(lab.output("vx-4", "vxclustadm nodestate"))
                 .isEqualTo("state: out of cluster\nreason: user initiated abort\n");
     }
 
@@ -138,7 +137,7 @@ class VxFaultsTest {
 
         assertThat(lab.effects("vx-4")).contains("left cluster vx-4");
         assertThat(lab.effects("vx-1")).containsExactly("resync begun oradg/archvol");
-        assertThat(lab.on("vx-1", "vxprint -g oradg -ht; vxtask list").out())
+        assertThat(lab.output("vx-1", "vxprint -g oradg -ht; vxtask list"))
                 .contains("SYNC", "RDWRBACK/R")
                 .doesNotContain("NEEDSYNC");
     }
@@ -149,17 +148,16 @@ class VxFaultsTest {
         lab.closeAll("vx-4");
         lab.leave("vx-4");
 
-        assertThat(lab.on("vx-2", "vxclustadm nidmap | grep vx-4; vxclustadm -v nodestate")
-                        .out())
+        assertThat(lab.output("vx-2", "vxclustadm nidmap | grep vx-4; vxclustadm -v nodestate"))
                 .contains("Joined: Slave", "members[0]=0xf\n");
-        assertThat(lab.on("vx-1", "vxclustadm -v nodestate").out()).contains("members[0]=0x7\n");
+        assertThat(lab.output("vx-1", "vxclustadm -v nodestate")).contains("members[0]=0x7\n");
     }
 
     @Test
     void theOldestReleaseRefusesInsteadOfWaiting() {
         lab.faults("vx-4", "{\"stopnode-refuses\": {}}");
 
-        assertThat(lab.on("vx-4", "vxclustadm stopnode").code()).isNotZero();
+        assertThat(lab.exitCode("vx-4", "vxclustadm stopnode")).isNotZero();
         assertThat(lab.effects("vx-4")).isEmpty();
         lab.closeAll("vx-4");
         lab.leave("vx-4");
@@ -170,8 +168,8 @@ class VxFaultsTest {
     void otherWordsForTheMaster() {
         lab.faults("vx-1", "{\"wording\": {\"style\": \"primary\"}}");
 
-        assertThat(lab.on("vx-1", "vxclustadm nidmap").out()).contains("Joined: Primary", "Joined: Secondary");
-        assertThat(lab.on("vx-1", "vxdctl -c mode").out()).contains("cluster active - PRIMARY\n");
+        assertThat(lab.output("vx-1", "vxclustadm nidmap")).contains("Joined: Primary", "Joined: Secondary");
+        assertThat(lab.output("vx-1", "vxdctl -c mode")).contains("cluster active - PRIMARY\n");
     }
 
     @Test
@@ -180,9 +178,8 @@ class VxFaultsTest {
         lab.closeAll("vx-4");
         lab.leave("vx-4");
 
-        assertThat(lab.on("vx-1", "vxtask list").out()).isEqualTo("TASKID  PTID TYPE/STATE    PCT   PROGRESS\n");
-        assertThat(lab.on("vx-1", "vxstat -g oradg -f b -i 1 -c 2 archvol")
-                        .out()
+        assertThat(lab.output("vx-1", "vxtask list")).isEqualTo("TASKID  PTID TYPE/STATE    PCT   PROGRESS\n");
+        assertThat(lab.output("vx-1", "vxstat -g oradg -f b -i 1 -c 2 archvol")
                         .lines()
                         .filter(line -> line.startsWith("vol")))
                 .hasSize(2);
@@ -193,19 +190,18 @@ class VxFaultsTest {
         lab.faults("vx-3", "{\"unable-to-offline\": {\"resource\": \"oradb_app\"}}");
         lab.on("vx-3", "hagrp -offline oradb -sys vx-3");
         lab.letPass(5);
-        assertThat(lab.on("vx-3", "hares -state oradb_app -sys vx-3; hares -value oradb_app Flags vx-3")
-                        .out())
+        assertThat(lab.output("vx-3", "hares -state oradb_app -sys vx-3; hares -value oradb_app Flags vx-3"))
                 .isEqualTo("ONLINE|UNABLE_TO_OFFLINE\nUNABLE TO OFFLINE\n");
 
         lab.faults("vx-3", "{\"group-will-not-stop\": {\"group\": \"oradb\"}}");
         lab.on("vx-3", "hagrp -flush oradb -sys vx-3; hagrp -offline oradb -sys vx-3");
         lab.letPass(600);
-        assertThat(lab.on("vx-3", "hagrp -state oradb -sys vx-3; hastatus -sum").out())
+        assertThat(lab.output("vx-3", "hagrp -state oradb -sys vx-3; hastatus -sum"))
                 .startsWith("ONLINE|STOPPING\n")
                 .contains("W_OFFLINE");
         lab.faults("vx-3", "{}");
         lab.letPass(3);
-        assertThat(lab.on("vx-3", "hagrp -state oradb -sys vx-3").out()).isEqualTo("OFFLINE\n");
+        assertThat(lab.output("vx-3", "hagrp -state oradb -sys vx-3")).isEqualTo("OFFLINE\n");
     }
 
     @Test
@@ -214,7 +210,7 @@ class VxFaultsTest {
         assertThat(lab.on("vx-1", "vxclustadm setmaster vx-2").err()).contains("V-5-1-0 Master switching");
 
         lab.letPass(61);
-        assertThat(lab.on("vx-1", "vxclustadm setmaster vx-2").code()).isZero();
+        assertThat(lab.exitCode("vx-1", "vxclustadm setmaster vx-2")).isZero();
     }
 
     @Test
@@ -222,49 +218,48 @@ class VxFaultsTest {
         lab.closeAll("vx-4");
         lab.leave("vx-4");
         lab.faults("vx-4", "{\"join-refused\": {\"reason\": \"protocol version out of range\"}}");
-        assertThat(lab.on("vx-4", "vxclustadm -m vcs -t gab startnode; vxclustadm nodestate")
-                        .out())
+        assertThat(lab.output("vx-4", "vxclustadm -m vcs -t gab startnode; vxclustadm nodestate"))
                 .isEqualTo("state: out of cluster\nreason: protocol version out of range\n");
 
         lab.faults("vx-4", "{}");
         lab.faults("vx-2", "{\"fencing-in-progress\": {}}");
         assertThat(lab.on("vx-4", "vxclustadm -m vcs -t gab startnode").err())
                 .contains("V-11-1-25", "currently fencing a node out of the cluster");
-        assertThat(lab.on("vx-1", "vxfenadm -d").out()).doesNotContain("(running)");
+        assertThat(lab.output("vx-1", "vxfenadm -d")).doesNotContain("(running)");
         lab.faults("vx-2", "{}");
-        assertThat(lab.on("vx-1", "vxfenadm -d").out()).contains("node   0 in state  8 (running)");
+        assertThat(lab.output("vx-1", "vxfenadm -d")).contains("node   0 in state  8 (running)");
         lab.begin("vx-4", "vxclustadm -m vcs -t gab startnode");
-        await().until(() -> lab.on("vx-4", "vxclustadm nodestate").out().startsWith("state: joining\n"));
+        await().until(() -> lab.output("vx-4", "vxclustadm nodestate").startsWith("state: joining\n"));
     }
 
     @Test
     void aDiskGroupIsDeportedWhenNobodyUsesItAnyMore() {
         lab.faults("vx-1", "{\"deport-on-offline\": {\"resource\": \"web_voldg\"}}");
-        assertThat(lab.on("vx-1", "hares -value web_voldg CVMDeportOnOffline").out())
+        assertThat(lab.output("vx-1", "hares -value web_voldg CVMDeportOnOffline"))
                 .isEqualTo("1\n");
         lab.on("vx-1", "hagrp -offline web -sys vx-2");
         lab.letPass(3);
         for (String node : new String[] {"vx-1", "vx-2", "vx-3", "vx-4"}) {
-            assertThat(lab.on("vx-1", "vxdg list").out()).contains("webdg");
+            assertThat(lab.output("vx-1", "vxdg list")).contains("webdg");
             lab.on("vx-1", "hagrp -offline web_mnt -sys " + node);
             lab.letPass(5);
         }
 
         assertThat(lab.effects("vx-1")).contains("disk group deported webdg");
-        assertThat(lab.on("vx-3", "vxdg list").out()).doesNotContain("webdg");
+        assertThat(lab.output("vx-3", "vxdg list")).doesNotContain("webdg");
     }
 
     @Test
     void serviceguardIsThereOrNot() {
-        assertThat(lab.on("vx-4", "cmviewcl").code()).isEqualTo(127);
+        assertThat(lab.exitCode("vx-4", "cmviewcl")).isEqualTo(127);
 
         lab.faults("vx-4", "{\"serviceguard\": {}}");
         lab.settle();
-        assertThat(lab.on("vx-4", "command -v cmviewcl >/dev/null && cmviewcl").out())
+        assertThat(lab.output("vx-4", "command -v cmviewcl >/dev/null && cmviewcl"))
                 .contains("CLUSTER");
         lab.faults("vx-4", "{}");
         lab.settle();
-        assertThat(lab.on("vx-4", "cmviewcl").code()).isEqualTo(127);
+        assertThat(lab.exitCode("vx-4", "cmviewcl")).isEqualTo(127);
     }
 
     @Test

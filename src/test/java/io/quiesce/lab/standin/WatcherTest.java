@@ -37,8 +37,7 @@ class WatcherTest {
                     .isEqualTo("start/pre-start stop/waiting"));
             // a volumedriver survives it
             assertThat(states("ovs-volumedriver_vpool1", "ovs-support-agent")).isEqualTo("start/running start/running");
-            assertThat(lab.on("ovs-m1", "cat /var/log/upstart/ovs-watcher-volumedriver.log")
-                            .out())
+            assertThat(lab.output("ovs-m1", "cat /var/log/upstart/ovs-watcher-volumedriver.log"))
                     .contains("[volumedriver]   Error during arakoon (voldrv) test:"
                             + " Could not determine the Arakoon master node");
 
@@ -54,8 +53,7 @@ class WatcherTest {
             assertThat(states("ovs-watcher-framework", "ovs-workers")).isEqualTo("stop/waiting stop/waiting");
             stopMemcachedEverywhere();
 
-            assertThat(lab.on("ovs-m1", "timeout -s KILL 5 start ovs-watcher-framework")
-                            .code())
+            assertThat(lab.exitCode("ovs-m1", "timeout -s KILL 5 start ovs-watcher-framework"))
                     .isEqualTo(137);
             assertThat(states("ovs-watcher-framework")).isEqualTo("start/pre-start");
 
@@ -81,17 +79,15 @@ class WatcherTest {
         @Test
         void givesUpAnArakoonThatDiesTooOftenUntilSomebodyStartsIt() {
             lab.faults("ovs-m2", "{\"arakoon-gave-up\": {\"database\": \"ovsdb\"}}");
-            assertThat(lab.on("ovs-m2", "status ovs-arakoon-ovsdb; status ovs-arakoon-voldrv")
-                            .out())
+            assertThat(lab.output("ovs-m2", "status ovs-arakoon-ovsdb; status ovs-arakoon-voldrv"))
                     .matches("ovs-arakoon-ovsdb stop/waiting\novs-arakoon-voldrv start/running, process \\d+\n");
 
-            assertThat(lab.on("ovs-m2", "start ovs-arakoon-ovsdb").code()).isZero();
-            assertThat(lab.on("ovs-m2", "status ovs-arakoon-ovsdb").out()).contains("start/running");
+            assertThat(lab.exitCode("ovs-m2", "start ovs-arakoon-ovsdb")).isZero();
+            assertThat(lab.output("ovs-m2", "status ovs-arakoon-ovsdb")).contains("start/running");
             Past past = new Past(lab, 1000);
             past.shutDown("ovs-m2", 10);
             past.boots("ovs-m2", 100);
-            assertThat(lab.on("ovs-m2", "status ovs-arakoon-ovsdb").out())
-                    .isEqualTo("ovs-arakoon-ovsdb stop/waiting\n");
+            assertThat(lab.output("ovs-m2", "status ovs-arakoon-ovsdb")).isEqualTo("ovs-arakoon-ovsdb stop/waiting\n");
         }
 
         @Test
@@ -100,12 +96,11 @@ class WatcherTest {
                     "ovs-m1",
                     "{\"service-will-not-start\": {\"service\": \"ovs-workers\", \"reason\": \"no space left for a lock\"}}");
 
-            assertThat(lab.on("ovs-m1", "start ovs-workers").code()).isEqualTo(1);
+            assertThat(lab.exitCode("ovs-m1", "start ovs-workers")).isEqualTo(1);
 
-            assertThat(lab.on("ovs-m1", "tail -n 1 /var/log/upstart/ovs-workers.log")
-                            .out())
+            assertThat(lab.output("ovs-m1", "tail -n 1 /var/log/upstart/ovs-workers.log"))
                     .endsWith(" no space left for a lock\n");
-            assertThat(lab.on("ovs-m1", "status ovs-workers").out()).isEqualTo("ovs-workers stop/waiting\n");
+            assertThat(lab.output("ovs-m1", "status ovs-workers")).isEqualTo("ovs-workers stop/waiting\n");
         }
 
         @Test
@@ -117,8 +112,7 @@ class WatcherTest {
 
             lab.on("ovs-m1", "for i in 1 2 3 4 5; do start ovs-workers; done");
 
-            assertThat(Integer.parseInt(lab.on("ovs-m1", "stat -c %s /var/log/upstart/ovs-workers.log")
-                            .out()
+            assertThat(Integer.parseInt(lab.output("ovs-m1", "stat -c %s /var/log/upstart/ovs-workers.log")
                             .strip()))
                     .isBetween(25_000, 65_536);
         }
@@ -129,9 +123,8 @@ class WatcherTest {
 
             assertThat(lab.on("ovs-m1", "service memcached status"))
                     .isEqualTo(new Answer(1, " * memcached is not running\n", ""));
-            assertThat(lab.on("ovs-m1", "service memcached status").code()).isEqualTo(3);
-            assertThat(lab.on("ovs-m1", "service memcached start; service memcached status")
-                            .code())
+            assertThat(lab.exitCode("ovs-m1", "service memcached status")).isEqualTo(3);
+            assertThat(lab.exitCode("ovs-m1", "service memcached start; service memcached status"))
                     .isZero();
         }
 
@@ -141,22 +134,19 @@ class WatcherTest {
             past.shutDown("ovs-e1", 10);
             past.boots("ovs-e1", 990);
 
-            assertThat(lab.on("ovs-e1", "status ovs-watcher-volumedriver; status ovs-volumedriver_vpool1")
-                            .out())
+            assertThat(lab.output("ovs-e1", "status ovs-watcher-volumedriver; status ovs-volumedriver_vpool1"))
                     .matches(
                             "ovs-watcher-volumedriver start/running, process \\d+\novs-volumedriver_vpool1 stop/waiting\n");
-            assertThat(Double.parseDouble(
-                            lab.on("ovs-e1", "cut -d ' ' -f 1 /proc/uptime").out()))
+            assertThat(Double.parseDouble(lab.output("ovs-e1", "cut -d ' ' -f 1 /proc/uptime")))
                     .isLessThan(60);
-            await().untilAsserted(() -> assertThat(lab.on("ovs-e1", "mountpoint -q /mnt/vpool1; echo $?")
-                            .out())
+            await().untilAsserted(() -> assertThat(lab.output("ovs-e1", "mountpoint -q /mnt/vpool1; echo $?"))
                     .isEqualTo("0\n"));
         }
 
         private String states(String... jobs) {
             StringBuilder states = new StringBuilder();
             for (String job : jobs) {
-                states.append(lab.on("ovs-m1", "status " + job).out().split("[ ,\n]")[1])
+                states.append(lab.output("ovs-m1", "status " + job).split("[ ,\n]")[1])
                         .append(' ');
             }
             return states.toString().strip();
@@ -181,9 +171,9 @@ class WatcherTest {
             lab.on("os-m1", "systemctl restart ovs-watcher-framework");
 
             await().untilAsserted(() ->
-                    assertThat(lab.on("os-m1", FRAMEWORK).out()).isEqualTo("active\ninactive\ninactive\nactive\n"));
-            assertThat(lab.on("os-m1", "service ovs-workers restart; systemctl restart ovs-webapp-api; " + FRAMEWORK)
-                            .out())
+                    assertThat(lab.output("os-m1", FRAMEWORK)).isEqualTo("active\ninactive\ninactive\nactive\n"));
+            assertThat(lab.output(
+                            "os-m1", "service ovs-workers restart; systemctl restart ovs-webapp-api; " + FRAMEWORK))
                     .isEqualTo("active\nactive\nactive\nactive\n");
         }
 
@@ -191,12 +181,11 @@ class WatcherTest {
         void bouncesWhenTheQuorumIsLost() {
             lab.power("os-m2", "{\"power\": \"off\"}");
             lab.power("os-m3", "{\"power\": \"off\"}");
-            await().untilAsserted(() -> assertThat(lab.on("os-m1", FRAMEWORK).out())
-                    .isEqualTo("activating\ninactive\ninactive\ninactive\n"));
+            await().untilAsserted(() ->
+                    assertThat(lab.output("os-m1", FRAMEWORK)).isEqualTo("activating\ninactive\ninactive\ninactive\n"));
             assertThat(lab.on("os-m1", "service ovs-watcher-framework status"))
                     .matches(it -> it.code() == 3 && it.out().contains("Active: activating (start-pre) since "));
-            assertThat(lab.on("os-m1", "journalctl -u ovs-watcher-framework --no-pager -n 20")
-                            .out())
+            assertThat(lab.output("os-m1", "journalctl -u ovs-watcher-framework --no-pager -n 20"))
                     .contains(
                             "[framework]   Error during arakoon (ovsdb) test: Could not determine the Arakoon master node")
                     .contains(" os-m1 systemd[1]: Starting ovs-watcher-framework.service - ovs-watcher-framework...\n");
@@ -205,14 +194,13 @@ class WatcherTest {
         @Test
         void hasDeadDependantsWhileTheFaultIsOnAlsoAfterABoot() {
             lab.faults("os-m1", "{\"dead-dependants\": {}}");
-            assertThat(lab.on("os-m1", FRAMEWORK).out()).isEqualTo("active\ninactive\ninactive\nactive\n");
+            assertThat(lab.output("os-m1", FRAMEWORK)).isEqualTo("active\ninactive\ninactive\nactive\n");
             Past past = new Past(lab, 1000);
             past.shutDown("os-m1", 10);
             past.boots("os-m1", 100);
 
-            assertThat(lab.on("os-m1", FRAMEWORK).out()).isEqualTo("active\ninactive\ninactive\nactive\n");
-            assertThat(lab.on("os-m1", "systemctl start ovs-workers ovs-webapp-api; " + FRAMEWORK)
-                            .out())
+            assertThat(lab.output("os-m1", FRAMEWORK)).isEqualTo("active\ninactive\ninactive\nactive\n");
+            assertThat(lab.output("os-m1", "systemctl start ovs-workers ovs-webapp-api; " + FRAMEWORK))
                     .isEqualTo("active\nactive\nactive\nactive\n");
         }
 
@@ -220,10 +208,9 @@ class WatcherTest {
         void startsTheWatcherFirstWhenADependantIsAskedFor() {
             lab.on("os-m1", "systemctl stop ovs-watcher-framework");
 
-            assertThat(lab.on(
-                                    "os-m1",
-                                    "systemctl start ovs-workers; systemctl is-active ovs-watcher-framework ovs-workers")
-                            .out())
+            assertThat(lab.output(
+                            "os-m1",
+                            "systemctl start ovs-workers; systemctl is-active ovs-watcher-framework ovs-workers"))
                     .isEqualTo("active\nactive\n");
         }
 
@@ -233,19 +220,18 @@ class WatcherTest {
             lab.faults(
                     "os-m1", "{\"service-will-not-start\": {\"service\": \"nginx\", \"reason\": \"bind() failed\"}}");
 
-            assertThat(lab.on("os-m1", "systemctl start nginx").code()).isEqualTo(1);
+            assertThat(lab.exitCode("os-m1", "systemctl start nginx")).isEqualTo(1);
 
-            assertThat(lab.on("os-m1", "journalctl -u nginx.service -n 50 --no-pager -o cat")
-                            .out())
+            assertThat(lab.output("os-m1", "journalctl -u nginx.service -n 50 --no-pager -o cat"))
                     .startsWith(
                             "Stopping nginx.service - nginx...\nStopped nginx.service - nginx.\n"
                                     + "Started nginx.service - nginx.\nbind() failed\n"
                                     + "nginx.service: Main process exited, code=exited, status=1/FAILURE\n"
                                     + "nginx.service: Failed with result 'exit-code'.\nFailed to start nginx.service - nginx.\n");
-            assertThat(lab.on("os-m1", "journalctl -u nginx -n 1 --no-pager").out())
+            assertThat(lab.output("os-m1", "journalctl -u nginx -n 1 --no-pager"))
                     .matches("[A-Z][a-z]{2} \\d\\d \\d\\d:\\d\\d:\\d\\d os-m1 systemd\\[1\\]:"
                             + " Failed to start nginx.service - nginx.\n");
-            assertThat(lab.on("os-m1", "journalctl -u memcached --no-pager").out())
+            assertThat(lab.output("os-m1", "journalctl -u memcached --no-pager"))
                     .isEqualTo("-- No entries --\n");
         }
     }
