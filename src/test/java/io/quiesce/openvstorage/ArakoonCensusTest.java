@@ -13,7 +13,6 @@ import io.quiesce.openvstorage.MemberState.PaxosStanding;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,6 +61,14 @@ class ArakoonCensusTest {
                 .orElse("healthy");
     }
 
+    private List<String> members(String cluster) {
+        return cluster(cluster).members().stream().map(ArakoonMember::node).toList();
+    }
+
+    private void stopOvsdb(String node) {
+        nodes.get(node).service("ovs-arakoon-ovsdb", "stop/waiting");
+    }
+
     @Test
     void allMembersThatLeadOrFollowAreHealthy() {
         assertThat(clusters()).extracting(ArakoonCluster::name).containsExactly("ovsdb", "voldrv");
@@ -82,7 +89,7 @@ class ArakoonCensusTest {
         answers.put(at("m1"), read(Map.of("be1-abm", Fixtures.LEADS)));
         readings.put(at("m3"), unreachable());
 
-        assertThat(cluster("be1-abm").members()).extracting(ArakoonMember::node).containsExactly("m1", "m3");
+        assertThat(members("be1-abm")).containsExactly("m1", "m3");
         assertThat(trouble("m3")).contains("does not answer", "no route");
     }
 
@@ -119,7 +126,7 @@ class ArakoonCensusTest {
     void theConfigurationSaysWhoBelongsToACluster() {
         configured("ovsdb", "m1", "m2");
 
-        assertThat(cluster("ovsdb").members()).extracting(ArakoonMember::node).containsExactly("m1", "m2");
+        assertThat(members("ovsdb")).containsExactly("m1", "m2");
     }
 
     @Test
@@ -134,7 +141,7 @@ class ArakoonCensusTest {
         configured("ovsdb", "m1", "m2", "id of m3");
         readings.put(at("m3"), unreachable());
 
-        assertThat(cluster("ovsdb").members()).extracting(ArakoonMember::node).containsExactly("m1", "m2", "m3");
+        assertThat(members("ovsdb")).containsExactly("m1", "m2", "m3");
         assertThat(trouble("m3")).contains("does not answer");
     }
 
@@ -151,15 +158,12 @@ class ArakoonCensusTest {
         nodes.get("m1").services("ovs-arakoon-be1-abm");
         nodes.get("m2").services("ovs-arakoon-be1-abm");
 
-        assertThat(cluster("be1-abm").members()).extracting(ArakoonMember::node).containsExactly("m1", "m2");
+        assertThat(members("be1-abm")).containsExactly("m1", "m2");
     }
 
     @Test
     void aUnitThatDoesNotRunIsNotHealthyWhateverItsNodeSays() {
-        nodes.get("m2")
-                .services
-                .replaceAll(
-                        s -> s.name().equals("ovs-arakoon-ovsdb") ? new ServiceUnit(s.name(), "stop/waiting", 0) : s);
+        stopOvsdb("m2");
 
         assertThat(trouble("m2")).isEqualTo("its unit is stop/waiting");
         assertThat(cluster("ovsdb").master()).contains("m1");
@@ -176,10 +180,7 @@ class ArakoonCensusTest {
 
     @Test
     void whoFollowsAMasterThatIsGoneIsNotHealthy() {
-        nodes.get("m1")
-                .services
-                .replaceAll(
-                        s -> s.name().equals("ovs-arakoon-ovsdb") ? new ServiceUnit(s.name(), "stop/waiting", 0) : s);
+        stopOvsdb("m1");
 
         assertThat(cluster("ovsdb").master()).isEmpty();
         assertThat(cluster("ovsdb").quorum()).isEqualTo(new Quorum(3, 0));
@@ -266,9 +267,8 @@ class ArakoonCensusTest {
         nodes.get("m3").role(OpenVStorage.EXTRA);
         nodes.get("m3").services.clear();
         nodes.get("e1").role(OpenVStorage.MASTER);
-        nodes.get("e1").role = Optional.of(OpenVStorage.MASTER);
 
-        assertThat(cluster("ovsdb").members()).extracting(ArakoonMember::node).containsExactly("m1", "m2", "e1");
+        assertThat(members("ovsdb")).containsExactly("m1", "m2", "e1");
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +33,14 @@ class ArakoonTest {
     @TempDir
     Path directory;
 
-    private MemberState ovsdb(PretendedHost host) {
+    private PretendedHost host;
+
+    @BeforeEach
+    void anEmptyHost() {
+        host = new PretendedHost(directory);
+    }
+
+    private MemberState ovsdb() {
         NodeFacts node = Fixtures.node("M1").services("ovs-arakoon-ovsdb").build();
         return new Arakoon(host).members(M1, node).orElseThrow().get("ovsdb");
     }
@@ -47,13 +55,12 @@ class ArakoonTest {
     })
     void readsWhatTheRealProgramSays(String recorded, PaxosStanding standing, String said) {
         Exited exited = RecordedOutputs.exited("arakoon-" + recorded);
-        PretendedHost host = new PretendedHost(directory)
-                .file("/out", exited.out().text())
+        host.file("/out", exited.out().text())
                 .file("/err", exited.err().text())
                 .program("sleep", ":")
                 .program("arakoon", DATABASE.formatted("cat /out; cat /err >&2; exit " + exited.code()));
 
-        MemberState member = ovsdb(host);
+        MemberState member = ovsdb();
 
         assertThat(member.standing()).isEqualTo(standing);
         assertThat(member.said()).contains(said);
@@ -62,59 +69,51 @@ class ArakoonTest {
     @Test
     void saysThatTheStoreIsDownWithWhichNoConfigurationCanBeRead() {
         String fatal = "Fatal error: exception Client_helper.MasterLookupResult.Error(1)";
-        PretendedHost host = new PretendedHost(directory).program("arakoon", "echo '" + fatal + "' >&2; exit 2");
+        host.program("arakoon", "echo '" + fatal + "' >&2; exit 2");
 
-        assertThat(ovsdb(host).trouble())
+        assertThat(ovsdb().trouble())
                 .isEqualTo("does not say how it is: its configuration lies in the configuration store, which has no"
                         + " master (" + fatal + ")");
     }
 
     @Test
     void asksAgainAMemberThatIsInTheMiddleOfAWrite() {
-        PretendedHost host = new PretendedHost(directory)
-                .program("sleep", ":")
+        host.program("sleep", ":")
                 .program(
                         "arakoon",
                         "if [ -e \"$root/asked\" ]; then echo Stable_master; else : >\"$root/asked\"; echo Wait_for_accepteds; fi");
 
-        assertThat(ovsdb(host)).isEqualTo(Fixtures.LEADS);
+        assertThat(ovsdb()).isEqualTo(Fixtures.LEADS);
     }
 
     @ParameterizedTest
     @CsvSource({"M1, LEADS", "M2, FOLLOWS"})
     void takesTheMastersNameFromAnArakoonThatIsTooOldToSayMore(String leader, PaxosStanding standing) {
-        PretendedHost host = new PretendedHost(directory)
-                .program(
-                        "arakoon",
-                        """
+        host.program(
+                "arakoon",
+                """
                         case $* in
                           --node-state*) echo "arakoon: unknown option '--node-state'." >&2; exit 2 ;;
                           "--who-master -config /opt/OpenvStorage/config/arakoon/ovsdb/ovsdb.cfg") echo %s ;;
                         esac"""
-                                .formatted(leader));
+                        .formatted(leader));
 
-        assertThat(ovsdb(host)).isEqualTo(new MemberState(standing, false, leader));
+        assertThat(ovsdb()).isEqualTo(new MemberState(standing, false, leader));
     }
 
     @Test
     void asksWhoLeadsWhereTheMembersHaveNamesOfTheirOwn() {
-        PretendedHost host = new PretendedHost(directory)
-                .file(
-                        "/err",
-                        RecordedOutputs.exited("arakoon-unknown-node-state")
-                                .err()
-                                .text())
+        host.file("/err", RecordedOutputs.text("arakoon-unknown-node-state.stderr"))
                 .program("arakoon", "case $1 in --node-state) cat /err >&2; exit 2 ;; *) echo pilot ;; esac");
 
-        assertThat(ovsdb(host)).isEqualTo(new MemberState(PaxosStanding.FOLLOWS, false, "pilot"));
+        assertThat(ovsdb()).isEqualTo(new MemberState(PaxosStanding.FOLLOWS, false, "pilot"));
     }
 
     @Test
     void asksTheConfigurationStoreByItsUrl() {
         Fixtures.NodeBuilder node = Fixtures.node("M1").services("ovs-arakoon-config", "ovs-arakoon-ovsdb");
         node.era = ReleaseEra.CONFIG_STORE;
-        PretendedHost host = new PretendedHost(directory)
-                .file("/opt/OpenvStorage/config/arakoon_cacc.ini", "[global]\ncluster_id = my-store\n")
+        host.file("/opt/OpenvStorage/config/arakoon_cacc.ini", "[global]\ncluster_id = my-store\n")
                 .program(
                         "arakoon",
                         """
@@ -132,8 +131,7 @@ class ArakoonTest {
         Fixtures.NodeBuilder node = Fixtures.node("M1").services("ovs-arakoon-ovsdb");
         node.hostname = "pilot";
         node.framework = new Framework(Map.of("ovsdb", List.of(new ArakoonPeer("pilot", "10.0.0.1"))), Set.of());
-        PretendedHost host =
-                new PretendedHost(directory).program("arakoon", "[ \"$2\" = pilot ] && echo Stable_master || exit 2");
+        host.program("arakoon", "[ \"$2\" = pilot ] && echo Stable_master || exit 2");
 
         assertThat(new Arakoon(host).members(M1, node.build()).asOptional()).contains(Map.of("ovsdb", Fixtures.LEADS));
     }

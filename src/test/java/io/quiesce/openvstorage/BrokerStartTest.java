@@ -30,7 +30,7 @@ class BrokerStartTest {
 
     private static final Reading<RabbitState> RUNS = read(together(ClusterAnswersFixture.MASTERS));
     private static final Reading<RabbitState> DOWN = read(new Down("nodedown"));
-    private static final Reading<RabbitState> WITHOUT = read(new BrokerStopped("no running_nodes"));
+    private static final Reading<RabbitState> NO_BROKER = read(new BrokerStopped("no running_nodes"));
     private static final Reading<RabbitState> NOT_ALLOWED = read(new NotAllowed("only root"));
     private static final Reading<RabbitState> SILENT = unreachable();
 
@@ -47,6 +47,14 @@ class BrokerStartTest {
 
     private BrokerAction next(Broker... brokers) {
         return BrokerStart.next(List.of(brokers), tried, quiet, PATIENCE);
+    }
+
+    private BrokerAction next(Reading<RabbitState> m3, Reading<RabbitState> m2, Reading<RabbitState> m1) {
+        return next(broker("m3", m3), broker("m2", m2), broker("m1", m1));
+    }
+
+    private static Repair restart(String node) {
+        return Repair.restart(at(node), "rabbitmq-server");
     }
 
     private static BrokerAction begins(String... nodes) {
@@ -71,26 +79,22 @@ class BrokerStartTest {
 
     @Test
     void nothingIsDoneWhenAllRun() {
-        assertThat(next(broker("m3", RUNS), broker("m2", RUNS), broker("m1", RUNS)))
-                .isEqualTo(new BrokerAction.AllRun());
+        assertThat(next(RUNS, RUNS, RUNS)).isEqualTo(new BrokerAction.AllRun());
     }
 
     @Test
     void allAreStartedAtTheSameTimeWhenNoneRuns() {
-        assertThat(next(broker("m3", DOWN), broker("m2", DOWN), broker("m1", DOWN)))
-                .isEqualTo(begins("m3", "m2", "m1"));
+        assertThat(next(DOWN, DOWN, DOWN)).isEqualTo(begins("m3", "m2", "m1"));
     }
 
     @Test
     void thoseThatAreDownAreStartedAtTheSameTimeBesideOneThatRuns() {
-        assertThat(next(broker("m3", RUNS), broker("m2", DOWN), broker("m1", DOWN)))
-                .isEqualTo(begins("m2", "m1"));
+        assertThat(next(RUNS, DOWN, DOWN)).isEqualTo(begins("m2", "m1"));
     }
 
     @Test
     void whoeverRunsWillDoWhetherItWasTheLastOrNot() {
-        assertThat(next(broker("m3", DOWN), broker("m2", DOWN), broker("m1", RUNS)))
-                .isEqualTo(begins("m3", "m2"));
+        assertThat(next(DOWN, DOWN, RUNS)).isEqualTo(begins("m3", "m2"));
     }
 
     @Test
@@ -127,55 +131,46 @@ class BrokerStartTest {
     void oneThatWaitsForOthersIsNeverRestartedWhileItMay() {
         quiet = Duration.ofMinutes(6).minusSeconds(1);
 
-        assertThat(next(broker("m3", WITHOUT), broker("m2", WITHOUT), broker("m1", WITHOUT)))
-                .isEqualTo(waitsFor("m3", "m2", "m1"));
+        assertThat(next(NO_BROKER, NO_BROKER, NO_BROKER)).isEqualTo(waitsFor("m3", "m2", "m1"));
     }
 
     @Test
     void oneThatDoesNotJoinThoseThatRunIsRestartedSoon() {
         quiet = Duration.ofMinutes(2).minusSeconds(1);
-        assertThat(next(broker("m3", RUNS), broker("m2", RUNS), broker("m1", WITHOUT)))
-                .isEqualTo(waitsFor("m1"));
+        assertThat(next(RUNS, RUNS, NO_BROKER)).isEqualTo(waitsFor("m1"));
 
         quiet = Duration.ofMinutes(2);
-        assertThat(next(broker("m3", RUNS), broker("m2", RUNS), broker("m1", WITHOUT)))
-                .isEqualTo(new BrokerAction.Begin(List.of(Repair.restart(at("m1"), "rabbitmq-server"))));
+        assertThat(next(RUNS, RUNS, NO_BROKER)).isEqualTo(new BrokerAction.Begin(List.of(restart("m1"))));
 
         tried(2, "m1");
-        assertThat(next(broker("m3", RUNS), broker("m2", RUNS), broker("m1", WITHOUT)))
-                .isInstanceOf(BrokerAction.AskAboutBrokers.class);
+        assertThat(next(RUNS, RUNS, NO_BROKER)).isInstanceOf(BrokerAction.AskAboutBrokers.class);
     }
 
     @Test
-    void itGetsItsWholeTimeFromTheBootOfItsMaster() {
+    void aWaitingBrokersTimeCountsFromTheBootOfItsMaster() {
         quiet = LONG;
 
-        assertThat(next(broker("m1", WITHOUT, Duration.ofMinutes(5)))).isEqualTo(waitsFor("m1"));
+        assertThat(next(broker("m1", NO_BROKER, Duration.ofMinutes(5)))).isEqualTo(waitsFor("m1"));
     }
 
     @Test
     void oneThatWaitsIsGivenCompany() {
-        assertThat(next(broker("m3", WITHOUT), broker("m2", DOWN), broker("m1", DOWN)))
-                .isEqualTo(begins("m2", "m1"));
+        assertThat(next(NO_BROKER, DOWN, DOWN)).isEqualTo(begins("m2", "m1"));
     }
 
     @Test
     void oneThatIsStillWithoutItsBrokerAfterItsTimeIsRestarted() {
         quiet = Duration.ofMinutes(6);
 
-        assertThat(next(broker("m1", WITHOUT)))
-                .isEqualTo(new BrokerAction.Begin(List.of(Repair.restart(at("m1"), "rabbitmq-server"))));
+        assertThat(next(broker("m1", NO_BROKER))).isEqualTo(new BrokerAction.Begin(List.of(restart("m1"))));
     }
 
     @Test
     void allThatAreStillWithoutTheirBrokersAreRestartedTogether() {
         quiet = LONG;
 
-        assertThat(next(broker("m3", WITHOUT), broker("m2", WITHOUT), broker("m1", DOWN)))
-                .isEqualTo(new BrokerAction.Begin(List.of(
-                        Repair.restart(at("m3"), "rabbitmq-server"),
-                        Repair.restart(at("m2"), "rabbitmq-server"),
-                        start("m1"))));
+        assertThat(next(NO_BROKER, NO_BROKER, DOWN))
+                .isEqualTo(new BrokerAction.Begin(List.of(restart("m3"), restart("m2"), start("m1"))));
     }
 
     @Test
@@ -183,29 +178,25 @@ class BrokerStartTest {
         tried(1, "m1");
         quiet = Duration.ofSeconds(14);
 
-        assertThat(next(broker("m3", RUNS), broker("m2", RUNS), broker("m1", DOWN)))
-                .isEqualTo(waitsFor("m1"));
+        assertThat(next(RUNS, RUNS, DOWN)).isEqualTo(waitsFor("m1"));
     }
 
     @Test
-    void itIsRepeatedOnceItHasSettled() {
+    void aStartIsRepeatedOnceItHasSettled() {
         tried(1, "m1");
         quiet = Duration.ofSeconds(15);
 
-        assertThat(next(broker("m3", RUNS), broker("m2", RUNS), broker("m1", DOWN)))
-                .isEqualTo(begins("m1"));
+        assertThat(next(RUNS, RUNS, DOWN)).isEqualTo(begins("m1"));
     }
 
     @Test
     void oneThatWasNotTriedYetWaitsForThoseThatSettleWhenNoneRuns() {
         tried(1, "m3", "m2");
 
-        assertThat(next(broker("m3", DOWN), broker("m2", DOWN), broker("m1", DOWN)))
-                .isEqualTo(waitsFor("m3", "m2"));
+        assertThat(next(DOWN, DOWN, DOWN)).isEqualTo(waitsFor("m3", "m2"));
 
         quiet = Duration.ofSeconds(15);
-        assertThat(next(broker("m3", DOWN), broker("m2", DOWN), broker("m1", DOWN)))
-                .isEqualTo(begins("m3", "m2", "m1"));
+        assertThat(next(DOWN, DOWN, DOWN)).isEqualTo(begins("m3", "m2", "m1"));
     }
 
     @Test
@@ -213,7 +204,7 @@ class BrokerStartTest {
         tried(2, "m3", "m2", "m1");
         quiet = LONG;
 
-        assertThat(next(broker("m3", DOWN), broker("m2", DOWN), broker("m1", DOWN)))
+        assertThat(next(DOWN, DOWN, DOWN))
                 .isEqualTo(new BrokerAction.AskAboutBrokers("The broker of m3 was started 2 times and does not run."
                         + " The broker of m2 was started 2 times and does not run."
                         + " The broker of m1 was started 2 times and does not run."));
@@ -222,11 +213,10 @@ class BrokerStartTest {
     @Test
     void aRestartCountsAsAStart() {
         tried(1, "m1");
-        tried.add(Repair.restart(at("m1"), "rabbitmq-server"));
+        tried.add(restart("m1"));
         quiet = LONG;
 
-        assertThat(next(broker("m3", RUNS), broker("m2", RUNS), broker("m1", DOWN)))
-                .isInstanceOf(BrokerAction.AskAboutBrokers.class);
+        assertThat(next(RUNS, RUNS, DOWN)).isInstanceOf(BrokerAction.AskAboutBrokers.class);
     }
 
     @Test
@@ -234,8 +224,7 @@ class BrokerStartTest {
         tried(2, "m2");
         quiet = LONG;
 
-        assertThat(next(broker("m3", RUNS), broker("m2", DOWN), broker("m1", DOWN)))
-                .isEqualTo(begins("m1"));
+        assertThat(next(RUNS, DOWN, DOWN)).isEqualTo(begins("m1"));
     }
 
     @Test
@@ -243,29 +232,26 @@ class BrokerStartTest {
         tried(2, "m1");
         quiet = Duration.ofSeconds(3);
 
-        assertThat(next(broker("m3", RUNS), broker("m2", RUNS), broker("m1", DOWN)))
-                .isEqualTo(waitsFor("m1"));
+        assertThat(next(RUNS, RUNS, DOWN)).isEqualTo(waitsFor("m1"));
     }
 
     @Test
     void aMasterThatDoesNotAnswerIsWaitedForAWhile() {
-        assertThat(next(broker("m3", DOWN), broker("m2", DOWN), broker("m1", SILENT)))
-                .isEqualTo(waitsFor("m1"));
+        assertThat(next(DOWN, DOWN, SILENT)).isEqualTo(waitsFor("m1"));
     }
 
     @Test
-    void thenTheOthersAreStartedWithoutIt() {
+    void afterAWhileTheOthersStartWithoutASilentMaster() {
         quiet = Duration.ofMinutes(1);
 
-        assertThat(next(broker("m3", SILENT), broker("m2", DOWN), broker("m1", DOWN)))
-                .isEqualTo(begins("m2", "m1"));
+        assertThat(next(SILENT, DOWN, DOWN)).isEqualTo(begins("m2", "m1"));
     }
 
     @Test
     void nothingIsStartedWhereNothingIsKnown() {
         quiet = LONG;
 
-        assertThat(next(broker("m3", RUNS), broker("m2", SILENT), broker("m1", NOT_ALLOWED)))
+        assertThat(next(RUNS, SILENT, NOT_ALLOWED))
                 .isEqualTo(new BrokerAction.AskAboutBrokers(
                         "m2 does not say whether its broker runs. m1 lets only others ask for its broker."));
     }
@@ -293,9 +279,9 @@ class BrokerStartTest {
     }
 
     @Test
-    void itGoesToTheNextOneWhenTheLastThatWentDownDoesNotAnswer() {
+    void aForcedBootSkipsAMasterThatDoesNotAnswer() {
         assertThat(BrokerStart.forcedBootCandidate(
-                        List.of(broker("m3", SILENT), broker("m2", WITHOUT), broker("m1", DOWN))))
+                        List.of(broker("m3", SILENT), broker("m2", NO_BROKER), broker("m1", DOWN))))
                 .contains(at("m2"));
     }
 
@@ -316,7 +302,7 @@ class BrokerStartTest {
     /** For all broker states, the start ends by asking a person, and no broker is started more than twice. */
     @Test
     void alwaysEndsWithAQuestionWhenNothingHelps() {
-        List<Reading<RabbitState>> states = List.of(RUNS, DOWN, WITHOUT, NOT_ALLOWED, SILENT);
+        List<Reading<RabbitState>> states = List.of(RUNS, DOWN, NO_BROKER, NOT_ALLOWED, SILENT);
         for (Reading<RabbitState> one : states) {
             for (Reading<RabbitState> two : states) {
                 for (Reading<RabbitState> three : states) {

@@ -44,6 +44,10 @@ class BugReportTest {
         return new BugReport("t", summary, "", List.of(), List.of(), List.of(), List.of(), Map.of(), Map.of());
     }
 
+    private static Problem fault(String where, String subject, String state, String expected) {
+        return Problem.fault(where, Subject.of(subject), state, expected);
+    }
+
     @Test
     void saysAllThatATrackerNeeds() {
         assertThat(report("stopped", "no\n").markdown())
@@ -190,16 +194,16 @@ class BugReportTest {
         BugReportCommand look =
                 new BugReportCommand(NOON, "m1", "initctl list", "exit code 0", "ovs-workers stop/waiting");
 
-        Problem workers = Problem.fault("m1", Subject.of("ovs-workers"), "stop/waiting", "running");
+        Problem workers = fault("m1", "ovs-workers", "stop/waiting", "running");
         assertThat(start.concerns(workers, nodes)).isTrue();
         assertThat(look.concerns(workers, nodes)).isTrue();
-        assertThat(look.concerns(Problem.fault("m2", Subject.of("ovs-workers"), "stop/waiting", "running"), nodes))
+        assertThat(look.concerns(fault("m2", "ovs-workers", "stop/waiting", "running"), nodes))
                 .as("on another node")
                 .isFalse();
-        assertThat(look.concerns(Problem.fault("m1", Subject.of("nginx"), "stopped", "running"), nodes))
+        assertThat(look.concerns(fault("m1", "nginx", "stopped", "running"), nodes))
                 .as("of another service")
                 .isFalse();
-        assertThat(look.concerns(Problem.fault("m1", Subject.of("clock"), "off by 9 s", "right"), nodes))
+        assertThat(look.concerns(fault("m1", "clock", "off by 9 s", "right"), nodes))
                 .as("of the node itself")
                 .isTrue();
     }
@@ -213,12 +217,11 @@ class BugReportTest {
         String script = Sections.PRELUDE + "section services initctl list\n" + Sections.END;
         BugReportCommand look = new BugReportCommand(NOON, "m1", script, "exit code 0", String.join("\n", lines));
 
-        BugReportCommand about =
-                look.excerptFor(List.of(Problem.fault("m1", Subject.of("ovs-workers"), "stop/waiting", "running")));
+        BugReportCommand about = look.excerptFor(List.of(fault("m1", "ovs-workers", "stop/waiting", "running")));
         assertThat(about.line()).isEqualTo("section services initctl list\n");
         assertThat(about.output())
                 .isEqualTo("…\nline 9\novs-workers stop/waiting\nline 11\n…\nline 28\novs-workers stop/waiting");
-        assertThat(look.excerptFor(List.of(Problem.fault("m1", Subject.of("clock"), "off", "right")))
+        assertThat(look.excerptFor(List.of(fault("m1", "clock", "off", "right")))
                         .output())
                 .as("everything may tell of the node itself")
                 .isEqualTo(look.output());
@@ -229,11 +232,9 @@ class BugReportTest {
         BugReportCommand asked =
                 new BugReportCommand(NOON, "m2", "arakoon --who-master -config voldrv.ini", "exit code 1", "");
 
-        assertThat(asked.concerns(
-                        Problem.fault("ovs", Subject.of("Arakoon voldrv"), "without a master", "led"), Set.of("m2")))
+        assertThat(asked.concerns(fault("ovs", "Arakoon voldrv", "without a master", "led"), Set.of("m2")))
                 .isTrue();
-        assertThat(asked.concerns(
-                        Problem.fault("ovs", Subject.of("Arakoon ovsdb"), "without a master", "led"), Set.of("m2")))
+        assertThat(asked.concerns(fault("ovs", "Arakoon ovsdb", "without a master", "led"), Set.of("m2")))
                 .isFalse();
     }
 

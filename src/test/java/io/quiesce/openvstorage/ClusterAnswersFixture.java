@@ -96,6 +96,12 @@ final class ClusterAnswersFixture {
         return new RabbitState.Answering(members(MASTERS), members(seen), Set.of(), Map.of(), List.of());
     }
 
+    void sees(String node, List<String> running, Map<String, Set<String>> partitions) {
+        RabbitState view =
+                new RabbitState.Answering(members(MASTERS), members(running), Set.of(), partitions, List.of());
+        rabbit.put(node, read(view));
+    }
+
     ClusterAnswersFixture daemon(String node, String name, ServiceState state) {
         daemons.get(node).put(name, read(new ServiceStatus(name, state, "said so")));
         return this;

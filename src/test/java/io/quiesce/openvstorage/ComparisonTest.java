@@ -63,13 +63,8 @@ class ComparisonTest {
     }
 
     /** Asserts a single difference that is reported but needs no action. */
-    private void isMore(String where, String subject, String before, String is) {
+    private void differsWithoutLoss(String where, String subject, String before, String is) {
         assertThat(differences()).containsExactly(new Difference(where, subject, before, is, true));
-    }
-
-    private void isIn(String node, String service, String state) {
-        now.get(node).services.removeIf(s -> s.name().equals(service));
-        now.get(node).services.add(new ServiceUnit(service, state, 0));
     }
 
     // ---- nothing
@@ -81,7 +76,7 @@ class ComparisonTest {
 
     @Test
     void whatDidNotRunAndDoesNotIsTheSame() {
-        isIn("e1", "ovs-openstack-events-consumer", "stop/waiting");
+        now.get("e1").service("ovs-openstack-events-consumer", "stop/waiting");
 
         assertThat(differences()).isEmpty();
     }
@@ -90,14 +85,14 @@ class ComparisonTest {
 
     @Test
     void aServiceThatRanAndDoesNotDiffersInTheHostsWords() {
-        isIn("m1", "ovs-workers", "stop/waiting");
+        now.get("m1").service("ovs-workers", "stop/waiting");
 
         differs("m1", "ovs-workers", "running", "stop/waiting");
     }
 
     @Test
     void aServiceThatStillWaitsForItsGateDoesNotRun() {
-        isIn("m1", "ovs-workers", "start/pre-start");
+        now.get("m1").service("ovs-workers", "start/pre-start");
 
         differs("m1", "ovs-workers", "running", "start/pre-start");
     }
@@ -106,7 +101,7 @@ class ComparisonTest {
     void aServiceThatDidNotRunAndDoesIsNoLoss() {
         now.get("e1").services("ovs-volumedriver_vp3");
 
-        isMore("e1", "ovs-volumedriver_vp3", "not running", "running");
+        differsWithoutLoss("e1", "ovs-volumedriver_vp3", "not running", "running");
     }
 
     @Test
@@ -118,7 +113,7 @@ class ComparisonTest {
 
     @Test
     void aServiceWithAKnownProblemThatIsStillDownIsTheSame() {
-        isIn("m1", "ovs-workers", "stop/waiting");
+        now.get("m1").service("ovs-workers", "stop/waiting");
         known.add("m1/ovs-workers");
 
         assertThat(differences()).isEmpty();
@@ -126,7 +121,7 @@ class ComparisonTest {
 
     @Test
     void aKnownProblemOfOneNodeExcusesNoOther() {
-        isIn("m1", "ovs-workers", "stop/waiting");
+        now.get("m1").service("ovs-workers", "stop/waiting");
         known.add("e1/ovs-workers");
 
         differs("m1", "ovs-workers", "running", "stop/waiting");
@@ -137,7 +132,7 @@ class ComparisonTest {
         now.get("e1").services("ovs-support-agent");
         known.add("e1/ovs-support-agent");
 
-        isMore("e1", "ovs-support-agent", "not running", "running");
+        differsWithoutLoss("e1", "ovs-support-agent", "not running", "running");
     }
 
     // ---- nodes
@@ -167,7 +162,7 @@ class ComparisonTest {
     }
 
     @Test
-    void aNodeKnownToBeSilentThatStillIsIsTheSame() {
+    void aNodeThatWasSilentBeforeMayStaySilent() {
         readings.put(at("e1"), unreachable());
         known.add("e1/node");
 
@@ -186,19 +181,19 @@ class ComparisonTest {
     }
 
     @Test
-    void ofANodeThatWasNotUpAndIsOnlyThatIsTold() {
+    void aNodeThatCameUpIsToldWithoutItsServices() {
         services.remove("e1");
         leftAlone.add("e1");
         now.get("e1").services("ovs-volumedriver_vp3");
 
-        isMore("e1", "node", "not up", "up");
+        differsWithoutLoss("e1", "node", "not up", "up");
     }
 
     @Test
     void aNodeThatNobodyRecordedIsNoLoss() {
         services.remove("b1");
 
-        isMore("b1", "node", "not in the record", "up");
+        differsWithoutLoss("b1", "node", "not in the record", "up");
     }
 
     @Test
@@ -262,14 +257,14 @@ class ComparisonTest {
     void aMachineThatRunsAndDidNotIsNoLoss() {
         machines.put(at("m1"), listed(machine("test02", DomainState.RUNNING), machine("test03", DomainState.SHUT_OFF)));
 
-        isMore("m1", "virtual machine test02", "not running", "running");
+        differsWithoutLoss("m1", "virtual machine test02", "not running", "running");
     }
 
     @Test
     void aMachineThatIsPausedAndDidNotRunIsNoLoss() {
         machines.put(at("m1"), listed(machine("test02", DomainState.PAUSED)));
 
-        isMore("m1", "virtual machine test02", "not running", "paused");
+        differsWithoutLoss("m1", "virtual machine test02", "not running", "paused");
     }
 
     @Test
@@ -323,9 +318,9 @@ class ComparisonTest {
 
     @Test
     void sortsByNodeAndSubject() {
-        isIn("m1", "ovs-workers", "stop/waiting");
-        isIn("m1", "ovs-arakoon-ovsdb", "stop/waiting");
-        isIn("e1", "ovs-workers", "stop/waiting");
+        now.get("m1").service("ovs-workers", "stop/waiting");
+        now.get("m1").service("ovs-arakoon-ovsdb", "stop/waiting");
+        now.get("e1").service("ovs-workers", "stop/waiting");
         machines.put(at("e1"), listed());
 
         assertThat(differences())

@@ -57,6 +57,10 @@ class DiagnosisTest {
         return Diagnosis.of(cluster.build(), Set.of()).healthy();
     }
 
+    private List<String> subjects() {
+        return cluster.problems().stream().map(p -> p.subject().toString()).toList();
+    }
+
     @Test
     void aHealthyClusterHasNoProblem() {
         assertThat(cluster.problems()).isEmpty();
@@ -150,9 +154,7 @@ class DiagnosisTest {
     void withoutTheirWatcherEachDependantIsToldByItself() {
         cluster.service("m2", "ovs-watcher-framework", "stop/waiting").service("m2", "ovs-workers", "stop/waiting");
 
-        assertThat(cluster.problems())
-                .extracting(p -> p.subject().toString())
-                .containsExactly("ovs-watcher-framework", "ovs-workers");
+        assertThat(subjects()).containsExactly("ovs-watcher-framework", "ovs-workers");
     }
 
     @ParameterizedTest
@@ -266,7 +268,7 @@ class DiagnosisTest {
         cluster.disks.put(
                 "b2", Map.of("x1", MountStatus.NOT_MOUNTED, "x2", MountStatus.STALE, "x3", MountStatus.MOUNTED));
 
-        assertThat(cluster.problems()).extracting(p -> p.subject().toString()).containsExactly("disk x1", "disk x2");
+        assertThat(subjects()).containsExactly("disk x1", "disk x2");
     }
 
     // RabbitMQ
@@ -351,20 +353,15 @@ class DiagnosisTest {
     }
 
     private void seeOnlyEachOther(String... masters) {
-        List.of(masters).forEach(master -> sees(master, List.of(masters), Map.of()));
-    }
-
-    private void sees(String node, List<String> running, Map<String, Set<String>> partitions) {
-        Answering all = (Answering) together(running);
-        cluster.rabbit.put(node, read(new Answering(all.nodes(), all.running(), Set.of(), partitions, List.of())));
+        List.of(masters).forEach(master -> cluster.sees(master, List.of(masters), Map.of()));
     }
 
     @Test
     void onlyTheBrokersOfTheMinorityAreRestartedAfterAPartition() {
         Map<String, Set<String>> big = Map.of(member("m1"), Set.of(member("m3")), member("m2"), Set.of(member("m3")));
-        sees("m1", List.of("m1", "m2"), big);
-        sees("m2", List.of("m1", "m2"), big);
-        sees("m3", List.of("m3"), Map.of(member("m3"), Set.of(member("m1"), member("m2"))));
+        cluster.sees("m1", List.of("m1", "m2"), big);
+        cluster.sees("m2", List.of("m1", "m2"), big);
+        cluster.sees("m3", List.of("m3"), Map.of(member("m3"), Set.of(member("m1"), member("m2"))));
 
         assertThat(only().state()).isEqualTo("partitioned: rabbit@m1, rabbit@m2 | rabbit@m3");
         assertThat(only().where()).isEqualTo("ovs");
@@ -374,7 +371,7 @@ class DiagnosisTest {
     @Test
     void whereNoSideHasAMajorityAPersonDecidesWhomToTrust() {
         for (String m : MASTERS) {
-            sees(m, List.of(m), Map.of(member(m), Set.of("rabbit@other")));
+            cluster.sees(m, List.of(m), Map.of(member(m), Set.of("rabbit@other")));
         }
 
         assertThat(only().state()).isEqualTo("partitioned: rabbit@m1 | rabbit@m2 | rabbit@m3");
@@ -384,15 +381,15 @@ class DiagnosisTest {
     @Test
     void aMemberThatIsDownDoesNotMakeASideOfTwoAMajorityOfTwo() {
         cluster.rabbit.put("m3", read(new Down("nodedown")));
-        sees("m1", List.of("m1"), Map.of(member("m1"), Set.of(member("m2"))));
-        sees("m2", List.of("m2"), Map.of(member("m2"), Set.of(member("m1"))));
+        cluster.sees("m1", List.of("m1"), Map.of(member("m1"), Set.of(member("m2"))));
+        cluster.sees("m2", List.of("m2"), Map.of(member("m2"), Set.of(member("m1"))));
 
         assertThat(about("ovs", "RabbitMQ").repairs()).isEmpty();
     }
 
     @Test
-    void aPartitionThatIsOnlyRememberedIsAPersons() {
-        sees("m1", MASTERS, Map.of(member("m1"), Set.of(member("m3"))));
+    void aPartitionThatIsOnlyRememberedIsLeftToAPerson() {
+        cluster.sees("m1", MASTERS, Map.of(member("m1"), Set.of(member("m3"))));
 
         assertThat(only().state()).contains("by its own account");
         assertThat(only().repairs()).isEmpty();
@@ -544,7 +541,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void aStaleMountIsAPersons() {
+    void aStaleMountIsLeftToAPerson() {
         cluster.nodes.get("e1").vpools = Map.of("vp1", MountStatus.STALE, "vp2", MountStatus.MOUNTED);
 
         assertThat(only().state()).startsWith("stale");
@@ -583,9 +580,7 @@ class DiagnosisTest {
     void aHungProbeTellsOfItsFilesToo() {
         probe(new VPoolProbeOutcome.Hung("touch", List.of("/mnt/vp1/x")));
 
-        assertThat(cluster.problems())
-                .extracting(p -> p.subject().toString())
-                .containsExactly("files of the probe on vp1", "vPool vp1");
+        assertThat(subjects()).containsExactly("files of the probe on vp1", "vPool vp1");
     }
 
     @Test
@@ -713,9 +708,13 @@ class DiagnosisTest {
     }
 
     @Test
-    void aProblemHasThreeTextsAndAServiceAName() {
+    void aProblemRefusesABlankText() {
         assertThatThrownBy(() -> Problem.fault("m1", Subject.of("x"), " ", "running"))
                 .hasMessageContaining("three texts");
+    }
+
+    @Test
+    void aRepairRefusesWhatIsNoNameOfAService() {
         assertThatThrownBy(() -> Repair.start(at("m1"), "a; reboot")).hasMessageContaining("a service is called");
     }
 }

@@ -119,6 +119,13 @@ final class Fixtures {
             return this;
         }
 
+        /** Gives a unit this state, and installs it if the node lacks it. */
+        NodeBuilder service(String name, String state) {
+            services.removeIf(unit -> unit.name().equals(name));
+            services.add(new ServiceUnit(name, state, 0));
+            return this;
+        }
+
         NodeBuilder role(Role is) {
             role = Optional.of(is);
             return this;
@@ -164,21 +171,20 @@ final class Fixtures {
             for (String name : List.of("m1", "m2", "m3")) {
                 nodes.get(name).services("ovs-arakoon-ovsdb", "ovs-arakoon-voldrv");
                 arakoon.put(at(name), read(Map.of("ovsdb", led(name, "m1"), "voldrv", led(name, "m1"))));
-                rabbit.put(at(name), read(healthyRabbit()));
+                rabbit.put(at(name), read(ClusterAnswersFixture.together(ClusterAnswersFixture.MASTERS)));
             }
             for (String name : List.of("b1", "b2")) {
                 nodes.put(name, node("id-" + name).role(OpenVStorage.BACKEND));
             }
         }
 
-        static RabbitState healthyRabbit() {
-            Set<String> all = Set.of("rabbit@m1", "rabbit@m2", "rabbit@m3");
-            return new RabbitState.Answering(all, all, Set.of(), Map.of(), List.of());
-        }
-
         SurveyBuilder machines(String node, VirtualMachine... all) {
             machines.put(at(node), read(new MachineListing(true, List.of(all))));
             return this;
+        }
+
+        void volumes(String node, Volume... all) {
+            volumes.put(at(node), read(seen(all)));
         }
 
         Survey build() {
@@ -218,7 +224,7 @@ final class Fixtures {
                         new VPool("vp2", "/mnt/vp2", "/conf/vp2.json")));
     }
 
-    private static SshAccess ssh() {
+    static SshAccess ssh() {
         return new SshAccess(
                 "root", Path.of("id"), Path.of("known_hosts"), Duration.ofSeconds(10), Optional.empty(), false);
     }

@@ -1,6 +1,7 @@
 package io.quiesce.openvstorage;
 
 import static io.quiesce.openvstorage.Fixtures.at;
+import static io.quiesce.openvstorage.Fixtures.read;
 import static io.quiesce.openvstorage.Fixtures.whyNotRead;
 import static io.quiesce.openvstorage.ScriptedRunner.answering;
 import static io.quiesce.openvstorage.ScriptedRunner.exited;
@@ -35,8 +36,7 @@ class ForcedBootTest {
         ScriptedRunner runner = answering(DOWN, OK, INACTIVE, OK, ACTIVE);
 
         assertThat(force(runner))
-                .isEqualTo(new Reading.Read<>(
-                        new BootOutcome.BootForced(new Reading.Read<>(new RepairOutcome.ServiceRuns("active")))));
+                .isEqualTo(read(new BootOutcome.BootForced(read(new RepairOutcome.ServiceRuns("active")))));
         assertThat(runner.sent.get(1).line()).isEqualTo("timeout -s KILL 60 rabbitmqctl force_boot\n");
         assertThat(runner.sent)
                 .extracting(Command::kind)
@@ -59,7 +59,7 @@ class ForcedBootTest {
     void leavesABrokerThatRunsAlone() {
         ScriptedRunner runner = answering(RUNS);
 
-        assertThat(force(runner)).isEqualTo(new Reading.Read<>(new BootOutcome.BrokerRanAlready()));
+        assertThat(force(runner)).isEqualTo(read(new BootOutcome.BrokerRanAlready()));
         assertThat(runner.sent).hasSize(1);
     }
 
@@ -68,7 +68,7 @@ class ForcedBootTest {
         ScriptedRunner runner = answering(DOWN, exited(1, "", "Error: could not recognise command\nUsage:\n…\n"));
 
         assertThat(force(runner))
-                .isEqualTo(new Reading.Read<>(
+                .isEqualTo(read(
                         new BootOutcome.BootRefused("this RabbitMQ does not know force_boot, which came with 3.4")));
         assertThat(runner.sent).hasSize(2);
     }
@@ -78,10 +78,10 @@ class ForcedBootTest {
         assertThat(force(answering(
                         DOWN,
                         exited(64, "Forcing boot …\n", "\nError: this command requires the app to be stopped\n"))))
-                .isEqualTo(new Reading.Read<>(new BootOutcome.BootRefused(
+                .isEqualTo(read(new BootOutcome.BootRefused(
                         "rabbitmqctl force_boot: Error: this command requires the app to be stopped")));
         assertThat(force(answering(DOWN, exited(137, "", ""))))
-                .isEqualTo(new Reading.Read<>(new BootOutcome.BootRefused("rabbitmqctl force_boot: exit code 137")));
+                .isEqualTo(read(new BootOutcome.BootRefused("rabbitmqctl force_boot: exit code 137")));
     }
 
     @Test
@@ -103,7 +103,6 @@ class ForcedBootTest {
     @Test
     void forcesNothingWhereItMayNotAsk() {
         assertThat(force(answering(exited(1, "", "Only root or rabbitmq should run rabbitmqctl\n"))))
-                .isEqualTo(new Reading.Read<>(
-                        new BootOutcome.BootRefused("Only root or rabbitmq should run rabbitmqctl")));
+                .isEqualTo(read(new BootOutcome.BootRefused("Only root or rabbitmq should run rabbitmqctl")));
     }
 }

@@ -105,13 +105,9 @@ class InquiryTest {
     void aSilentNodeIsAskedOnceAndItsSilenceIsSaid() {
         ScriptedRunner asked = ScriptedRunner.answering(new NotStarted(Reason.UNREACHABLE, "no route"));
 
+        Problem silence = Problem.unknown("m1", Subject.of("node"), "silent", "an answer");
         NodeDossier answers = new Inquiry(asked, Clock.systemUTC())
-                .ask(
-                        at("m1"),
-                        List.of(),
-                        WantedLogs.of(
-                                "m1", List.of(Problem.unknown("m1", Subject.of("node"), "silent", "an answer")), NODES),
-                        64);
+                .ask(at("m1"), List.of(), WantedLogs.of("m1", List.of(silence), NODES), 64);
 
         assertThat(asked.sent).hasSize(1);
         assertThat(answers.missing().get("logs/m1")).contains("no route");

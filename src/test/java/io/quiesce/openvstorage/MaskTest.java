@@ -8,8 +8,6 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.inventory.VPool;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -30,8 +28,7 @@ class MaskTest {
     private final Mask mask = new Mask(cluster(), facts(), NO_NAMES);
 
     private static Cluster cluster() {
-        SshAccess ssh = new SshAccess(
-                "root", Path.of("id"), Path.of("known_hosts"), Duration.ofSeconds(10), Optional.empty(), false);
+        SshAccess ssh = Fixtures.ssh();
         return new Cluster(
                 "prod",
                 OpenVStorage.STACK,
@@ -154,15 +151,9 @@ class MaskTest {
 
     @Test
     void aFirstNameThatTwoPeopleShareIsNeithers() {
-        Mask shared = new Mask(
-                cluster(),
-                facts(),
-                new KnownNames(
-                        Map.of(),
-                        Set.of(),
-                        List.of(
-                                new PersonToMask("jdoe", "Jane", "Doe", ""),
-                                new PersonToMask("jroe", "Jane", "Roe", ""))));
+        List<PersonToMask> janes =
+                List.of(new PersonToMask("jdoe", "Jane", "Doe", ""), new PersonToMask("jroe", "Jane", "Roe", ""));
+        Mask shared = new Mask(cluster(), facts(), new KnownNames(Map.of(), Set.of(), janes));
 
         assertThat(shared.apply("Jane Doe or Jane Roe? Jane!")).isEqualTo("person-1 or person-2? person-3!");
     }

@@ -65,25 +65,25 @@ class NodeExaminerTest {
         return new NodeExaminer(host, Clock.systemUTC()).look(M1, POOLS);
     }
 
-    private NodeBasics quick() {
+    private NodeBasics basics() {
         return answerOf(look().basics());
     }
 
     private ServiceState state(String daemon) {
-        return quick().daemons().get(daemon).orElseThrow().state();
+        return basics().daemons().get(daemon).orElseThrow().state();
     }
 
     @Test
     void readsAllOfAMaster() {
-        NodeAnswers check = look();
+        NodeAnswers answers = look();
 
-        assertThat(check.facts().orElseThrow().machineId()).contains("M1");
-        assertThat(check.facts().orElseThrow().vpools()).containsEntry("vp1", MountStatus.MOUNTED);
-        assertThat(quick().disks()).isEmpty();
-        assertThat(check.rabbit().orElseThrow().asOptional()).containsInstanceOf(Answering.class);
-        assertThat(check.queues().orElseThrow().orElseThrow().messages()).containsEntry("orders", 7L);
-        assertThat(check.arakoon().orElseThrow().asOptional()).contains(Map.of("ovsdb", Fixtures.LEADS));
-        assertThat(check.volumes()).isEmpty();
+        assertThat(answers.facts().orElseThrow().machineId()).contains("M1");
+        assertThat(answers.facts().orElseThrow().vpools()).containsEntry("vp1", MountStatus.MOUNTED);
+        assertThat(basics().disks()).isEmpty();
+        assertThat(answers.rabbit().orElseThrow().asOptional()).containsInstanceOf(Answering.class);
+        assertThat(answers.queues().orElseThrow().orElseThrow().messages()).containsEntry("orders", 7L);
+        assertThat(answers.arakoon().orElseThrow().asOptional()).contains(Map.of("ovsdb", Fixtures.LEADS));
+        assertThat(answers.volumes()).isEmpty();
     }
 
     @Test
@@ -103,9 +103,9 @@ class NodeExaminerTest {
         List<VPool> vpools =
                 List.of(POOLS.get(0), new VPool("vp2", "/mnt/vp2", "x"), new VPool("vp3", "/mnt/it's", "x"));
 
-        NodeBasics quick = answerOf(new NodeExaminer(host, Clock.systemUTC()).basics(M1, vpools));
+        NodeBasics basics = answerOf(new NodeExaminer(host, Clock.systemUTC()).basics(M1, vpools));
 
-        assertThat(quick.facts().vpools())
+        assertThat(basics.facts().vpools())
                 .isEqualTo(
                         Map.of("vp1", MountStatus.MOUNTED, "vp2", MountStatus.NOT_MOUNTED, "vp3", MountStatus.STALE));
     }
@@ -116,11 +116,11 @@ class NodeExaminerTest {
                 .file("/initctl", "ovs-workers start/running, process 1\n")
                 .program("rabbitmqctl", "echo asked > \"$root/asked\"");
 
-        NodeAnswers check = look();
+        NodeAnswers answers = look();
 
-        assertThat(check.rabbit()).isEmpty();
-        assertThat(check.queues()).isEmpty();
-        assertThat(check.arakoon()).isEmpty();
+        assertThat(answers.rabbit()).isEmpty();
+        assertThat(answers.queues()).isEmpty();
+        assertThat(answers.arakoon()).isEmpty();
         assertThat(host.root.resolve("asked")).doesNotExist();
     }
 
@@ -128,7 +128,7 @@ class NodeExaminerTest {
     void oneDaemonThatCannotBeUnderstoodHidesNoOther() {
         host.file("/memcached", "memcached is out to lunch\n");
 
-        assertThat(whyNotRead(quick().daemons().get("memcached"))).contains("out to lunch");
+        assertThat(whyNotRead(basics().daemons().get("memcached"))).contains("out to lunch");
         assertThat(state("nginx")).isEqualTo(ServiceState.STOPPED);
     }
 
@@ -136,7 +136,7 @@ class NodeExaminerTest {
     void aServiceProgramThatIsMissingIsNoStoppedService() {
         host.without("/bin/service");
 
-        assertThat(quick().daemons()).hasSize(3).allSatisfy((name, daemon) -> assertThat(daemon.asOptional())
+        assertThat(basics().daemons()).hasSize(3).allSatisfy((name, daemon) -> assertThat(daemon.asOptional())
                 .isEmpty());
     }
 
@@ -144,19 +144,19 @@ class NodeExaminerTest {
     void oneAnswerThatCannotBeUnderstoodHidesNoOther() {
         host.file("/status", "gibberish\n").file("/queues", "a\tb\tc\n");
 
-        NodeAnswers check = look();
+        NodeAnswers answers = look();
 
-        assertThat(check.facts()).isPresent();
-        assertThat(whyNotRead(check.rabbit().orElseThrow())).contains("gibberish");
-        assertThat(check.queues().orElseThrow().asOptional()).isEmpty();
-        assertThat(check.arakoon().orElseThrow().asOptional()).isPresent();
+        assertThat(answers.facts()).isPresent();
+        assertThat(whyNotRead(answers.rabbit().orElseThrow())).contains("gibberish");
+        assertThat(answers.queues().orElseThrow().asOptional()).isEmpty();
+        assertThat(answers.arakoon().orElseThrow().asOptional()).isPresent();
     }
 
     @Test
     void readsTheDisksOfABackendNode() {
         host.program("ls", "echo a1; echo b2").file("/initctl", "alba-asd-a1 start/running, process 1\n");
 
-        assertThat(quick().disks()).isEqualTo(Map.of("a1", MountStatus.MOUNTED, "b2", MountStatus.NOT_MOUNTED));
+        assertThat(basics().disks()).isEqualTo(Map.of("a1", MountStatus.MOUNTED, "b2", MountStatus.NOT_MOUNTED));
     }
 
     @Test
@@ -171,10 +171,10 @@ class NodeExaminerTest {
         CommandResult refused = new CommandResult.NotStarted(CommandResult.Reason.REFUSED, "connection refused");
         ScriptedRunner runner = ScriptedRunner.answering(refused);
 
-        NodeAnswers check = new NodeExaminer(runner, Clock.systemUTC()).look(M1, POOLS);
+        NodeAnswers answers = new NodeExaminer(runner, Clock.systemUTC()).look(M1, POOLS);
 
-        assertThat(check.basics()).isEqualTo(new Reading.NotRead<>("nothing was sent: connection refused", refused));
-        assertThat(check.rabbit()).isEmpty();
+        assertThat(answers.basics()).isEqualTo(new Reading.NotRead<>("nothing was sent: connection refused", refused));
+        assertThat(answers.rabbit()).isEmpty();
         assertThat(runner.sent).hasSize(1);
     }
 
@@ -209,8 +209,8 @@ class NodeExaminerTest {
     @Test
     void aLineThatIsCutBetweenTheLooksIsNoStaleMount() {
         CommandResult lost = new CommandResult.ConnectionLost("reset", Output.EMPTY, Output.EMPTY);
-        CommandResult quick = host.run(M1, Command.read("x", NodeExaminer.script(), Duration.ofSeconds(30)));
-        NodeExaminer look = new NodeExaminer(ScriptedRunner.answering(quick, lost), Clock.systemUTC());
+        CommandResult basics = host.run(M1, Command.read("x", NodeExaminer.script(), Duration.ofSeconds(30)));
+        NodeExaminer look = new NodeExaminer(ScriptedRunner.answering(basics, lost), Clock.systemUTC());
 
         assertThat(look.basics(M1, POOLS))
                 .isEqualTo(new Reading.NotRead<>("the connection broke before the answer: reset", lost));

@@ -205,10 +205,9 @@ class NodeLookTest {
 
     @Test
     void refusesAnAnswerThatIsCutOff() {
-        assertThatThrownBy(() -> new NodeLook(
-                                ScriptedRunner.answering(ScriptedRunner.exited(0, "@clock 0\n|1.0\n", "")),
-                                Clock.systemUTC())
-                        .look(M1))
+        ScriptedRunner cutOff = ScriptedRunner.answering(ScriptedRunner.exited(0, "@clock 0\n|1.0\n", ""));
+
+        assertThatThrownBy(() -> new NodeLook(cutOff, Clock.systemUTC()).look(M1))
                 .isInstanceOf(Unreadable.class)
                 .hasMessageContaining("@end");
     }

@@ -43,10 +43,18 @@ class RabbitMqTest {
         return (Answering) state;
     }
 
+    private static Answering answering(String out) {
+        return answering(printed(out));
+    }
+
+    private static RabbitState recorded(String name) {
+        return read(exited("rabbit-cluster_status-" + name));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"healthy", "healthy-erlang", "healthy-json", "healthy-json-q", "healthy-s", "sudo"})
     void readsAHealthyClusterInEveryForm(String name) {
-        Answering state = answering(read(exited("rabbit-cluster_status-" + name)));
+        Answering state = answering(recorded(name));
 
         assertThat(state.nodes()).containsExactlyInAnyOrder(N1, N2, N3);
         assertThat(state.running()).containsExactlyInAnyOrder(N1, N2, N3);
@@ -57,20 +65,18 @@ class RabbitMqTest {
     @ParameterizedTest
     @ValueSource(strings = {"1down", "1down-json", "1killed", "stopapp-from-peer"})
     void seesAMemberThatIsDown(String name) {
-        assertThat(answering(read(exited("rabbit-cluster_status-" + name))).down())
-                .containsExactly(N2);
+        assertThat(answering(recorded(name)).down()).containsExactly(N2);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"unplugged-85s", "unplugged-later"})
     void seesAMemberWhoseCableIsOut(String name) {
-        assertThat(answering(read(exited("rabbit-cluster_status-" + name))).down())
-                .containsExactly(N3);
+        assertThat(answering(recorded(name)).down()).containsExactly(N3);
     }
 
     @Test
     void seesADeadMemberThatIsStillBelievedToRun() {
-        Answering state = answering(read(exited("rabbit-cluster_status-unplugged-2s-json")));
+        Answering state = answering(recorded("unplugged-2s-json"));
 
         assertThat(state.running()).contains(N3);
         assertThat(state.silent()).containsExactly(N3);
@@ -90,7 +96,7 @@ class RabbitMqTest {
     @ParameterizedTest
     @ValueSource(strings = {"partitioned", "partitioned-json"})
     void seesAPartitionFromOneSide(String name) {
-        Answering state = answering(read(exited("rabbit-cluster_status-" + name)));
+        Answering state = answering(recorded(name));
 
         assertThat(state.partitions()).isEqualTo(Map.of(N1, Set.of(N3), N2, Set.of(N3)));
     }
@@ -98,7 +104,7 @@ class RabbitMqTest {
     @ParameterizedTest
     @ValueSource(strings = {"partitioned-node3", "partitioned-node3-json"})
     void seesAPartitionFromTheOtherSide(String name) {
-        Answering state = answering(read(exited("rabbit-cluster_status-" + name)));
+        Answering state = answering(recorded(name));
 
         assertThat(state.partitions()).isEqualTo(Map.of(N3, Set.of(N1, N2)));
         assertThat(state.partitioned()).isTrue();
@@ -107,7 +113,7 @@ class RabbitMqTest {
     @ParameterizedTest
     @ValueSource(strings = {"alarm", "alarm-json"})
     void readsAlarms(String name) {
-        assertThat(answering(read(exited("rabbit-cluster_status-" + name))).alarms())
+        assertThat(answering(recorded(name)).alarms())
                 .hasSize(1)
                 .first()
                 .asString()
@@ -117,41 +123,39 @@ class RabbitMqTest {
     @ParameterizedTest
     @ValueSource(strings = {"stopapp-self", "stopapp-self-json", "waiting-for-last-node"})
     void seesAStoppedBroker(String name) {
-        assertThat(read(exited("rabbit-cluster_status-" + name))).isInstanceOf(BrokerStopped.class);
+        assertThat(recorded(name)).isInstanceOf(BrokerStopped.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"stopped-self", "stopped-self-json"})
     void seesThatThereIsNoOneToTalkTo(String name) {
-        assertThat(read(exited("rabbit-cluster_status-" + name)))
-                .isInstanceOfSatisfying(
-                        Down.class, d -> assertThat(d.why()).contains("unable to perform an operation on node"));
+        assertThat(recorded(name)).isInstanceOfSatisfying(Down.class, d -> assertThat(d.why())
+                .contains("unable to perform an operation on node"));
     }
 
     /** The broker runs, so a start would not help. Its health is unknown. */
     @Test
     void aBrokerThatRefusesItsOwnToolsIsNotDown() {
-        assertThat(read(exited("rabbit-cluster_status-wrong-cookie")))
+        assertThat(recorded("wrong-cookie"))
                 .isInstanceOfSatisfying(
                         NotAllowed.class, refused -> assertThat(refused.why()).contains("Erlang cookie"));
     }
 
     @Test
     void saysThatOnlyRootMayAsk() {
-        assertThat(read(exited("rabbit-cluster_status-nonroot"))).isInstanceOf(NotAllowed.class);
+        assertThat(recorded("nonroot")).isInstanceOf(NotAllowed.class);
     }
 
     @Test
     void readsTheTermOfVersion3_2() {
         Answering state = answering(
-                printed(
-                        """
+                """
                 Cluster status of node rabbit@ctl01 ...
                 [{nodes,[{disc,[rabbit@ctl01,rabbit@ctl02,rabbit@ctl03]}]},
                  {running_nodes,[rabbit@ctl03,rabbit@ctl01,rabbit@ctl02]},
                  {partitions,[]}]
                 ...done.
-                """));
+                """);
 
         assertThat(state.nodes()).containsExactlyInAnyOrder("rabbit@ctl01", "rabbit@ctl02", "rabbit@ctl03");
         assertThat(isWhole(state)).isTrue();
@@ -160,8 +164,7 @@ class RabbitMqTest {
     @Test
     void readsQuotedNamesThatWrapAndRamNodesAndAPartition() {
         Answering state = answering(
-                printed(
-                        """
+                """
                 Cluster status of node 'rabbit@ctrl-grav-02' ...
                 [{nodes,[{disc,['rabbit@ctrl-grav-02','rabbit@ctrl-roub-01',
                                 'rabbit@ctrl-stras-03']},
@@ -170,7 +173,7 @@ class RabbitMqTest {
                  {cluster_name,<<"rabbit@ctrl-grav-02">>},
                  {partitions,[{'rabbit@ctrl-grav-02',['rabbit@ctrl-stras-03',
                                                       'rabbit@ctrl-lond-04']}]}]
-                """));
+                """);
 
         assertThat(state.nodes())
                 .containsExactlyInAnyOrder(
@@ -183,14 +186,13 @@ class RabbitMqTest {
     @Test
     void aNodeThatIsDownIsNoAlarmThoughVersion3_6ListsItThere() {
         Answering state = answering(
-                printed(
-                        """
+                """
                 [{nodes,[{disc,[rabbitmq@tower2,rabbitmq@tower3]}]},
                  {running_nodes,[rabbitmq@tower2]},
                  {cluster_name,<<"x">>},
                  {partitions,[]},
                  {alarms,[{rabbitmq@tower2,[memory]},{rabbitmq@tower3,[nodedown]}]}]
-                """));
+                """);
 
         assertThat(state.alarms()).isEqualTo(List.of("rabbitmq@tower2: memory"));
     }
@@ -198,11 +200,10 @@ class RabbitMqTest {
     @Test
     void readsTheJsonOfVersion3_7() {
         Answering state = answering(
-                printed(
-                        """
+                """
                         {"nodes":{"disc":["rabbit@a","rabbit@b"],"ram":["rabbit@c"]},"running_nodes":["rabbit@a","rabbit@c"],
                          "cluster_name":"x","partitions":[],"alarms":{"rabbit@a":[],"rabbit@b":["nodedown"],"rabbit@c":["disk"]}}
-                        """));
+                        """);
 
         assertThat(state.nodes()).isEqualTo(Set.of("rabbit@a", "rabbit@b", "rabbit@c"));
         assertThat(state.down()).isEqualTo(Set.of("rabbit@b"));
@@ -218,10 +219,9 @@ class RabbitMqTest {
     @Test
     void takesRunningNodesApartThatVersion4_1RunsTogether() {
         Answering state = answering(
-                printed(
-                        """
+                """
                 {"disk_nodes":["rabbit@a","rabbit@ab","rabbit@c"],"running_nodes":"rabbit@arabbit@ab","partitions":{}}
-                """));
+                """);
 
         assertThat(state.running()).containsExactlyInAnyOrder("rabbit@a", "rabbit@ab");
         assertThat(state.down()).containsExactly("rabbit@c");

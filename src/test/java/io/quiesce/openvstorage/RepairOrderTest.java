@@ -6,7 +6,6 @@ import static io.quiesce.openvstorage.Fixtures.at;
 import static io.quiesce.openvstorage.Fixtures.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.openvstorage.RabbitState.Answering;
 import io.quiesce.openvstorage.RabbitState.BrokerStopped;
 import io.quiesce.openvstorage.RabbitState.Down;
 import io.quiesce.openvstorage.RepairOrder.NextRepairs;
@@ -208,15 +207,10 @@ class RepairOrderTest {
 
     @Test
     void onlyTheMinorityIsRestartedAfterAPartition() {
-        Answering all = (Answering) ClusterAnswersFixture.together(MASTERS);
-        Map<String, Set<String>> big = Map.of(member("m1"), Set.of(member("m3")));
-        Set<String> two = Set.of(member("m1"), member("m2"));
-        for (String m : List.of("m1", "m2")) {
-            cluster.rabbit.put(m, read(new Answering(all.nodes(), two, Set.of(), big, List.of())));
-        }
-        cluster.rabbit.put(
-                "m3",
-                read(new Answering(all.nodes(), Set.of(member("m3")), Set.of(), Map.of(member("m3"), two), List.of())));
+        Map<String, Set<String>> lostM3 = Map.of(member("m1"), Set.of(member("m3")));
+        cluster.sees("m1", List.of("m1", "m2"), lostM3);
+        cluster.sees("m2", List.of("m1", "m2"), lostM3);
+        cluster.sees("m3", List.of("m3"), Map.of(member("m3"), Set.of(member("m1"), member("m2"))));
 
         assertThat(batch()).containsExactly(Repair.restart(at("m3"), "rabbitmq-server"));
     }

@@ -45,6 +45,15 @@ class RestartPlanTest {
         return RestartFindings.of(cluster, RestartPlan.of(cluster, before), before, usedBy, states);
     }
 
+    private Optional<PastShutdown> allMastersStopped() {
+        return Optional.of(before(List.of("m1", "m2", "m3")));
+    }
+
+    private static void needsConsent(List<Finding> findings, String text) {
+        assertThat(findings).extracting(Finding::severity).containsExactly(FindingSeverity.NEEDS_CONSENT);
+        assertThat(findings.get(0).text()).contains(text);
+    }
+
     @Test
     void theMasterThatWentDownLastComesFirst() {
         assertThat(plan("e1", "e2", "m2", "m1", "m3").masters()).containsExactly("m3", "m1", "m2");
@@ -125,7 +134,7 @@ class RestartPlanTest {
     @Test
     void namesWhatTheShutdownDidNotFlushUntilTheEnvironmentIsBack() {
         unflushed = List.of("db01-root.raw of db01");
-        Optional<PastShutdown> before = Optional.of(before(List.of("m1", "m2", "m3")));
+        Optional<PastShutdown> before = allMastersStopped();
 
         assertThat(findings(before, Optional.empty(), Map.of())).singleElement().satisfies(finding -> {
             assertThat(finding.subject()).isEqualTo("db01-root.raw of db01");
@@ -137,23 +146,13 @@ class RestartPlanTest {
 
     @Test
     void aMissingRecordNeedsConsent() {
-        assertThat(findings(Optional.empty(), Optional.empty(), Map.of()))
-                .singleElement()
-                .satisfies(finding -> {
-                    assertThat(finding.severity()).isEqualTo(FindingSeverity.NEEDS_CONSENT);
-                    assertThat(finding.text()).contains("no record of a shutdown");
-                });
+        needsConsent(findings(Optional.empty(), Optional.empty(), Map.of()), "no record of a shutdown");
     }
 
     @Test
     void aRecordThatWasUsedAlreadyNeedsConsent() {
-        assertThat(findings(
-                        Optional.of(before(List.of("m1", "m2", "m3"))), Optional.of("the run of yesterday"), Map.of()))
-                .singleElement()
-                .satisfies(finding -> {
-                    assertThat(finding.severity()).isEqualTo(FindingSeverity.NEEDS_CONSENT);
-                    assertThat(finding.text()).contains("the run of yesterday");
-                });
+        needsConsent(
+                findings(allMastersStopped(), Optional.of("the run of yesterday"), Map.of()), "the run of yesterday");
     }
 
     @Test
@@ -163,12 +162,7 @@ class RestartPlanTest {
 
         assertThat(RestartPlan.of(cluster, Optional.of(before)).machines())
                 .containsExactly(new MachineToStart("e1", "db01"));
-        assertThat(findings(Optional.of(before), Optional.empty(), Map.of()))
-                .singleElement()
-                .satisfies(finding -> {
-                    assertThat(finding.severity()).isEqualTo(FindingSeverity.NEEDS_CONSENT);
-                    assertThat(finding.text()).contains("web01");
-                });
+        needsConsent(findings(Optional.of(before), Optional.empty(), Map.of()), "web01");
     }
 
     @Test
@@ -181,14 +175,11 @@ class RestartPlanTest {
 
     @Test
     void saysWhoPressesTheButtonOfANodeThatIsDownWithoutAPowerControl() {
-        assertThat(findings(
-                        Optional.of(before(List.of("m1", "m2", "m3"))),
-                        Optional.empty(),
-                        Map.of(
-                                "m1",
-                                new PresenceBeforeRestart(NodePresence.DOWN, "down"),
-                                "b1",
-                                new PresenceBeforeRestart(NodePresence.UP, "up"))))
+        Map<String, PresenceBeforeRestart> states = Map.of(
+                "m1", new PresenceBeforeRestart(NodePresence.DOWN, "down"),
+                "b1", new PresenceBeforeRestart(NodePresence.UP, "up"));
+
+        assertThat(findings(allMastersStopped(), Optional.empty(), states))
                 .extracting(Finding::subject, Finding::severity)
                 .containsExactly(tuple("b1", FindingSeverity.INFORMS), tuple("m1", FindingSeverity.INFORMS));
     }

@@ -3,7 +3,6 @@ package io.quiesce.openvstorage;
 import static io.quiesce.openvstorage.Fixtures.at;
 import static io.quiesce.openvstorage.Fixtures.machine;
 import static io.quiesce.openvstorage.Fixtures.read;
-import static io.quiesce.openvstorage.Fixtures.seen;
 import static io.quiesce.openvstorage.Fixtures.unreachable;
 import static io.quiesce.openvstorage.Fixtures.volume;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -117,7 +116,7 @@ class ServerFindingsTest {
 
     @Test
     void keepsAServerOnlineWhoseTransactionLogsTheOthersNeed() {
-        survey.volumes.put(at("m2"), read(seen(withLog("v1", "vp1id-m2", "DEGRADED"))));
+        survey.volumes("m2", withLog("v1", "vp1id-m2", "DEGRADED"));
 
         assertThat(blocking("m1"))
                 .containsExactly("m1: Recent writes of 1 volume of other nodes have no full second copy yet: vp1/v1."
@@ -131,11 +130,10 @@ class ServerFindingsTest {
         survey.readings.put(at("b1"), unreachable());
         survey.off.addAll(List.of(at("e2"), at("b1")));
         survey.volumes.remove(at("e2"));
-        survey.volumes.put(
-                at("m1"),
-                read(seen(
-                        volume("vp1", "v1", "", VolumeState.OWNER_DOWN),
-                        volume("vp1", "v2", "vp1id-e2", VolumeState.NOT_LOCAL))));
+        survey.volumes(
+                "m1",
+                volume("vp1", "v1", "", VolumeState.OWNER_DOWN),
+                volume("vp1", "v2", "vp1id-e2", VolumeState.NOT_LOCAL));
 
         assertThat(blocking("m1"))
                 .containsExactly("m1: e2 is off, so the only copy of recent writes of 2 volumes may be on m1."
@@ -160,15 +158,14 @@ class ServerFindingsTest {
 
     @Test
     void asksNothingOfTheVolumesOfOthersThatAreInStep() {
-        survey.volumes.put(
-                at("m2"), read(seen(withLog("v1", "vp1id-m2", "OK_SYNC"), withLog("v2", "vp1id-m2", "OK_STANDALONE"))));
+        survey.volumes("m2", withLog("v1", "vp1id-m2", "OK_SYNC"), withLog("v2", "vp1id-m2", "OK_STANDALONE"));
 
         assertThat(blocking("m1")).isEmpty();
     }
 
     @Test
     void saysHowManyVolumesNobodyCanUseMeanwhile() {
-        survey.volumes.put(at("m1"), read(seen(withLog("v1", "vp1id-m1", "OK_SYNC"))));
+        survey.volumes("m1", withLog("v1", "vp1id-m1", "OK_SYNC"));
 
         assertThat(findings("m1"))
                 .extracting(Finding::text)
@@ -179,13 +176,8 @@ class ServerFindingsTest {
     @Test
     void saysThatAnotherNodeMayTakeOverWhatIsUsedOverTheNetwork() {
         List<Volume> volumes = List.of(withLog("v1", "vp1id-m1", "OK_SYNC"), withLog("v2", "vp1id-m1", "OK_SYNC"));
-        VolumeReport report = new VolumeReport(
-                Set.of("vp1", "vp2"),
-                volumes,
-                List.of(),
-                List.of(new Volumes.Client("vp1", "10.0.0.9", "v1")),
-                Set.of(),
-                Map.of());
+        List<Volumes.Client> clients = List.of(new Volumes.Client("vp1", "10.0.0.9", "v1"));
+        VolumeReport report = new VolumeReport(Set.of("vp1", "vp2"), volumes, List.of(), clients, Set.of(), Map.of());
         survey.volumes.put(at("m1"), read(report));
 
         assertThat(findings("m1"))
@@ -201,10 +193,9 @@ class ServerFindingsTest {
 
     @Test
     void membersThatCannotSayWhetherTheyCatchUpNeedConsent() {
-        QuorumVerdict unproved =
-                new QuorumVerdict.Allowed(List.of(new MemberCount("ovsdb", 3, 3, 2, 2)), Set.of("m2", "m1"));
+        quorum = new QuorumVerdict.Allowed(List.of(new MemberCount("ovsdb", 3, 3, 2, 2)), Set.of("m2", "m1"));
 
-        assertThat(ServerFindings.of(survey.build(), at("m3"), true, unproved, Set.of()))
+        assertThat(findings("m3"))
                 .filteredOn(finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT)
                 .extracting(Finding::text)
                 .containsExactly(

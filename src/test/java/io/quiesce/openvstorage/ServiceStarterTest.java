@@ -1,14 +1,16 @@
 package io.quiesce.openvstorage;
 
 import static io.quiesce.openvstorage.Fixtures.answerOf;
+import static io.quiesce.openvstorage.Fixtures.read;
 import static io.quiesce.openvstorage.Fixtures.whyNotRead;
+import static io.quiesce.openvstorage.ScriptedRunner.answering;
+import static io.quiesce.openvstorage.ScriptedRunner.exited;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.Output;
 import io.quiesce.command.PretendedHost;
-import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -194,32 +196,31 @@ class ServiceStarterTest {
     }
 
     private static CommandResult status(String text) {
-        return ScriptedRunner.exited(0, "@status 0\n|" + text + "\n@end 0\n", "");
+        return exited(0, "@status 0\n|" + text + "\n@end 0\n", "");
     }
 
     @Test
     void afterACutLineTheSecondLookTells() {
         CommandResult lost = new CommandResult.ConnectionLost("reset", Output.EMPTY, Output.EMPTY);
-        ScriptedRunner runner =
-                ScriptedRunner.answering(status("x stop/waiting"), lost, status("x start/running, process 4"));
+        ScriptedRunner runner = answering(status("x stop/waiting"), lost, status("x start/running, process 4"));
 
         assertThat(new ServiceStarter(runner).repair(Repair.start(M1, "x")))
-                .isEqualTo(new Reading.Read<>(new RepairOutcome.ServiceRuns("x start/running, process 4")));
+                .isEqualTo(read(new RepairOutcome.ServiceRuns("x start/running, process 4")));
     }
 
     @Test
     void aStartThatTookTooLongMayStillHaveHelped() {
         CommandResult late = new CommandResult.TimedOut(Duration.ofSeconds(80), Output.EMPTY, Output.EMPTY, -1);
-        ScriptedRunner runner = ScriptedRunner.answering(status("x stop/waiting"), late, status("x stop/waiting"));
+        ScriptedRunner runner = answering(status("x stop/waiting"), late, status("x stop/waiting"));
 
         assertThat(new ServiceStarter(runner).repair(Repair.start(M1, "x")))
-                .isEqualTo(new Reading.Read<>(new RepairOutcome.StillDown("x stop/waiting", "no answer within 80 s")));
+                .isEqualTo(read(new RepairOutcome.StillDown("x stop/waiting", "no answer within 80 s")));
     }
 
     @Test
     void whatWasNeverSentIsNotLookedAtAgain() {
         CommandResult refused = new CommandResult.NotStarted(CommandResult.Reason.CANCELLED, "told to stop");
-        ScriptedRunner runner = ScriptedRunner.answering(status("x stop/waiting"), refused);
+        ScriptedRunner runner = answering(status("x stop/waiting"), refused);
 
         assertThat(new ServiceStarter(runner).repair(Repair.start(M1, "x")).asOptional())
                 .isEmpty();
@@ -229,7 +230,7 @@ class ServiceStarterTest {
     @Test
     void anUnknownEndIsNotCalledDown() {
         CommandResult lost = new CommandResult.ConnectionLost("reset", Output.EMPTY, Output.EMPTY);
-        ScriptedRunner runner = ScriptedRunner.answering(status("x stop/waiting"), lost, lost);
+        ScriptedRunner runner = answering(status("x stop/waiting"), lost, lost);
 
         assertThat(whyNotRead(new ServiceStarter(runner).repair(Repair.start(M1, "x"))))
                 .contains("not known", "reset");
@@ -237,12 +238,10 @@ class ServiceStarterTest {
 
     @Test
     void isOneActBetweenTwoLooks() {
-        ScriptedRunner runner = ScriptedRunner.answering(
-                status("x stop/waiting"), ScriptedRunner.exited(137, "", ""), status("x stop/waiting"));
+        ScriptedRunner runner = answering(status("x stop/waiting"), exited(137, "", ""), status("x stop/waiting"));
 
         assertThat(new ServiceStarter(runner).repair(Repair.restart(M1, "rabbitmq-server")))
-                .isEqualTo(new Reading.Read<>(
-                        new RepairOutcome.StillDown("x stop/waiting", "killed, since it did not end in time")));
+                .isEqualTo(read(new RepairOutcome.StillDown("x stop/waiting", "killed, since it did not end in time")));
         assertThat(runner.sent)
                 .extracting(Command::kind)
                 .containsExactly(Command.Kind.READ, Command.Kind.ACT, Command.Kind.READ);

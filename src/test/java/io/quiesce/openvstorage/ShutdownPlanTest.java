@@ -3,7 +3,6 @@ package io.quiesce.openvstorage;
 import static io.quiesce.openvstorage.Fixtures.at;
 import static io.quiesce.openvstorage.Fixtures.machine;
 import static io.quiesce.openvstorage.Fixtures.read;
-import static io.quiesce.openvstorage.Fixtures.seen;
 import static io.quiesce.openvstorage.Fixtures.unreachable;
 import static io.quiesce.openvstorage.Fixtures.volume;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -90,14 +89,13 @@ class ShutdownPlanTest {
 
     @Test
     void flushesEachVolumeAtItsOwnerAndNamesTheOthers() {
-        survey.volumes.put(
-                at("m1"),
-                read(seen(
-                        volume("vp1", "b", "vp1id-m1", VolumeState.PRESENT),
-                        volume("vp1", "a", "vp1id-m1", VolumeState.PRESENT),
-                        volume("vp1", "t", "vp1id-m1", VolumeState.TEMPLATE),
-                        volume("vp2", "h", "vp2id-m1", VolumeState.HALTED),
-                        volume("vp2", "x", "vp2id-e9", VolumeState.NOT_LOCAL))));
+        survey.volumes(
+                "m1",
+                volume("vp1", "b", "vp1id-m1", VolumeState.PRESENT),
+                volume("vp1", "a", "vp1id-m1", VolumeState.PRESENT),
+                volume("vp1", "t", "vp1id-m1", VolumeState.TEMPLATE),
+                volume("vp2", "h", "vp2id-m1", VolumeState.HALTED),
+                volume("vp2", "x", "vp2id-e9", VolumeState.NOT_LOCAL));
 
         assertThat(plan().pools())
                 .hasSize(10)
@@ -164,8 +162,8 @@ class ShutdownPlanTest {
     void aPlanForOneServerIsAboutNoOtherNode() {
         survey.machines("e1", machine("web01", DomainState.RUNNING))
                 .machines("e2", machine("web02", DomainState.RUNNING));
-        survey.volumes.put(at("e1"), read(seen(volume("vp1", "v1", "vp1id-e1", VolumeState.PRESENT))));
-        survey.volumes.put(at("e2"), read(seen(volume("vp1", "v2", "vp1id-e2", VolumeState.HALTED))));
+        survey.volumes("e1", volume("vp1", "v1", "vp1id-e1", VolumeState.PRESENT));
+        survey.volumes("e2", volume("vp1", "v2", "vp1id-e2", VolumeState.HALTED));
 
         ShutdownPlan plan = ShutdownPlan.ofServer(survey.build(), at("e1"));
 

@@ -4,7 +4,6 @@ import static io.quiesce.openvstorage.Fixtures.at;
 import static io.quiesce.openvstorage.Fixtures.fault;
 import static io.quiesce.openvstorage.Fixtures.machine;
 import static io.quiesce.openvstorage.Fixtures.read;
-import static io.quiesce.openvstorage.Fixtures.seen;
 import static io.quiesce.openvstorage.Fixtures.unreachable;
 import static io.quiesce.openvstorage.Fixtures.volume;
 import static io.quiesce.plan.Finding.needsConsent;
@@ -183,14 +182,14 @@ class SurveyFindingsTest {
     @ParameterizedTest
     @EnumSource(names = {"HALTED", "ERROR", "UNREACHABLE", "OWNER_DOWN"})
     void aVolumeThatCannotBeFlushedNeedsConsent(VolumeState state) {
-        survey.volumes.put(at("m1"), read(seen(volume("vp1", "a", "vp1id-m1", state))));
+        survey.volumes("m1", volume("vp1", "a", "vp1id-m1", state));
 
         says(FindingSeverity.NEEDS_CONSENT, "vp1", "1 volume cannot be flushed", state.word(), "a");
     }
 
     @Test
     void aVolumeOfAnAbsentOwnerNeedsConsent() {
-        survey.volumes.put(at("m1"), read(seen(volume("vp1", "a", "vp1id-m9", VolumeState.NOT_LOCAL))));
+        survey.volumes("m1", volume("vp1", "a", "vp1id-m9", VolumeState.NOT_LOCAL));
 
         says(FindingSeverity.NEEDS_CONSENT, "vp1", "unowned");
     }
@@ -199,7 +198,7 @@ class SurveyFindingsTest {
     void aVolumeThatASilentNodeMayOwnIsNotSaidToHaveNoOwner() {
         survey.readings.put(at("e1"), unreachable());
         survey.volumes.remove(at("e1"));
-        survey.volumes.put(at("m1"), read(seen(volume("vp1", "a", "vp1id-e1", VolumeState.NOT_LOCAL))));
+        survey.volumes("m1", volume("vp1", "a", "vp1id-e1", VolumeState.NOT_LOCAL));
 
         assertThat(findings())
                 .filteredOn(finding -> finding.subject().equals("vp1"))
@@ -214,7 +213,7 @@ class SurveyFindingsTest {
         for (int i = 0; i < 1000; i++) {
             many.add(volume("vp1", "v" + i, "vp1id-m1", VolumeState.HALTED));
         }
-        survey.volumes.put(at("m1"), read(seen(many.toArray(Volume[]::new))));
+        survey.volumes("m1", many.toArray(Volume[]::new));
 
         says(FindingSeverity.NEEDS_CONSENT, "vp1", "1000 volumes", "and 995 more");
     }
@@ -245,26 +244,19 @@ class SurveyFindingsTest {
     @Test
     void whoUsesTheStorageFromElsewhereNeedsConsent() {
         // 127.0.0.1 is a guest on the node itself
-        VolumeReport used = new VolumeReport(
-                Set.of("vp1"),
-                List.of(),
-                List.of(),
-                List.of(new Volumes.Client("vp1", "10.0.0.7", "a"), new Volumes.Client("vp1", "127.0.0.1", "b")),
-                Set.of(),
-                Map.of());
+        List<Volumes.Client> clients =
+                List.of(new Volumes.Client("vp1", "10.0.0.7", "a"), new Volumes.Client("vp1", "127.0.0.1", "b"));
+        VolumeReport used = new VolumeReport(Set.of("vp1"), List.of(), List.of(), clients, Set.of(), Map.of());
         survey.volumes.put(at("e1"), read(used));
         survey.machines.put(at("e2"), read(new MachineListing(true, List.of(), read(Set.of("10.0.0.9")))));
 
+        String warning = "Other machines use its storage over the network: %s."
+                + " Stop what runs there first, or its disks go away.";
         assertThat(findings())
                 .contains(
-                        needsConsent(
-                                        "e1",
-                                        "Other machines use its storage over the network: 10.0.0.7 (vp1/a). Stop what runs there first, or its disks go away.")
+                        needsConsent("e1", warning.formatted("10.0.0.7 (vp1/a)"))
                                 .ofKind("clients [10.0.0.7]"),
-                        needsConsent(
-                                        "e2",
-                                        "Other machines use its storage over the network: 10.0.0.9 (NFS). Stop what runs there first, or its disks go away.")
-                                .ofKind("clients [10.0.0.9]"));
+                        needsConsent("e2", warning.formatted("10.0.0.9 (NFS)")).ofKind("clients [10.0.0.9]"));
     }
 
     @Test
@@ -284,7 +276,7 @@ class SurveyFindingsTest {
     @Test
     void leftoversAndLaggingLogsInform() {
         Volume volume = volume("vp1", "a", "vp1id-m1", VolumeState.PRESENT, "DEGRADED", "quiesce-1-x");
-        survey.volumes.put(at("m1"), read(seen(volume)));
+        survey.volumes("m1", volume);
 
         assertThat(findings())
                 .extracting(Finding::text)

@@ -2,7 +2,6 @@ package io.quiesce.openvstorage;
 
 import static io.quiesce.openvstorage.Fixtures.at;
 import static io.quiesce.openvstorage.Fixtures.read;
-import static io.quiesce.openvstorage.Fixtures.seen;
 import static io.quiesce.openvstorage.Fixtures.unreachable;
 import static io.quiesce.openvstorage.Fixtures.volume;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,11 +35,7 @@ class SurveyTest {
                             node.services.stream().noneMatch(s -> s.name().equals(service)))
                     .forEach(node::services);
             node.up = Optional.of(LONG_AGO);
-            survey.daemons.put(
-                    at(name),
-                    Map.of(
-                            "memcached", running("memcached"),
-                            "nginx", running("nginx")));
+            survey.daemons.put(at(name), Map.of("memcached", running("memcached"), "nginx", running("nginx")));
         }
     }
 
@@ -53,8 +48,7 @@ class SurveyTest {
     }
 
     private void down(String node, String service) {
-        survey.nodes.get(node).services.removeIf(s -> s.name().equals(service));
-        survey.nodes.get(node).services.add(new ServiceUnit(service, "stop/waiting", 0));
+        survey.nodes.get(node).service(service, "stop/waiting");
     }
 
     @Test
@@ -78,13 +72,8 @@ class SurveyTest {
 
     @Test
     void aDaemonThatIsDownIsKnownOnAMaster() {
-        survey.daemons.put(
-                at("m1"),
-                Map.of(
-                        "memcached",
-                        running("memcached"),
-                        "nginx",
-                        read(new ServiceStatus("nginx", ServiceStatus.ServiceState.STOPPED, "is not running"))));
+        ServiceStatus stopped = new ServiceStatus("nginx", ServiceStatus.ServiceState.STOPPED, "is not running");
+        survey.daemons.put(at("m1"), Map.of("memcached", running("memcached"), "nginx", read(stopped)));
 
         assertThat(known()).containsExactly("m1/nginx");
     }
@@ -100,7 +89,7 @@ class SurveyTest {
 
     @Test
     void aVolumeThatIsStuckIsKnown() {
-        survey.volumes.put(at("e1"), read(seen(volume("vp1", "v7", "e1", VolumeState.HALTED))));
+        survey.volumes("e1", volume("vp1", "v7", "e1", VolumeState.HALTED));
 
         assertThat(known()).containsExactly("vp1/v7");
     }

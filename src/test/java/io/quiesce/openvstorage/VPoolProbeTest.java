@@ -2,6 +2,9 @@ package io.quiesce.openvstorage;
 
 import static io.quiesce.openvstorage.Fixtures.answerOf;
 import static io.quiesce.openvstorage.Fixtures.whyNotRead;
+import static io.quiesce.openvstorage.RecordedOutputs.text;
+import static io.quiesce.openvstorage.ScriptedRunner.answering;
+import static io.quiesce.openvstorage.ScriptedRunner.exited;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -123,9 +126,7 @@ class VPoolProbeTest {
 
     @Test
     void aFullDiskFailsOnlyAtTheWrite() {
-        host.program(
-                "dd",
-                "echo \"" + RecordedOutputs.text("mount-dd-full-ext4.stderr").strip() + "\" >&2; exit 1");
+        host.program("dd", "echo \"" + text("mount-dd-full-ext4.stderr").strip() + "\" >&2; exit 1");
 
         assertThat(probe()).isInstanceOfSatisfying(VPoolProbeOutcome.ProbeStepFailed.class, f -> {
             assertThat(f.what()).isEqualTo("write");
@@ -142,11 +143,8 @@ class VPoolProbeTest {
         "truncate, mount-truncate-missing-dir, No such file or directory"
     })
     void keepsWhatTheProgramSaid(String step, String recorded, String text) {
-        host.file("/said", RecordedOutputs.text(recorded + ".stderr"))
-                .program(
-                        step,
-                        "cat /said >&2; exit "
-                                + RecordedOutputs.text(recorded + ".rc").strip());
+        host.file("/said", text(recorded + ".stderr"))
+                .program(step, "cat /said >&2; exit " + text(recorded + ".rc").strip());
 
         assertThat(probe()).isInstanceOfSatisfying(VPoolProbeOutcome.ProbeStepFailed.class, f -> {
             assertThat(f.what()).isEqualTo(step);
@@ -157,8 +155,7 @@ class VPoolProbeTest {
     @Test
     void readsTheMountThatRealHostsDeny() {
         host.program(
-                "mountpoint",
-                "exit " + RecordedOutputs.text("mount-mountpoint-unmounted.rc").strip());
+                "mountpoint", "exit " + text("mount-mountpoint-unmounted.rc").strip());
 
         assertThat(probe()).isEqualTo(new VPoolProbeOutcome.NotMounted());
     }
@@ -216,8 +213,8 @@ class VPoolProbeTest {
 
     @Test
     void doesNotWaitForEverWhenNothingCanBeKilled() {
-        ScriptedRunner hung = ScriptedRunner.answering(
-                new CommandResult.TimedOut(Duration.ofSeconds(185), Output.EMPTY, Output.EMPTY, -1));
+        ScriptedRunner hung =
+                answering(new CommandResult.TimedOut(Duration.ofSeconds(185), Output.EMPTY, Output.EMPTY, -1));
 
         VPoolProbeOutcome outcome = answerOf(new VPoolProbe(hung).probe(M1, VP, "r1"));
 
@@ -232,7 +229,7 @@ class VPoolProbeTest {
     void aCutLineIsNoAnswer() {
         CommandResult lost = new CommandResult.ConnectionLost("reset", Output.EMPTY, Output.EMPTY);
 
-        assertThat(new VPoolProbe(ScriptedRunner.answering(lost)).probe(M1, VP, "r1"))
+        assertThat(new VPoolProbe(answering(lost)).probe(M1, VP, "r1"))
                 .isEqualTo(new Reading.NotRead<>("the connection broke before the answer: reset", lost));
     }
 
@@ -269,11 +266,10 @@ class VPoolProbeTest {
 
     @Test
     void quotesAMountOfAnyName() {
-        List<Command> sent = new ArrayList<>();
         host.program("mountpoint", "echo \"$1\" >> \"$root/effects\"; exit 32");
         VPool odd = new VPool("odd", "/mnt/it's; touch /tmp/x", "x");
 
-        new VPoolProbe(new CommandRecorder(host, sent)).probe(M1, odd, "r1");
+        new VPoolProbe(host).probe(M1, odd, "r1");
 
         assertThat(host.read("/effects")).isEqualTo("/mnt/it's; touch /tmp/x\n");
     }
@@ -297,11 +293,14 @@ class VPoolProbeTest {
     }
 
     @Test
-    void refusesToBeImpatientAndAnAnswerItDoesNotKnow() {
+    void refusesAPatienceBelowASecond() {
         assertThatThrownBy(() -> new VPoolProbe(host, Duration.ofMillis(900))).hasMessageContaining("at least 1 s");
-        assertThatThrownBy(() -> new VPoolProbe(
-                                ScriptedRunner.answering(ScriptedRunner.exited(0, "@mount 0\n@truncate 0\n", "")))
-                        .probe(M1, VP, "r1"))
+    }
+
+    @Test
+    void refusesAnAnswerThatIsCutOff() {
+        assertThatThrownBy(
+                        () -> new VPoolProbe(answering(exited(0, "@mount 0\n@truncate 0\n", ""))).probe(M1, VP, "r1"))
                 .isInstanceOf(Unreadable.class);
     }
 }

@@ -3,6 +3,8 @@ package io.quiesce.openvstorage;
 import static io.quiesce.openvstorage.Fixtures.answerOf;
 import static io.quiesce.openvstorage.Fixtures.whyNotRead;
 import static io.quiesce.openvstorage.RecordedOutputs.text;
+import static io.quiesce.openvstorage.ScriptedRunner.answering;
+import static io.quiesce.openvstorage.ScriptedRunner.exited;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -155,9 +157,8 @@ class VirtualMachinesTest {
 
     @Test
     void aRequestThatLibvirtDidNotAnswerIsMadeAnewWhenItIsAskedAgain() {
-        ScriptedRunner silent =
-                ScriptedRunner.answering(ScriptedRunner.exited(0, "unknown error: failed to connect\n", ""));
-        ScriptedRunner heard = ScriptedRunner.answering(ScriptedRunner.exited(0, "asked\n", ""));
+        ScriptedRunner silent = answering(exited(0, "unknown error: failed to connect\n", ""));
+        ScriptedRunner heard = answering(exited(0, "asked\n", ""));
 
         assertThat(new VirtualMachines(silent).askToStop(N1, "web01")).isInstanceOf(Reading.NotRead.class);
         new VirtualMachines(heard).askToStop(N1, "web01");
@@ -186,7 +187,7 @@ class VirtualMachinesTest {
                 text("virsh-dominfo.stdout").lines().map(l -> "|" + l + "\n").reduce("", String::concat);
 
         Reading<MachineListing> reading = VirtualMachines.parseListing(
-                ScriptedRunner.exited(0, "@nfs 0\n@list 0\n|web01\n@domain 0\n|web01\n" + bars + "@end 0\n", ""));
+                exited(0, "@nfs 0\n@list 0\n|web01\n@domain 0\n|web01\n" + bars + "@end 0\n", ""));
 
         assertThat(reading.orElseThrow().machines())
                 .containsExactly(new VirtualMachine(
@@ -198,7 +199,7 @@ class VirtualMachinesTest {
         String gone = "|gone\n|" + text("virsh-domstate-nosuch.stderr");
 
         assertThat(VirtualMachines.parseListing(
-                                ScriptedRunner.exited(0, "@nfs 0\n@list 0\n|gone\n@domain 1\n" + gone + "@end 0\n", ""))
+                                exited(0, "@nfs 0\n@list 0\n|gone\n@domain 1\n" + gone + "@end 0\n", ""))
                         .asOptional())
                 .contains(new MachineListing(true, List.of()));
     }
@@ -247,6 +248,7 @@ class VirtualMachinesTest {
         assertThat(ask("nosuch").outcome()).isEqualTo(MachineStopOutcome.GONE);
     }
 
+    /** virsh takes a number for the id of a domain, and 7 is the id of web01 here. */
     @Test
     void touchesNoOtherMachineWhenANameIsAnotherOnesNumber() {
         assertThat(ask("7").outcome()).isEqualTo(MachineStopOutcome.REFUSED);
@@ -366,8 +368,8 @@ class VirtualMachinesTest {
     void doesNotKnowWhatCameOfAStartThatWasKilled() {
         startLeadsTo(137, DomainState.SHUT_OFF, "");
 
-        assertThat(machines.start(N1, "web01")).isInstanceOfSatisfying(Reading.NotRead.class, r -> assertThat(r.why())
-                .isEqualTo("libvirt did not finish the start within 120 s; the machine is shut off"));
+        assertThat(whyNotRead(machines.start(N1, "web01")))
+                .isEqualTo("libvirt did not finish the start within 120 s; the machine is shut off");
     }
 
     @Test
@@ -391,22 +393,21 @@ class VirtualMachinesTest {
         String old =
                 "unknown error: failed to get domain 'x'\nerror: Domain not found: no domain with matching name 'x'\n";
 
-        assertThat(MachineStartScript.read(ScriptedRunner.exited(0, old, "")).asOptional())
-                .contains(new MachineStart.MachineGone());
+        assertThat(MachineStartScript.read(exited(0, old, "")).asOptional()).contains(new MachineStart.MachineGone());
     }
 
     @Test
     void aDeadDaemonIsNoReasonToSayThatAMachineIsGone() {
         host.program("virsh", "cat /said >&2; exit 1").file("/said", text("virsh-list-daemon-down.stderr"));
 
-        assertThat(machines.start(N1, "web01")).isInstanceOfSatisfying(Reading.NotRead.class, r -> assertThat(r.why())
-                .startsWith("libvirt did not answer: failed to connect to the hypervisor; Failed to connect socket"));
+        assertThat(whyNotRead(machines.start(N1, "web01")))
+                .startsWith("libvirt did not answer: failed to connect to the hypervisor; Failed to connect socket");
     }
 
     @Test
     void refusesAnAnswerToAStartThatItDoesNotKnow() {
         for (String odd : List.of("", "hello", "tried", "tried 0\n", "tried x\nrunning\n", "tried 0\ndreaming\n")) {
-            assertThatThrownBy(() -> MachineStartScript.read(ScriptedRunner.exited(0, odd, "")))
+            assertThatThrownBy(() -> MachineStartScript.read(exited(0, odd, "")))
                     .as(odd)
                     .isInstanceOf(Unreadable.class);
         }
@@ -414,10 +415,10 @@ class VirtualMachinesTest {
 
     @Test
     void forgetsAnAttemptThatLedToNothingSoThatAnotherMayBeMade() {
-        ScriptedRunner runner = ScriptedRunner.answering(
-                ScriptedRunner.exited(0, "tried 1\nshut off\nerror: no\n", ""),
+        ScriptedRunner runner = answering(
+                exited(0, "tried 1\nshut off\nerror: no\n", ""),
                 new CommandResult.ConnectionLost("cut", Output.EMPTY, Output.EMPTY),
-                ScriptedRunner.exited(0, "tried 0\nrunning\n", ""));
+                exited(0, "tried 0\nrunning\n", ""));
 
         new VirtualMachines(runner).start(N1, "web01");
         assertThat(runner.forgotten).containsExactly(runner.sent.get(0).id());
@@ -431,8 +432,7 @@ class VirtualMachinesTest {
 
     @Test
     void namesItsActsWithinTheGrammarOfAnId() {
-        ScriptedRunner runner =
-                ScriptedRunner.answering(ScriptedRunner.exited(0, "off\n", ""), ScriptedRunner.exited(0, "off\n", ""));
+        ScriptedRunner runner = answering(exited(0, "off\n", ""), exited(0, "off\n", ""));
 
         new VirtualMachines(runner).askToStop(N1, "ein tolles VM/ä");
         new VirtualMachines(runner).askToStop(N1, "ein tolles VM/ö");

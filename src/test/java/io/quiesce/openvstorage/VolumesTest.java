@@ -2,6 +2,8 @@ package io.quiesce.openvstorage;
 
 import static io.quiesce.openvstorage.Fixtures.answerOf;
 import static io.quiesce.openvstorage.Fixtures.whyNotRead;
+import static io.quiesce.openvstorage.ScriptedRunner.answering;
+import static io.quiesce.openvstorage.ScriptedRunner.exited;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -99,8 +101,7 @@ class VolumesTest {
 
     @Test
     void anActThatWasAnsweredDoesWhatIsLeftWhenItIsAskedAgain() {
-        ScriptedRunner runner =
-                ScriptedRunner.answering(ScriptedRunner.exited(137, "", ""), ScriptedRunner.exited(137, "", ""));
+        ScriptedRunner runner = answering(exited(137, "", ""), exited(137, "", ""));
 
         assertThat(new Volumes(runner).end(N1, List.of(VP1), SNAPSHOT)).isInstanceOf(Reading.NotRead.class);
         new Volumes(runner).poll(N1, List.of(VP1), SNAPSHOT);
@@ -494,26 +495,26 @@ class VolumesTest {
                 "3\n"
             })
     void refusesWhatItDoesNotKnow(String out) {
-        Volumes scripted = new Volumes(ScriptedRunner.answering(ScriptedRunner.exited(0, out, "")));
+        Volumes scripted = new Volumes(answering(exited(0, out, "")));
 
         assertThatThrownBy(() -> scripted.list(N1, List.of(VP1))).isInstanceOf(Unreadable.class);
     }
 
     @Test
     void aHangingVolumedriverIsNotRead() {
-        Volumes scripted = new Volumes(ScriptedRunner.answering(ScriptedRunner.exited(137, "", "")));
+        Volumes scripted = new Volumes(answering(exited(137, "", "")));
 
         assertThat(whyNotRead(scripted.poll(N1, List.of(VP1), SNAPSHOT))).contains("within 1800 s");
     }
 
     @Test
     void looksAreReadsAndTheRestAreActs() {
-        ScriptedRunner all = ScriptedRunner.answering(
-                ScriptedRunner.exited(127, "", ""),
-                ScriptedRunner.exited(127, "", ""),
-                ScriptedRunner.exited(127, "", ""),
-                ScriptedRunner.exited(127, "", ""),
-                ScriptedRunner.exited(127, "", ""));
+        ScriptedRunner all = answering(
+                exited(127, "", ""),
+                exited(127, "", ""),
+                exited(127, "", ""),
+                exited(127, "", ""),
+                exited(127, "", ""));
 
         new Volumes(all).list(N1, List.of(VP1));
         new Volumes(all).poll(N1, List.of(VP1), SNAPSHOT);
@@ -528,8 +529,12 @@ class VolumesTest {
     }
 
     @Test
-    void refusesAnEmptySelectionAndAForeignSnapshot() {
+    void refusesAnEmptySelection() {
         assertThatThrownBy(() -> volumes.list(N1, List.of())).hasMessageContaining("never 'all'");
+    }
+
+    @Test
+    void refusesToRemoveAForeignSnapshot() {
         assertThatThrownBy(() -> volumes.end(N1, List.of(VP1), "hourly")).hasMessageContaining("no snapshot of ours");
     }
 
