@@ -26,33 +26,39 @@ class ClusterModeTest {
         "role not set, NOT_SET"
     })
     void readsTheWordsOfAllVersions(String word, CvmRole role) {
-        assertThat(ClusterMode.read(answered("mode: enabled: cluster active - " + word + "\nmaster: mozart\n")))
+        assertThat(read("mode: enabled: cluster active - " + word + "\nmaster: mozart\n"))
                 .isEqualTo(new Mode(true, role, Optional.of("mozart"), Optional.empty()));
     }
 
     @Test
-    void readsWhatIsGoingOn() {
-        assertThat(ClusterMode.read(answered(Samples.MODE_JOINING)))
+    void readsANodeThatIsJoining() {
+        assertThat(read(Samples.MODE_JOINING))
                 .isEqualTo(new Mode(true, CvmRole.NOT_SET, Optional.of("mozart"), Optional.of("joining")));
-        assertThat(ClusterMode.read(answered("mode: enabled: cluster active - PRIMARY\nprimary: mozart\n"))
+    }
+
+    @Test
+    void takesThePrimaryForTheMaster() {
+        assertThat(read("mode: enabled: cluster active - PRIMARY\nprimary: mozart\n")
                         .master())
                 .hasValue("mozart");
-        assertThat(ClusterMode.read(answered(Samples.MODE_OUT)))
-                .isEqualTo(new Mode(true, CvmRole.OUT, Optional.empty(), Optional.empty()));
+    }
+
+    @Test
+    void readsANodeThatIsOut() {
+        assertThat(read(Samples.MODE_OUT)).isEqualTo(new Mode(true, CvmRole.OUT, Optional.empty(), Optional.empty()));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "mode: disabled", "mode: booted", "mode: not-running"})
     void aVxconfigdThatIsNotEnabledKnowsNothing(String text) {
-        assertThat(ClusterMode.read(answered(text))).isEqualTo(KNOWS_NOTHING);
+        assertThat(read(text)).isEqualTo(KNOWS_NOTHING);
     }
 
     @Test
     void refusesHalfAnAnswer() {
-        assertUnreadable(() -> ClusterMode.read(answered("mode: enabled")));
-        assertUnreadable(() -> ClusterMode.read(answered("mode: enabled: cluster active")));
-        assertUnreadable(() -> ClusterMode.read(answered("mode: enabled: cluster active - MASTER")))
-                .hasMessageContaining("master: …");
+        assertUnreadable(() -> read("mode: enabled"));
+        assertUnreadable(() -> read("mode: enabled: cluster active"));
+        assertUnreadable(() -> read("mode: enabled: cluster active - MASTER")).hasMessageContaining("master: …");
         assertUnreadable(() -> ClusterMode.read(ended(1, "")));
         assertUnreadable(() -> ClusterMode.read(ended(1, Samples.MODE_OUT)));
     }
@@ -62,8 +68,11 @@ class ClusterModeTest {
         assertThat(ClusterMode.protocol(answered("Cluster running at protocol 120")))
                 .hasValue(120);
         assertThat(ClusterMode.protocol(answered(""))).isEmpty();
-        assertThat(ClusterMode.protocol(ended(1, "usage: vxdctl …".replace('…', '.'))))
-                .isEmpty();
+        assertThat(ClusterMode.protocol(ended(1, "usage: vxdctl ."))).isEmpty();
         assertUnreadable(() -> ClusterMode.protocol(answered("Cluster running at protocol")));
+    }
+
+    private static Mode read(String text) {
+        return ClusterMode.read(answered(text));
     }
 }

@@ -90,6 +90,10 @@ class ClusterMutationTest {
             assertThat(read.configd()).isFalse();
             assertThat(text).isBlank();
         });
+    }
+
+    @Test
+    void aProtocolVersionIsNeverMadeUp() {
         hold(
                 "Cluster running at protocol 60\n",
                 found -> ClusterMode.protocol(answered(String.join("\n", found))),

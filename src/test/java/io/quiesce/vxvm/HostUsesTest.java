@@ -84,15 +84,23 @@ class HostUsesTest {
     }
 
     @Test
-    void readsExportsSwapAndLoopDevices() {
+    void readsExports() {
         assertThat(HostUses.exports(lines(Samples.EXPORTS)))
                 .containsExactly(new Export("/data/public", false), new Export("/home", true));
+    }
+
+    @Test
+    void readsSwap() {
         assertThat(HostUses.swaps(lines(Samples.SWAPS))).containsExactly("/dev/sda2", "/data/swap file");
+        assertUnreadable(() -> HostUses.swaps(List.of()));
+    }
+
+    @Test
+    void readsLoopDevices() {
         assertThat(HostUses.loops(lines(Samples.LOOPS)))
                 .containsExactly(new Loop("/dev/loop0", "/home/image.iso"), new Loop("/dev/loop1", "/data/image.img"));
         assertThat(HostUses.loops(List.of("/dev/loop2: [0045]:7 (/data/gone (deleted))")))
                 .containsExactly(new Loop("/dev/loop2", "/data/gone"));
-        assertUnreadable(() -> HostUses.swaps(List.of()));
     }
 
     @Test

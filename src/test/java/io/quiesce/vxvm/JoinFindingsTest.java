@@ -43,9 +43,7 @@ class JoinFindingsTest extends VxvmFindingAssertions {
         cvm.bare();
 
         assertThat(graver()).isEmpty();
-        assertThat(findings())
-                .contains(
-                        informs("vx2", "No cluster monitor controls CVM here: vxclustadm startnode is called itself."));
+        assertInforms("vx2", "No cluster monitor controls CVM here: vxclustadm startnode is called itself.");
     }
 
     @Test
@@ -54,10 +52,8 @@ class JoinFindingsTest extends VxvmFindingAssertions {
         cvm.node("vx2").vcsAnswers = false;
 
         assertThat(graver()).isEmpty();
-        assertThat(findings())
-                .contains(informs(
-                        "vx2",
-                        "VCS does not run here: it is started first, and brings online what its AutoStartLists name."));
+        assertInforms(
+                "vx2", "VCS does not run here: it is started first, and brings online what its AutoStartLists name.");
     }
 
     @Test

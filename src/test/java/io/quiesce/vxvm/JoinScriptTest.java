@@ -43,9 +43,7 @@ class JoinScriptTest {
 
     @Test
     void bringsCvmOnline() throws Exception {
-        assertThat(join()).isZero();
-
-        assertThat(effects()).containsExactly("hagrp -online cvm -sys vx1");
+        assertJoinsBy("hagrp -online cvm -sys vx1");
     }
 
     @Test
@@ -53,18 +51,14 @@ class JoinScriptTest {
         file("engine", "VCS ERROR V-16-1-10600 Cannot connect to VCS engine\n");
         program("hastart", "echo hastart >> \"$home/effects\"; echo RUNNING > \"$home/engine\"");
 
-        assertThat(join()).isZero();
-
-        assertThat(effects()).containsExactly("hastart", "hagrp -online cvm -sys vx1");
+        assertJoinsBy("hastart", "hagrp -online cvm -sys vx1");
     }
 
     @Test
     void takesTheRowOfATableForTheStateToo() throws Exception {
         file("engine", "#System Attribute Value\nvx1 SysState RUNNING\n");
 
-        assertThat(join()).isZero();
-
-        assertThat(effects()).containsExactly("hagrp -online cvm -sys vx1");
+        assertJoinsBy("hagrp -online cvm -sys vx1");
     }
 
     @Test
@@ -102,9 +96,7 @@ class JoinScriptTest {
                 "systemctl",
                 "[ $1 = status ] && exit 3; echo \"systemctl $*\" >> \"$home/effects\"; echo RUNNING > \"$home/engine\"");
 
-        assertThat(join()).isZero();
-
-        assertThat(effects()).containsExactly("systemctl --no-block start vcs", "hagrp -online cvm -sys vx1");
+        assertJoinsBy("systemctl --no-block start vcs", "hagrp -online cvm -sys vx1");
     }
 
     /** After hastop, systemd may still report the unit as active, and would start nothing. */
@@ -115,9 +107,7 @@ class JoinScriptTest {
         program("systemctl", systemctl);
         program("hastart", "echo hastart >> \"$home/effects\"; echo RUNNING > \"$home/engine\"");
 
-        assertThat(join()).isZero();
-
-        assertThat(effects()).containsExactly("hastart", "hagrp -online cvm -sys vx1");
+        assertJoinsBy("hastart", "hagrp -online cvm -sys vx1");
     }
 
     @Test
@@ -186,5 +176,10 @@ class JoinScriptTest {
         Path bin = Files.createDirectories(home.resolve("bin"));
         Path program = Files.writeString(bin.resolve(name), "#!/bin/sh\nhome=" + home + "\n" + body + "\n");
         program.toFile().setExecutable(true);
+    }
+
+    private void assertJoinsBy(String... commands) throws IOException, InterruptedException {
+        assertThat(join()).isZero();
+        assertThat(effects()).containsExactly(commands);
     }
 }

@@ -29,19 +29,19 @@ class LayoutsOfTheVendorTest {
 
     @Test
     void nodestateWithOneMaskIndented() {
-        Membership member = NodeState.read(
-                lines(
-                        """
-                        state: cluster member
-                                nodeId=1
-                                masterId=0
-                                neighborId=0
-                                members=0x7
-                                joiners=0x0
-                                leavers=0x4
-                                reconfig_seqnum=0xa11ce
-                                vxfen=on
-                        """));
+        String text =
+                """
+                state: cluster member
+                        nodeId=1
+                        masterId=0
+                        neighborId=0
+                        members=0x7
+                        joiners=0x0
+                        leavers=0x4
+                        reconfig_seqnum=0xa11ce
+                        vxfen=on
+                """;
+        Membership member = NodeState.read(lines(text));
 
         assertThat(member.members()).containsExactlyInAnyOrder(0, 1, 2);
         assertThat(member.leavers()).containsExactly(2);
@@ -49,24 +49,24 @@ class LayoutsOfTheVendorTest {
 
     @Test
     void nodestateWithTwoMasksWhileTheMasterMoves() {
-        Membership member = NodeState.read(
-                lines(
-                        """
-                        state: cluster member
-                        nodeId=2
-                        masterId=2
-                        neighborId=0
-                        members[0]=0x5
-                        joiners[0]=0x0
-                        leavers[0]=0x0
-                        members[1]=0x1
-                        joiners[1]=0x0
-                        leavers[1]=0x0
-                        reconfig_seqnum=0xbead
-                        vxfen=off
-                        state: master switching in progress
-                        reconfig: vxconfigd in join
-                        """));
+        String text =
+                """
+                state: cluster member
+                nodeId=2
+                masterId=2
+                neighborId=0
+                members[0]=0x5
+                joiners[0]=0x0
+                leavers[0]=0x0
+                members[1]=0x1
+                joiners[1]=0x0
+                leavers[1]=0x0
+                reconfig_seqnum=0xbead
+                vxfen=off
+                state: master switching in progress
+                reconfig: vxconfigd in join
+                """;
+        Membership member = NodeState.read(lines(text));
 
         assertThat(member.members()).containsExactlyInAnyOrder(0, 2, 32);
         assertThat(member.switchingMaster()).isTrue();
@@ -237,14 +237,14 @@ class LayoutsOfTheVendorTest {
 
     @Test
     void portsOfGabInJeopardy() {
-        GabPorts ports = PortTable.read(
-                lines(
-                        """
-                        GAB Port Memberships
-                        ============================================================
-                        Port a gen 5f0001 membership 01
-                        Port a gen 5f0001   jeopardy ;1
-                        """));
+        String text =
+                """
+                GAB Port Memberships
+                ============================================================
+                Port a gen 5f0001 membership 01
+                Port a gen 5f0001   jeopardy ;1
+                """;
+        GabPorts ports = PortTable.read(lines(text));
 
         assertThat(ports).isEqualTo(new GabPorts(Map.of("a", Set.of(0, 1)), true));
     }
@@ -313,36 +313,36 @@ class LayoutsOfTheVendorTest {
 
     @Test
     void cfsclusterWhereNothingIsConfigured() {
-        CfsStatus status = CfsCluster.read(
-                lines(
-                        """
-                          NODE         CLUSTER MANAGER STATE            CVM STATE
-                        amber          running                        not-running
+        String text =
+                """
+                  NODE         CLUSTER MANAGER STATE            CVM STATE
+                amber          running                        not-running
 
-                          Error: V-35-41: Cluster not configured for data sharing application
-                        """));
+                  Error: V-35-41: Cluster not configured for data sharing application
+                """;
+        CfsStatus status = CfsCluster.read(lines(text));
 
         assertThat(status).isEqualTo(new CfsStatus(false, List.of(new CfsNode("amber", true, false))));
     }
 
     @Test
     void cfsclusterInBlocks() {
-        CfsStatus status = CfsCluster.read(
-                lines(
-                        """
+        String text =
+                """
 
-                          Node             :  amber
-                          Cluster Manager  :  running
-                          CVM state        :  running
-                          No mount point registered with cluster configuration
+                  Node             :  amber
+                  Cluster Manager  :  running
+                  CVM state        :  running
+                  No mount point registered with cluster configuration
 
 
-                          Node             :  birch
-                          Cluster Manager  :  running
-                          CVM state        :  not-running
-                          No mount point registered with cluster configuration
+                  Node             :  birch
+                  Cluster Manager  :  running
+                  CVM state        :  not-running
+                  No mount point registered with cluster configuration
 
-                        """));
+                """;
+        CfsStatus status = CfsCluster.read(lines(text));
 
         assertThat(status.entries())
                 .containsExactly(new CfsNode("amber", true, true), new CfsNode("birch", true, false));

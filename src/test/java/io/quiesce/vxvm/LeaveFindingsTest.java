@@ -341,16 +341,9 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             cvm.node("vx1").withoutManager.addAll(Set.of("vx2", "vx3"));
             cvm.left("vx4").node("vx1").withoutManager.add("vx4");
 
-            assertThat(graver())
-                    .containsExactly(
-                            blocks(
-                                    "vx2",
-                                    "cfscluster on vx1 says that the cluster manager of this member does not run: VCS"
-                                            + " can do nothing there."),
-                            needsConsent(
-                                    "vx3",
-                                    "cfscluster on vx1 says that the cluster manager of this member does not run: VCS"
-                                            + " can do nothing there."));
+            String text = "cfscluster on vx1 says that the cluster manager of this member does not run: VCS"
+                    + " can do nothing there.";
+            assertThat(graver()).containsExactly(blocks("vx2", text), needsConsent("vx3", text));
         }
 
         @Test
@@ -392,7 +385,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
     @Nested
     class OfTheQuietOfTheCluster {
 
-        private void notQuiet(String what) {
+        private void assertNotQuiet(String what) {
             assertBlocks("vx", "The cluster is not quiet: " + what + ".");
         }
 
@@ -400,28 +393,28 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         void blocksWhileANodeJoins() {
             cvm.node("vx1").joiners = Set.of(3);
 
-            notQuiet("vx4.lab is joining");
+            assertNotQuiet("vx4.lab is joining");
         }
 
         @Test
         void blocksWhileANodeLeaves() {
             cvm.node("vx3").leavers = Set.of(3);
 
-            notQuiet("vx4.lab is leaving");
+            assertNotQuiet("vx4.lab is leaving");
         }
 
         @Test
         void blocksWhileTheMasterRoleIsHandedOn() {
             cvm.node("vx3").switching = true;
 
-            notQuiet("the master role is being handed on");
+            assertNotQuiet("the master role is being handed on");
         }
 
         @Test
         void blocksWhileANodeIsFencedOut() {
             cvm.node("vx3").fencing = true;
 
-            notQuiet("a node is being fenced out");
+            assertNotQuiet("a node is being fenced out");
         }
 
         @Test
@@ -429,7 +422,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             cvm.node("vx3").mode =
                     new Mode(true, CvmRole.SLAVE, Optional.of(host("vx1")), Optional.of("master update"));
 
-            notQuiet("vxconfigd of vx3 is at work (master update)");
+            assertNotQuiet("vxconfigd of vx3 is at work (master update)");
         }
 
         @ParameterizedTest

@@ -275,7 +275,7 @@ class LeavePlanTest {
     }
 
     @Test
-    void surviveBeingWrittenDown() throws Exception {
+    void survivesBeingStoredAsJson() throws Exception {
         ObjectMapper json = new ObjectMapper();
         cvm.leaving = "vx1";
         cvm.mounts.add(new ClusterMount("dg1/vol2", "/check", "monday", true, "key", "", ""));

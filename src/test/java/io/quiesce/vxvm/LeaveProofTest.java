@@ -206,8 +206,7 @@ class LeaveProofTest {
         void whileASurvivorCountsItAndItDoesNotAnswer() {
             cvm.silent.add("vx2");
 
-            assertNotLeft(
-                    "The node does not answer: nothing was sent: no route;" + " vx1, vx3, vx4 count it as a member");
+            assertNotLeft("The node does not answer: nothing was sent: no route; vx1, vx3, vx4 count it as a member");
         }
 
         @Test
@@ -215,8 +214,7 @@ class LeaveProofTest {
             cvm.left("vx2").node("vx2").ports.put("v", Set.of(LLT_OF_VX2));
             cvm.node("vx2").ports.put("w", Set.of(LLT_OF_VX2));
 
-            assertNotLeft(
-                    "The node is out of the cluster, but ports of GAB are still open for it:" + " v, w on the node");
+            assertNotLeft("The node is out of the cluster, but ports of GAB are still open for it: v, w on the node");
         }
 
         /** VCS learns of the leave a moment later, so the step probes again. */
@@ -455,7 +453,7 @@ class LeaveProofTest {
 
         @Test
         void forAnotherReconfigurationAndNotForItself() {
-            closed();
+            closeTheVolume();
             cvm.node("vx1").leavers = Set.of(1);
             cvm.node("vx3").joiners = Set.of(3);
 
@@ -464,7 +462,7 @@ class LeaveProofTest {
 
         @Test
         void forALeaveOfAnotherBesideItsOwn() {
-            closed();
+            closeTheVolume();
             cvm.node("vx1").leavers = Set.of(1, 3);
 
             assertThat(why()).isEqualTo("The leave waits: vx2.lab, vx4.lab is leaving.");
@@ -472,7 +470,7 @@ class LeaveProofTest {
 
         @Test
         void forWhatVcsHasGivenUpOnOrFrozen() {
-            closed();
+            closeTheVolume();
             cvm.troubles.add(new ResourceTrouble("cvm_clus", host("vx2"), "UNABLE_TO_OFFLINE"));
             cvm.groups.get("cvm").frozen = true;
 
@@ -483,7 +481,7 @@ class LeaveProofTest {
 
         @Test
         void forAVolumeTask() {
-            closed();
+            closeTheVolume();
             cvm.node("vx1").tasks = List.of(new RecoveryTask("1", "ATCOPY", true, 12.4, "vol1 vol1-02"));
 
             assertThat(why())
@@ -502,7 +500,7 @@ class LeaveProofTest {
 
         @Test
         void forNothingThatAnybodyCouldName() {
-            closed();
+            closeTheVolume();
 
             assertThat(why())
                     .isEqualTo(
@@ -510,7 +508,7 @@ class LeaveProofTest {
                                     + " else is going on.");
         }
 
-        private void closed() {
+        private void closeTheVolume() {
             cvm.volumes.set(0, volume("dg1/vol1", false, "ENABLED", "ACTIVE", VolumeLog.NONE));
         }
     }

@@ -167,15 +167,9 @@ class LookScriptsTest {
 
         Openness openness = new OpenVolumes(node).look(N1).orElseThrow();
 
+        String point = "/data/$(touch$IFS/pwned)`id`;'\"*%s%n\\ \nx";
         assertThat(openness.mounts())
-                .containsExactly(new ClusterMount(
-                        "mysharedg/oravol",
-                        "/data/$(touch$IFS/pwned)`id`;'\"*%s%n\\ \nx",
-                        "",
-                        false,
-                        "",
-                        "serverB",
-                        "rw"));
+                .containsExactly(new ClusterMount("mysharedg/oravol", point, "", false, "", "serverB", "rw"));
         assertThat(String.join("\n", node.asked()))
                 .contains("fsclustadm <-v> <showprimary> </data/$(touch$IFS/pwned)`id`;'\"*%s%n\\ \nx>");
         assertThat(directory.resolve("pwned")).doesNotExist();

@@ -54,6 +54,13 @@ class MemberLookTest {
         return node.part("dgs", "").without("group", "records", "volumes", "recovery");
     }
 
+    private Framed outOfCluster() {
+        return noGroup()
+                .part("nodestate", Samples.NODESTATE_OUT)
+                .part("nidmap", 1, Samples.NIDMAP_OUT)
+                .part("mode", Samples.MODE_OUT);
+    }
+
     private Reading<Member> look() {
         return new MemberLook(node.runner()).look(N1);
     }
@@ -214,10 +221,7 @@ class MemberLookTest {
 
     @Test
     void cfsclusterMustShowEverySystemOfCvmOnWhichVcsRuns() {
-        noGroup()
-                .part("nodestate", Samples.NODESTATE_OUT)
-                .part("nidmap", 1, Samples.NIDMAP_OUT)
-                .part("mode", Samples.MODE_OUT);
+        outOfCluster();
         String one = Samples.CFS_TABLE.substring(0, Samples.CFS_TABLE.indexOf("serverB"));
 
         node.part("cfs", CFS_OF_TWO);
@@ -278,10 +282,7 @@ class MemberLookTest {
 
     @Test
     void readsANodeThatIsOut() {
-        noGroup()
-                .part("nodestate", Samples.NODESTATE_OUT)
-                .part("nidmap", 1, Samples.NIDMAP_OUT)
-                .part("mode", Samples.MODE_OUT)
+        outOfCluster()
                 .part("protocol", "Cluster is not running")
                 .part("fencing", 1, "VXFEN vxfenadm ERROR V-11-2-1101 Open failed for device: /dev/vxfen")
                 .part("ports", "GAB Port Memberships\n===\nPort a gen 967901 membership 01\n")

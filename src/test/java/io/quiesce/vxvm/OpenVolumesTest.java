@@ -86,24 +86,12 @@ class OpenVolumesTest {
 
     @Test
     void readsWhatIsMountedOfSharedGroupsOnly() {
-        assertThat(read().mounts())
-                .containsExactly(
-                        new ClusterMount(
-                                "mysharedg/oravol",
-                                "/data",
-                                "",
-                                true,
-                                "VCS",
-                                "serverB",
-                                "rw,cluster,delaylog,largefiles"),
-                        new ClusterMount(
-                                "mysharedg/oravol",
-                                "/data/monday 100%",
-                                "monday",
-                                false,
-                                "",
-                                "serverB",
-                                "ro,cluster,ckpt=monday"));
+        ClusterMount data = new ClusterMount(
+                "mysharedg/oravol", "/data", "", true, "VCS", "serverB", "rw,cluster,delaylog,largefiles");
+        ClusterMount checkpoint = new ClusterMount(
+                "mysharedg/oravol", "/data/monday 100%", "monday", false, "", "serverB", "ro,cluster,ckpt=monday");
+
+        assertThat(read().mounts()).containsExactly(data, checkpoint);
     }
 
     @Test
