@@ -30,10 +30,9 @@ class AccessIT extends WithDecideRunbook {
             browser.get("/camunda/app/tasklist/default/"); // the session is new, and so is its token
 
             HttpResponse<String> answer = browser.post(
-                    "/camunda/api/engine/engine/default/task/" + openTask() + "/submit-form",
+                    PAGES_API + "/task/" + openTask() + "/submit-form",
                     "{\"variables\": {\"<img src=x>\": {\"value\": 1}}}",
-                    "X-XSRF-TOKEN",
-                    browser.cookie("XSRF-TOKEN"));
+                    browser.tokenHeader());
 
             assertStatus(400, answer);
             assertThat(answer.body()).contains("does not ask for '&lt;img src=x>'");
@@ -61,7 +60,7 @@ class AccessIT extends WithDecideRunbook {
         }
 
         @Test
-        void needsItsToken() {
+        void aLoginNeedsItsToken() {
             Browser browser = Browser.anonymous(port);
             browser.get("/camunda/app/tasklist/default/");
 
@@ -76,46 +75,35 @@ class AccessIT extends WithDecideRunbook {
         void aChangeWithoutItsTokenLogsNobodyOut() {
             Browser browser = operatorInTasklist();
 
-            assertStatus(403, browser.post("/camunda/api/engine/engine/default/task", "{}"));
-            assertStatus(403, browser.post("/camunda/api/engine/engine/default/task", "{}", "X-XSRF-TOKEN", "old"));
+            assertStatus(403, browser.post(PAGES_API + "/task", "{}"));
+            assertStatus(403, browser.post(PAGES_API + "/task", "{}", "X-XSRF-TOKEN", "old"));
 
             assertStatus(200, browser.get("/runs"));
             browser.get("/camunda/app/tasklist/default/");
-            assertStatus(
-                    200,
-                    browser.post(
-                            "/camunda/api/engine/engine/default/task",
-                            "{}",
-                            "X-XSRF-TOKEN",
-                            browser.cookie("XSRF-TOKEN")));
+            assertStatus(200, browser.post(PAGES_API + "/task", "{}", browser.tokenHeader()));
         }
 
         @Test
         void aNewPasswordEndsTheOtherSessionsOfThePerson() {
-            newcomer("changer", "old-password");
-            identities.createMembership("changer", "operator");
+            newcomer("changer", "old-password", "operator");
             Browser here = loggedIn("changer", "old-password");
             Browser there = loggedIn("changer", "old-password");
             here.get("/camunda/app/tasklist/default/");
 
             HttpResponse<String> changed = here.put(
-                    "/camunda/api/engine/engine/default/user/changer/credentials",
+                    PAGES_API + "/user/changer/credentials",
                     "{\"password\":\"new-password\",\"authenticatedUserPassword\":\"old-password\"}",
-                    "X-XSRF-TOKEN",
-                    here.cookie("XSRF-TOKEN"));
+                    here.tokenHeader());
 
             assertStatus(204, changed);
             assertStatus(401, there.get("/runs"));
             assertStatus(404, there.get("/camunda/api/admin/auth/user/default"));
             assertStatus(200, here.get("/runs"));
-
-            identities.deleteUser("changer");
         }
 
         @Test
         void aRightThatWasTakenAwayIsGoneWithinSeconds() {
-            newcomer("mover", "a-password");
-            identities.createMembership("mover", "operator");
+            newcomer("mover", "a-password", "operator");
             Browser browser = loggedIn("mover", "a-password");
             assertThat(browser.get("/camunda/api/admin/auth/user/default").body())
                     .contains("tasklist");
@@ -125,14 +113,12 @@ class AccessIT extends WithDecideRunbook {
             await().atMost(Duration.ofSeconds(5)).until(() -> !browser.get("/camunda/api/admin/auth/user/default")
                     .body()
                     .contains("tasklist"));
-            identities.deleteUser("mover");
         }
 
         /** The event stream of a run page stays open for five minutes. */
         @Test
-        void anAnswerThatGoesOnEndsWithTheRight() {
-            newcomer("watcher", "a-password");
-            identities.createMembership("watcher", "auditor");
+        void anEventStreamEndsWhenTheRightIsTakenAway() {
+            newcomer("watcher", "a-password", "auditor");
             Browser browser = loggedIn("watcher", "a-password");
             String run = startedRun();
             CompletableFuture<HttpResponse<String>> events =
@@ -142,7 +128,6 @@ class AccessIT extends WithDecideRunbook {
             identities.deleteMembership("watcher", "auditor");
 
             assertThat(events).succeedsWithin(Duration.ofSeconds(10));
-            identities.deleteUser("watcher");
         }
 
         @Test
@@ -156,21 +141,15 @@ class AccessIT extends WithDecideRunbook {
                     browser.post(
                             "/camunda/api/admin/setup/default/user/create",
                             "{\"profile\":{\"id\":\"x\"},\"credentials\":{\"password\":\"x\"}}",
-                            "X-XSRF-TOKEN",
-                            browser.cookie("XSRF-TOKEN")));
+                            browser.tokenHeader()));
         }
 
-        @Test
-        void servesWhatThePageNeedsWithoutBasic() {
-            for (String path : new String[] {
-                "/camunda/app/tasklist/default/", "/camunda/api/engine/engine/default/task", "/camunda/api/no-such"
-            }) {
-                HttpResponse<String> answer = Browser.anonymous(port).get(path);
+        @ParameterizedTest
+        @ValueSource(strings = {"/camunda/app/tasklist/default/", PAGES_API + "/task", "/camunda/api/no-such"})
+        void servesWhatThePageNeedsWithoutBasic(String path) {
+            HttpResponse<String> answer = Browser.anonymous(port).get(path);
 
-                assertThat(answer.headers().firstValue("WWW-Authenticate"))
-                        .as(path)
-                        .isEmpty();
-            }
+            assertThat(answer.headers().firstValue("WWW-Authenticate")).isEmpty();
         }
     }
 
@@ -277,8 +256,7 @@ class AccessIT extends WithDecideRunbook {
 
         @Test
         void whoIsDeletedIsLoggedOut() {
-            newcomer("leaver", "a-password");
-            identities.createMembership("leaver", "operator");
+            newcomer("leaver", "a-password", "operator");
             Browser browser = Browser.anonymous(port);
             browser.form("/login", Map.of("user", "leaver", "password", "a-password"));
             assertStatus(404, browser.get("/runs/x"));
@@ -291,20 +269,16 @@ class AccessIT extends WithDecideRunbook {
         /** Camunda's pages would be blank now and then, whenever two people load one at the same moment. */
         @Test
         void aPageOfCamundaNamesItsOwnNonceHoweverManyAreLoaded() {
-            List<String> pages = IntStream.range(0, 300)
+            List<HttpResponse<String>> pages = IntStream.range(0, 300)
                     .parallel()
                     .mapToObj(any -> Browser.anonymous(port).get("/camunda/app/tasklist/default/"))
-                    .map(page -> nonce("nonce=\"([^\"]+)\"", page.body()) + " "
-                            + nonce(
-                                    "'nonce-([^']+)'",
-                                    page.headers()
-                                            .firstValue("Content-Security-Policy")
-                                            .orElse("")))
                     .toList();
 
-            assertThat(pages).hasSize(300).allSatisfy(nonces -> {
-                assertThat(nonces).matches("\\S+ \\S+");
-                assertThat(nonces.split(" ")[0]).isEqualTo(nonces.split(" ")[1]);
+            assertThat(pages).hasSize(300).allSatisfy(page -> {
+                String policy =
+                        page.headers().firstValue("Content-Security-Policy").orElse("");
+                String inPage = nonce("nonce=\"([^\"]+)\"", page.body());
+                assertThat(inPage).matches("\\S+").isEqualTo(nonce("'nonce-([^']+)'", policy));
             });
         }
 
@@ -314,15 +288,18 @@ class AccessIT extends WithDecideRunbook {
         }
 
         @Test
-        void theLoginPageSaysThatThisIsALabAndBringsNoScript() {
+        void theLoginPageSaysThatThisIsALabAndLeadsToNoOtherSite() {
             HttpResponse<String> page = Browser.anonymous(port).get("/login?to=//evil.example/");
 
             assertStatus(200, page);
-            assertThat(page.body())
-                    .contains("This is a lab")
-                    .contains("name=\"to\" value=\"/\"")
-                    .doesNotContain("<script")
-                    .doesNotContain("style=");
+            assertThat(page.body()).contains("This is a lab").contains("name=\"to\" value=\"/\"");
+        }
+
+        @Test
+        void theLoginPageWorksWithoutScriptsAndInlineStyles() {
+            HttpResponse<String> page = Browser.anonymous(port).get("/login?to=//evil.example/");
+
+            assertThat(page.body()).doesNotContain("<script").doesNotContain("style=");
             assertThat(page.headers().firstValue("Content-Security-Policy"))
                     .hasValueSatisfying(
                             it -> assertThat(it).contains("default-src 'none'").doesNotContain("unsafe"));
@@ -355,7 +332,7 @@ class AccessIT extends WithDecideRunbook {
         }
 
         @Test
-        void ourPagesAndProgramsDo() {
+        void ourPagesAndProgramsMayAskForAChange() {
             // 400 means that the request reached the handler, which requires a body
             Browser browser = operatorInTasklist();
 
@@ -365,16 +342,13 @@ class AccessIT extends WithDecideRunbook {
             assertThat(change(as("operator"))).isEqualTo(400);
         }
 
-        @Test
-        void nothingElseIsThere() {
-            for (String path : new String[] {"/h2-console", "/actuator/env", "/runsx", "/WEB-INF/x", "/whatever"}) {
-                HttpResponse<String> answer = as("admin").get(path);
+        @ParameterizedTest
+        @ValueSource(strings = {"/h2-console", "/actuator/env", "/runsx", "/WEB-INF/x", "/whatever"})
+        void nothingElseIsThere(String path) {
+            HttpResponse<String> answer = as("admin").get(path);
 
-                assertThat(answer.statusCode()).as(path).isEqualTo(404);
-                assertThat(answer.headers().firstValue("WWW-Authenticate"))
-                        .as(path)
-                        .isEmpty();
-            }
+            assertThat(answer.statusCode()).isEqualTo(404);
+            assertThat(answer.headers().firstValue("WWW-Authenticate")).isEmpty();
         }
 
         private int change(Browser browser, String... headers) {

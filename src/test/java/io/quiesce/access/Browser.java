@@ -98,8 +98,12 @@ final class Browser {
         return form(
                 "/camunda/api/admin/auth/user/default/login/" + application,
                 Map.of("username", login, "password", "lab"),
-                "X-XSRF-TOKEN",
-                cookie("XSRF-TOKEN"));
+                tokenHeader());
+    }
+
+    /** The header that Camunda's pages send with each change. */
+    String[] tokenHeader() {
+        return new String[] {"X-XSRF-TOKEN", cookie("XSRF-TOKEN")};
     }
 
     String cookie(String name) {

@@ -1,11 +1,8 @@
 package io.quiesce.access;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.quiesce.json.Json;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -17,8 +14,7 @@ import java.util.stream.StreamSupport;
  */
 record ChangeDoor(String method, String path, String body) {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final JsonNode API = description();
+    private static final JsonNode API = QueryDoor.API;
 
     /** Queries are sent by POST, too, and change nothing. */
     private static final List<String> QUERIES = List.of("/count", "/task", "/process-instance", "/execution");
@@ -46,7 +42,7 @@ record ChangeDoor(String method, String path, String body) {
     }
 
     private static String body(JsonNode operation) {
-        ObjectNode body = JSON.createObjectNode();
+        ObjectNode body = Json.object();
         fields(operation.at("/requestBody/content/application~1json/schema")).forEach(field -> {
             switch (field) {
                 case "userId", "assignee", "owner" -> body.put(field, "auditor");
@@ -69,13 +65,5 @@ record ChangeDoor(String method, String path, String body) {
         Stream<String> inherited =
                 StreamSupport.stream(schema.path("allOf").spliterator(), false).flatMap(ChangeDoor::fields);
         return Stream.concat(own, inherited);
-    }
-
-    private static JsonNode description() {
-        try (InputStream file = ChangeDoor.class.getResourceAsStream("/openapi.json")) {
-            return JSON.readTree(file);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.camunda.bpm.engine.task.IdentityLink;
 import org.camunda.bpm.engine.task.Task;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,12 +34,8 @@ class ChangeDoorsIT extends WithDecideRunbook {
                 .hasSizeGreaterThan(50);
     }
 
-    static Stream<ChangeDoor> doors() {
-        return ChangeDoor.all();
-    }
-
     @ParameterizedTest
-    @MethodSource("doors")
+    @MethodSource("io.quiesce.access.ChangeDoor#all")
     void noneLetsAPersonChangeMoreThanTheAnswer(ChangeDoor door) {
         tries(door, as("approver"), REST);
 
@@ -48,7 +43,7 @@ class ChangeDoorsIT extends WithDecideRunbook {
     }
 
     @ParameterizedTest
-    @MethodSource("doors")
+    @MethodSource("io.quiesce.access.ChangeDoor#all")
     void noneDoesSoInCamundasPages(ChangeDoor door) {
         Browser browser = Browser.anonymous(port);
         browser.logIn("tasklist", "approver");
@@ -66,12 +61,11 @@ class ChangeDoorsIT extends WithDecideRunbook {
                         .replace("{id}", atTask ? task.getId() : run)
                         .replace("{varName}", "plan")
                         .replaceAll("\\{\\w+}", "forged");
-        String token = person.cookie("XSRF-TOKEN");
         HttpResponse<String> answer =
                 switch (door.method()) {
-                    case "POST" -> person.post(path, door.body(), "X-XSRF-TOKEN", token);
-                    case "PUT" -> person.put(path, door.body(), "X-XSRF-TOKEN", token);
-                    default -> person.delete(path, "X-XSRF-TOKEN", token);
+                    case "POST" -> person.post(path, door.body(), person.tokenHeader());
+                    case "PUT" -> person.put(path, door.body(), person.tokenHeader());
+                    default -> person.delete(path, person.tokenHeader());
                 };
         assertThat(answer.statusCode()).as(answer.body()).isNotEqualTo(401);
     }

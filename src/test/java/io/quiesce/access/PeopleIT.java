@@ -26,6 +26,9 @@ class PeopleIT {
 
     private static ProcessEngine engine;
 
+    private final IdentityService identities = engine.getIdentityService();
+    private final AuthorizationService authorizations = engine.getAuthorizationService();
+
     @BeforeAll
     static void anEngine() {
         engine = ProcessEngineConfiguration.createStandaloneInMemProcessEngineConfiguration()
@@ -44,10 +47,8 @@ class PeopleIT {
 
     @BeforeEach
     void nobodyIsThere() {
-        IdentityService identities = engine.getIdentityService();
         identities.createUserQuery().list().forEach(user -> identities.deleteUser(user.getId()));
         identities.createGroupQuery().list().forEach(group -> identities.deleteGroup(group.getId()));
-        AuthorizationService authorizations = engine.getAuthorizationService();
         authorizations.createAuthorizationQuery().list().forEach(it -> authorizations.deleteAuthorization(it.getId()));
         engine.getFilterService().createFilterQuery().list().forEach(it -> engine.getFilterService()
                 .deleteFilter(it.getId()));
@@ -61,16 +62,16 @@ class PeopleIT {
 
         String password = passwordIn(first);
         assertThat(password).hasSizeGreaterThanOrEqualTo(20);
-        assertThat(engine.getIdentityService().checkPassword("admin", password)).isTrue();
+        assertThat(identities.checkPassword("admin", password)).isTrue();
         assertThat(groupsOf("admin")).containsExactlyInAnyOrder("administrator", Groups.CAMUNDA_ADMIN);
         assertThat(second).isEmpty();
-        assertThat(engine.getIdentityService().createUserQuery().count()).isEqualTo(1);
+        assertThat(identities.createUserQuery().count()).isEqualTo(1);
     }
 
     @Test
     void twoInstallationsHaveDifferentPasswords() {
         String first = passwordIn(started());
-        engine.getIdentityService().deleteUser("admin");
+        identities.deleteUser("admin");
         String second = passwordIn(started());
 
         assertThat(first).isNotEqualTo(second);
@@ -80,12 +81,11 @@ class PeopleIT {
     void anAdministratorOfAnyNameIsEnough() {
         started();
         newUser("berta");
-        engine.getIdentityService().createMembership("berta", "administrator");
-        engine.getIdentityService().deleteUser("admin");
+        identities.createMembership("berta", "administrator");
+        identities.deleteUser("admin");
 
         assertThat(started()).isEmpty();
-        assertThat(engine.getIdentityService().createUserQuery().userId("admin").count())
-                .isZero();
+        assertThat(identities.createUserQuery().userId("admin").count()).isZero();
     }
 
     @Test
@@ -94,10 +94,10 @@ class PeopleIT {
         startedAsLab();
 
         for (String login : List.of("operator", "approver", "auditor", "editor")) {
-            assertThat(engine.getIdentityService().checkPassword(login, "lab")).isTrue();
+            assertThat(identities.checkPassword(login, "lab")).isTrue();
             assertThat(groupsOf(login)).containsExactly(login);
         }
-        assertThat(engine.getIdentityService().checkPassword("admin", "lab")).isTrue();
+        assertThat(identities.checkPassword("admin", "lab")).isTrue();
         assertThat(groupsOf("admin")).containsExactlyInAnyOrder("administrator", Groups.CAMUNDA_ADMIN);
     }
 
@@ -108,13 +108,10 @@ class PeopleIT {
         String printed = started();
 
         for (String login : List.of("operator", "approver", "auditor", "editor", "admin")) {
-            assertThat(engine.getIdentityService().checkPassword(login, "lab"))
-                    .as(login)
-                    .isFalse();
-            engine.getIdentityService().unlockUser(login);
+            assertThat(identities.checkPassword(login, "lab")).as(login).isFalse();
+            identities.unlockUser(login);
         }
-        assertThat(engine.getIdentityService().checkPassword("admin", passwordIn(printed)))
-                .isTrue();
+        assertThat(identities.checkPassword("admin", passwordIn(printed))).isTrue();
         assertThat(started()).isEmpty();
     }
 
@@ -145,7 +142,7 @@ class PeopleIT {
     @Test
     void aLostPasswordIsReplacedOnRequest() {
         String lost = passwordIn(started());
-        engine.getIdentityService().deleteMembership("admin", "administrator");
+        identities.deleteMembership("admin", "administrator");
 
         String printed = started(true);
 
@@ -164,16 +161,14 @@ class PeopleIT {
         String printed = started();
 
         assertThat(printed).doesNotContain("password");
-        assertThat(engine.getIdentityService().checkPassword("admin", password)).isTrue();
-        assertThat(engine.getIdentityService().checkPassword("operator", "own-password"))
-                .isTrue();
+        assertThat(identities.checkPassword("admin", password)).isTrue();
+        assertThat(identities.checkPassword("operator", "own-password")).isTrue();
     }
 
     @Test
     void eachStartRestoresTheRightsOfTheGroups() {
         started();
         long granted = rightsOf("operator");
-        AuthorizationService authorizations = engine.getAuthorizationService();
         Authorization extra = authorizations.createNewAuthorization(Authorization.AUTH_TYPE_GRANT);
         extra.setGroupId("operator");
         extra.setResource(Resources.DEPLOYMENT);
@@ -186,12 +181,12 @@ class PeopleIT {
                 .resourceType(Resources.APPLICATION)
                 .list()
                 .forEach(it -> authorizations.deleteAuthorization(it.getId()));
-        long others = count() - rightsOf("operator");
+        long others = allRights() - rightsOf("operator");
 
         started();
 
         assertThat(rightsOf("operator")).isEqualTo(granted);
-        assertThat(count() - rightsOf("operator")).isEqualTo(others);
+        assertThat(allRights() - rightsOf("operator")).isEqualTo(others);
         assertThat(may("operator", Permissions.CREATE, Resources.DEPLOYMENT)).isFalse();
         assertThat(may("operator", Permissions.CREATE_INSTANCE, Resources.PROCESS_DEFINITION))
                 .isTrue();
@@ -211,18 +206,18 @@ class PeopleIT {
 
     private String started(boolean resetAdmin) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        rights();
+        establishRights();
         people(out).establishAdministrator(resetAdmin);
         return out.toString(StandardCharsets.UTF_8);
     }
 
     private void startedAsLab() {
-        rights();
+        establishRights();
         people(new ByteArrayOutputStream()).establishLab(false);
     }
 
-    private void rights() {
-        Rights rights = new Rights(engine.getIdentityService(), engine.getAuthorizationService());
+    private void establishRights() {
+        Rights rights = new Rights(identities, authorizations);
         rights.establish();
         rights.establishGroup(Groups.CAMUNDA_ADMIN, "Camunda administrators");
         rights.letEverybodyRead(new AllTasks(engine.getFilterService(), engine.getTaskService()).establish());
@@ -230,41 +225,36 @@ class PeopleIT {
 
     private People people(ByteArrayOutputStream out) {
         return new People(
-                engine.getIdentityService(),
-                engine.getManagementService(),
-                new PrintStream(out, true, StandardCharsets.UTF_8));
+                identities, engine.getManagementService(), new PrintStream(out, true, StandardCharsets.UTF_8));
     }
 
     private boolean isLoginOf(String user, String password) {
-        engine.getIdentityService().unlockUser(user);
-        return engine.getIdentityService().checkPassword(user, password);
+        identities.unlockUser(user);
+        return identities.checkPassword(user, password);
     }
 
     private void newUser(String id) {
-        User user = engine.getIdentityService().newUser(id);
+        User user = identities.newUser(id);
         user.setPassword("own-password");
-        engine.getIdentityService().saveUser(user);
+        identities.saveUser(user);
     }
 
     private List<String> groupsOf(String user) {
-        return engine.getIdentityService().createGroupQuery().groupMember(user).list().stream()
+        return identities.createGroupQuery().groupMember(user).list().stream()
                 .map(group -> group.getId())
                 .toList();
     }
 
-    private long count() {
-        return engine.getAuthorizationService().createAuthorizationQuery().count();
+    private long allRights() {
+        return authorizations.createAuthorizationQuery().count();
     }
 
     private long rightsOf(String group) {
-        return engine.getAuthorizationService()
-                .createAuthorizationQuery()
-                .groupIdIn(group)
-                .count();
+        return authorizations.createAuthorizationQuery().groupIdIn(group).count();
     }
 
     private boolean may(String group, Permissions permission, Resources resource) {
-        return engine.getAuthorizationService().isUserAuthorized("somebody", List.of(group), permission, resource);
+        return authorizations.isUserAuthorized("somebody", List.of(group), permission, resource);
     }
 
     private static String passwordIn(String printed) {

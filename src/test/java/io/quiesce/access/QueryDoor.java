@@ -19,7 +19,7 @@ import java.util.stream.StreamSupport;
  */
 record QueryDoor(String method, String path, String body, List<String> expressions) {
 
-    private static final JsonNode API = description();
+    static final JsonNode API = description();
 
     private static final String FILTER = """
             {"resourceType": "Task", "name": "mine", "query": %s}""";

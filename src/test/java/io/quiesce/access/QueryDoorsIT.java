@@ -6,7 +6,6 @@ import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.camunda.bpm.engine.FilterService;
 import org.camunda.bpm.engine.filter.Filter;
 import org.junit.jupiter.api.AfterEach;
@@ -61,12 +60,8 @@ class QueryDoorsIT {
                 .contains("POST /filter/{id}/list", "POST /filter/{id}/count", "POST /filter/{id}/singleResult");
     }
 
-    static Stream<QueryDoor> doors() {
-        return QueryDoor.all();
-    }
-
     @ParameterizedTest
-    @MethodSource("doors")
+    @MethodSource("io.quiesce.access.QueryDoor#all")
     void noneTakesAnExpressionOverRest(QueryDoor door) {
         for (String expression : door.expressions()) {
             refuses(door, expression, admin, REST);
@@ -74,7 +69,7 @@ class QueryDoorsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("doors")
+    @MethodSource("io.quiesce.access.QueryDoor#all")
     void noneTakesAnExpressionInCamundasPages(QueryDoor door) {
         Browser browser = Browser.anonymous(port);
         browser.logIn("tasklist", "admin");
@@ -124,15 +119,14 @@ class QueryDoorsIT {
     private void refuses(QueryDoor door, String expression, Browser browser, String root) {
         String path = root + door.path().replace("{id}", filter);
         String body = door.body().formatted("{\"" + expression + "\": \"" + Evaluations.EXPRESSION + "\"}");
-        String token = browser.cookie("XSRF-TOKEN");
 
         HttpResponse<String> answer =
                 switch (door.method()) {
                     case "GET" ->
                         browser.get(path + "?" + expression + "="
                                 + URLEncoder.encode(Evaluations.EXPRESSION, StandardCharsets.UTF_8));
-                    case "POST" -> browser.post(path, body, "X-XSRF-TOKEN", token);
-                    default -> browser.put(path, body, "X-XSRF-TOKEN", token);
+                    case "POST" -> browser.post(path, body, browser.tokenHeader());
+                    default -> browser.put(path, body, browser.tokenHeader());
                 };
 
         assertThat(evaluations).as(expression).hasValue(0);

@@ -17,6 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RestAccessIT extends WithDecideRunbook {
 
+    private static final String START = REST + "/process-definition/key/decide/start";
+
     @Test
     void nobodyGetsInWithoutALogin() {
         HttpResponse<String> answer = Browser.anonymous(port).get(REST + "/engine");
@@ -43,8 +45,6 @@ class RestAccessIT extends WithDecideRunbook {
 
         assertStatus(401, Browser.basic(port, "guessed", "wrong").get(REST + "/task"));
         assertStatus(401, Browser.basic(port, "nobody", "lab").get(REST + "/task"));
-
-        identities.deleteUser("guessed");
     }
 
     /** The engine's own lock would refuse the right password after the first wrong one. */
@@ -57,8 +57,6 @@ class RestAccessIT extends WithDecideRunbook {
         }
 
         assertStatus(200, Browser.basic(port, "guessed", "right-password").get(REST + "/task"));
-
-        identities.deleteUser("guessed");
     }
 
     @Test
@@ -92,8 +90,6 @@ class RestAccessIT extends WithDecideRunbook {
         assertThat(newcomer.get(REST + "/process-definition").body()).isEqualTo("[]");
         assertThat(newcomer.get(REST + "/task").body()).isEqualTo("[]");
         assertThat(start(newcomer)).as("the runbook is not even there").isEqualTo(404);
-
-        identities.deleteUser("newcomer");
     }
 
     @ParameterizedTest
@@ -107,7 +103,7 @@ class RestAccessIT extends WithDecideRunbook {
     void startsARunbookBehindItsApproval(String login, int status) {
         HttpResponse<String> answer = as(login)
                 .post(
-                        REST + "/process-definition/key/decide/start",
+                        START,
                         """
                         {"startInstructions": [{"type": "startBeforeActivity", "activityId": "Task_GoOn"}]}
                         """);
@@ -125,12 +121,8 @@ class RestAccessIT extends WithDecideRunbook {
         String list = object.formatted("[1, 2]", "java.util.ArrayList");
         String thing = object.formatted("1234567890", Built.class.getName());
 
-        assertStatus(
-                200,
-                as("operator")
-                        .post(
-                                REST + "/process-definition/key/decide/start",
-                                "{\"variables\": {\"list\": %s, \"thing\": %s}}".formatted(list, thing)));
+        String variables = "{\"variables\": {\"list\": %s, \"thing\": %s}}".formatted(list, thing);
+        assertStatus(200, as("operator").post(START, variables));
 
         assertThat(as("admin").get(REST + "/variable-instance").body())
                 .contains("\"value\":[1,2]", "Cannot deserialize object in variable 'thing'");
@@ -168,8 +160,7 @@ class RestAccessIT extends WithDecideRunbook {
     @ParameterizedTest
     @ValueSource(strings = {"operator", "approver"})
     void worksOnATaskButDoesNotChangeIt(String login) {
-        startedRun();
-        String task = REST + "/task/" + openTask();
+        String task = taskPathOfNewRun();
         Browser person = as(login);
 
         assertStatus(403, person.put(task + "/variables/plan", "{\"value\":\"forged\"}"));
@@ -181,16 +172,15 @@ class RestAccessIT extends WithDecideRunbook {
 
     @ParameterizedTest
     @ValueSource(strings = {"operator", "approver"})
-    void givesBackATaskThatIsTheOwn(String login) {
-        startedRun();
-        String task = REST + "/task/" + openTask();
+    void givesBackAClaimedTask(String login) {
+        String task = taskPathOfNewRun();
         Browser person = as(login);
         person.post(task + "/claim", "{\"userId\":\"" + login + "\"}");
-        assertThat(tasks.createTaskQuery().singleResult().getAssignee()).isEqualTo(login);
+        assertThat(assignee()).isEqualTo(login);
 
         assertStatus(204, person.post(task + "/unclaim", ""));
 
-        assertThat(tasks.createTaskQuery().singleResult().getAssignee()).isNull();
+        assertThat(assignee()).isNull();
     }
 
     @ParameterizedTest
@@ -203,7 +193,7 @@ class RestAccessIT extends WithDecideRunbook {
         HttpResponse<String> taken = as(login).post(task + "/assignee", "{\"userId\":\"" + login + "\"}");
 
         assertStatus(status, taken);
-        assertThat(tasks.createTaskQuery().singleResult().getAssignee()).isEqualTo(status == 204 ? login : "operator");
+        assertThat(assignee()).isEqualTo(status == 204 ? login : "operator");
         assertThat(handovers(run))
                 .containsExactlyElementsOf(
                         status == 204 && !login.equals("operator")
@@ -221,14 +211,13 @@ class RestAccessIT extends WithDecideRunbook {
 
         assertStatus(status, as(login).post(task + "/assignee", "{\"userId\":null}"));
 
-        assertThat(tasks.createTaskQuery().singleResult().getAssignee()).isEqualTo(status == 204 ? null : "operator");
+        assertThat(assignee()).isEqualTo(status == 204 ? null : "operator");
         assertThat(handovers(run)).hasSize(status == 204 ? 1 : 0);
     }
 
     @Test
     void doesNotClaimByMistakeWhatSomebodyElseHasJustClaimed() {
-        startedRun();
-        String task = REST + "/task/" + openTask();
+        String task = taskPathOfNewRun();
         as("operator").post(task + "/claim", "{\"userId\":\"operator\"}");
 
         assertThat(as("approver")
@@ -236,18 +225,17 @@ class RestAccessIT extends WithDecideRunbook {
                         .body())
                 .contains("operator has claimed this task. Whoever may answer it can take it over from operator.");
 
-        assertThat(tasks.createTaskQuery().singleResult().getAssignee()).isEqualTo("operator");
+        assertThat(assignee()).isEqualTo("operator");
     }
 
     @Test
     void givesATaskToNobodyElseButAnAdministratorMay() {
-        startedRun();
-        String task = REST + "/task/" + openTask();
+        String task = taskPathOfNewRun();
 
         assertStatus(403, as("operator").post(task + "/assignee", "{\"userId\":\"approver\"}"));
         assertStatus(204, as("admin").post(task + "/assignee", "{\"userId\":\"approver\"}"));
 
-        assertThat(tasks.createTaskQuery().singleResult().getAssignee()).isEqualTo("approver");
+        assertThat(assignee()).isEqualTo("approver");
     }
 
     @Test
@@ -277,8 +265,7 @@ class RestAccessIT extends WithDecideRunbook {
     @ParameterizedTest
     @ValueSource(strings = {"operator", "approver", "admin"})
     void raisesNoErrorAtATask(String login) {
-        startedRun();
-        String task = REST + "/task/" + openTask();
+        String task = taskPathOfNewRun();
 
         Map<String, String> bodies = Map.of(
                 "/bpmnError",
@@ -328,8 +315,8 @@ class RestAccessIT extends WithDecideRunbook {
         browser.logIn(application, login);
         String statistics = "/process-definition/statistics";
 
-        for (HttpResponse<String> answer : List.of(
-                as(login).get(REST + statistics), browser.get("/camunda/api/engine/engine/default" + statistics))) {
+        for (HttpResponse<String> answer :
+                List.of(as(login).get(REST + statistics), browser.get(PAGES_API + statistics))) {
             assertThat(answer.body()).contains("\"key\":\"decide\"");
             assertThat(answer.body().contains("\"instances\":1")).isEqualTo(told);
         }
@@ -492,12 +479,21 @@ class RestAccessIT extends WithDecideRunbook {
     }
 
     private static int start(Browser person) {
-        return person.post(REST + "/process-definition/key/decide/start", "{}").statusCode();
+        return person.post(START, "{}").statusCode();
     }
 
     private static String diagram() throws IOException {
         try (var file = WithDecideRunbook.class.getResourceAsStream("/access/decide.bpmn20.xml")) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8);
         }
+    }
+
+    private String taskPathOfNewRun() {
+        startedRun();
+        return REST + "/task/" + openTask();
+    }
+
+    private String assignee() {
+        return tasks.createTaskQuery().singleResult().getAssignee();
     }
 }

@@ -3,6 +3,8 @@ package io.quiesce.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.camunda.bpm.engine.AuthorizationService;
 import org.camunda.bpm.engine.HistoryService;
@@ -22,6 +24,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 abstract class WithDecideRunbook {
 
     static final String REST = "/engine-rest";
+    static final String PAGES_API = "/camunda/api/engine/engine/default";
 
     @LocalServerPort
     int port;
@@ -48,6 +51,7 @@ abstract class WithDecideRunbook {
     JdbcClient jdbc;
 
     String deployment;
+    private final List<String> newcomers = new ArrayList<>();
 
     @BeforeEach
     void aRunbookWithTwoTasks() {
@@ -61,6 +65,7 @@ abstract class WithDecideRunbook {
 
     @AfterEach
     void nothingIsLeft() {
+        newcomers.forEach(identities::deleteUser);
         repository.createDeploymentQuery().list().forEach(it -> repository.deleteDeployment(it.getId(), true));
     }
 
@@ -83,10 +88,15 @@ abstract class WithDecideRunbook {
         return tasks.createTaskQuery().singleResult().getId();
     }
 
-    void newcomer(String id, String password) {
+    /** Makes a login that is deleted after the test. */
+    void newcomer(String id, String password, String... groups) {
         User user = identities.newUser(id);
         user.setPassword(password);
         identities.saveUser(user);
+        newcomers.add(id);
+        for (String group : groups) {
+            identities.createMembership(id, group);
+        }
     }
 
     Browser operatorInTasklist() {

@@ -73,13 +73,11 @@ interface FrontPageCases extends TidyUpRuns {
     @Test
     default void showsAtTheFrontDoorWhatWaitsLongestAndHowManyMore() {
         String first = start("because");
-        jdbc().sql("update ACT_RU_TASK set CREATE_TIME_ = '2020-01-01 00:00:00' where PROC_INST_ID_ = ?")
-                .param(first)
-                .update();
+        execute("update ACT_RU_TASK set CREATE_TIME_ = '2020-01-01 00:00:00' where PROC_INST_ID_ = ?", first);
         breakStep(first, "the oldest broom");
-        jdbc().sql("update ACT_RU_INCIDENT set INCIDENT_TIMESTAMP_ = '2020-01-01 00:00:00' where PROC_INST_ID_ = ?")
-                .param(first)
-                .update();
+        execute(
+                "update ACT_RU_INCIDENT set INCIDENT_TIMESTAMP_ = '2020-01-01 00:00:00' where PROC_INST_ID_ = ?",
+                first);
         for (int i = 0; i < 51; i++) {
             String run = start("because");
             breakStep(run, "no broom");
@@ -105,7 +103,7 @@ interface FrontPageCases extends TidyUpRuns {
 
     @Test
     default void saysAtTheFrontDoorWhoHasAClusterAndHowItWasSeenLast() {
-        String before = finish(start("because"));
+        finish(start("because"));
         String ended = finish(start("because", "ovs-lab/ovs-m1"));
         assertThat(get("aude", "/").body()).contains(">Free</a>");
         String run = start("because");
@@ -156,9 +154,7 @@ interface FrontPageCases extends TidyUpRuns {
 
         assertThat(get("aude", "/").body()).contains("href=\"/runs/" + ended + "\">Free</a>");
 
-        jdbc().sql("update command set kind = 'act' where root_id = ?")
-                .param(rejected)
-                .update();
+        execute("update command set kind = 'act' where root_id = ?", rejected);
         assertThat(get("aude", "/").body()).contains("href=\"/runs/" + rejected + "\">A run was deleted");
     }
 

@@ -24,29 +24,14 @@ class LastRunsTest {
             new StartableRunbook("join", "Join", "", List.of(end("End_Joined", Tone.good, "")), false)));
 
     private static RunbookEnd end(String id, Tone tone, String next) {
-        return new RunbookEnd(
-                id,
-                id,
-                Optional.empty(),
-                Optional.of(tone),
-                Optional.of(next).filter(name -> !name.isEmpty()),
-                Optional.empty());
+        Optional<String> following = Optional.of(next).filter(name -> !name.isEmpty());
+        return new RunbookEnd(id, id, Optional.empty(), Optional.of(tone), following, Optional.empty());
     }
 
     private static RunFacts run(String runbook, String node, String end) {
+        RunbookVersion version = new RunbookVersion(runbook + ":1:1", runbook, runbook, 1);
         return new RunFacts(
-                runbook + node,
-                new RunbookVersion(runbook + ":1:1", runbook, runbook, 1),
-                "ovs",
-                node,
-                "olga",
-                "why",
-                THEN,
-                THEN,
-                end,
-                end,
-                List.of(),
-                RunState.ended);
+                runbook + node, version, "ovs", node, "olga", "why", THEN, THEN, end, end, List.of(), RunState.ended);
     }
 
     private static Optional<RunFacts> decisive(RunFacts... latestFirst) {

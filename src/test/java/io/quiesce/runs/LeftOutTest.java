@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class LeftOutTest {
 
     @Test
-    void onlyAnswersThatGoOnWithoutTheRestLeaveSomethingOut() {
+    void anAnswerThatGoesOnWithoutTheRestSaysHow() {
         assertThat(Treatment.of("Task_ConfirmForce", "confirm", "proceed", null))
                 .contains(Treatment.leftOut);
         assertThat(Treatment.of("Task_ConfirmForce", "confirm", "destroy", null))
@@ -16,7 +16,10 @@ class LeftOutTest {
         assertThat(Treatment.of("Task_ResolveFailure", "skip", "retry", "Task_ResolveFailure"))
                 .contains(Treatment.leftOut);
         assertThat(Treatment.of("Task_ReviewDifferences", "accept", null, null)).contains(Treatment.accepted);
+    }
 
+    @Test
+    void whatNeedsASecondPersonCountsOnlyOnceConfirmed() {
         assertThat(Treatment.of("Task_ResolveFailure", "skip", "retry", "Task_ConfirmForce"))
                 .as("a second person has the last word")
                 .isEmpty();
@@ -25,6 +28,10 @@ class LeftOutTest {
         assertThat(Treatment.of("Task_DecideLongFlush", "proceed", "wait", null))
                 .as("it has to be confirmed")
                 .isEmpty();
+    }
+
+    @Test
+    void theSameWordsAtATaskOfAnEditorLeaveNothingOut() {
         assertThat(Treatment.of("Task_OfAnEditor", "accept", null, null))
                 .as("of goods, say")
                 .isEmpty();

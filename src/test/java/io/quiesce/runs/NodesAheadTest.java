@@ -1,5 +1,8 @@
 package io.quiesce.runs;
 
+import static io.quiesce.command.NodePresence.DOWN;
+import static io.quiesce.command.NodePresence.UNKNOWN;
+import static io.quiesce.command.NodePresence.UP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -16,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class NodesAheadTest {
 
     private static final Instant THEN = Instant.parse("2026-03-14T03:00:00Z");
-    private static final List<PlannedAct> DOWN = List.of(
+    private static final List<PlannedAct> SHUTDOWN = List.of(
             new PlannedAct("m1", "flush the volume p/1"),
             new PlannedAct("e1", "power off", PlannedPower.OFF),
             new PlannedAct("m1", "power off as master no. 1", PlannedPower.OFF));
@@ -34,19 +37,19 @@ class NodesAheadTest {
     }
 
     @Test
-    void saysHowEachNodeIsSwitchedUntilItIs() {
+    void saysWhichNodesAreStillToBeSwitchedOff() {
         assertThat(NodesAhead.of(
-                        DOWN,
-                        List.of(
-                                node("m1", NodePresence.UP),
-                                node("e1", NodePresence.DOWN),
-                                node("b1", NodePresence.UP),
-                                node("b2", NodePresence.UNKNOWN)),
+                        SHUTDOWN,
+                        List.of(node("m1", UP), node("e1", DOWN), node("b1", UP), node("b2", UNKNOWN)),
                         Optional.empty()))
                 .containsExactlyInAnyOrderEntriesOf(Map.of("m1", "planned: off", "e1", "", "b1", "stays on", "b2", ""));
+    }
+
+    @Test
+    void saysWhichNodesAreStillToBeSwitchedOn() {
         assertThat(NodesAhead.of(
                         List.of(new PlannedAct("m1", "switch on", PlannedPower.ON)),
-                        List.of(node("m1", NodePresence.DOWN), node("e1", NodePresence.DOWN)),
+                        List.of(node("m1", DOWN), node("e1", DOWN)),
                         Optional.empty()))
                 .containsExactlyInAnyOrderEntriesOf(Map.of("m1", "planned: on", "e1", "stays off"));
     }
@@ -54,8 +57,8 @@ class NodesAheadTest {
     @Test
     void saysFirstWhatTheRunWaitsForThere() {
         assertThat(NodesAhead.of(
-                        DOWN,
-                        List.of(node("m1", NodePresence.UP), node("e1", NodePresence.UP), node("b1", NodePresence.UP)),
+                        SHUTDOWN,
+                        List.of(node("m1", UP), node("e1", UP), node("b1", UP)),
                         Optional.of(flush("m1", "e1", "m1"))))
                 .containsExactlyInAnyOrderEntriesOf(
                         Map.of("m1", "2 volumes left", "e1", "1 volume left", "b1", "stays on"));
@@ -65,7 +68,7 @@ class NodesAheadTest {
     void saysNothingWhereThePlanSwitchesNoNode() {
         assertThat(NodesAhead.of(
                         List.of(new PlannedAct("vx-1", "leave the cluster")),
-                        List.of(node("vx-1", NodePresence.UP)),
+                        List.of(node("vx-1", UP)),
                         Optional.of(flush("vx-1"))))
                 .isEmpty();
     }

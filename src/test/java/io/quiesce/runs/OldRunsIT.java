@@ -12,27 +12,21 @@ import io.quiesce.lease.Leases;
 import io.quiesce.transcript.MemoKind;
 import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.RunMemos;
-import io.quiesce.transcript.Transcript;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RepositoryService;
-import org.camunda.bpm.engine.RuntimeService;
-import org.camunda.bpm.engine.TaskService;
-import org.camunda.bpm.engine.task.Task;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Tests the clean-up of runs that ended long ago. */
 @InEngine
-class OldRunsIT {
+class OldRunsIT extends WithPages implements TidyUpRuns {
 
     private static final Instant NOW = Instant.now();
 
@@ -40,28 +34,13 @@ class OldRunsIT {
     OldRuns old;
 
     @Autowired
-    RuntimeService runtime;
-
-    @Autowired
-    TaskService tasks;
-
-    @Autowired
     RepositoryService repository;
-
-    @Autowired
-    IdentityService identities;
-
-    @Autowired
-    Transcript transcript;
 
     @Autowired
     RunMemos records;
 
     @Autowired
     Leases leases;
-
-    @Autowired
-    JdbcClient jdbc;
 
     @BeforeEach
     void deploy() {
@@ -74,49 +53,39 @@ class OldRunsIT {
                 .deploy();
     }
 
-    private String start(String cluster) {
-        identities.setAuthentication("olga", List.of("operator"));
+    private String startOn(String cluster) {
+        identities().setAuthentication("olga", List.of("operator"));
         try {
-            return runtime.startProcessInstanceByKey(
+            return runtime()
+                    .startProcessInstanceByKey(
                             "tidy-up",
                             cluster,
                             Map.of("cluster", cluster, "reason", "because", "large", new byte[9000]))
                     .getId();
         } finally {
-            identities.clearAuthentication();
+            identities().clearAuthentication();
         }
     }
 
     /** A run that sent a command, waited for people, and called another process. */
     private String ended(String cluster) {
-        String run = start(cluster);
-        transcript
+        String run = startOn(cluster);
+        transcript()
                 .runner(
                         new ScriptedCommandRunner().when("df").prints("/mnt/brick_a 87%\n"),
                         new Origin(run, "work-of-" + run, "Task_Ask", "olga"),
                         () -> true)
                 .run(new Target(cluster, "n1"), Command.read("df", "df", Duration.ofSeconds(5)));
-        transcript.note(run, "olga", "Swept with a broom.");
-        transcript.recordDecision(run, "t", "Task_Ask", "olga", "go", "", "{}");
-        for (String task : List.of("Task_Ask", "Task_Broom", "Task_After")) {
-            tasks.createTaskQuery().taskDefinitionKey(task).list().stream()
-                    .filter(open -> run.equals(rootOf(open)))
-                    .forEach(open -> tasks.complete(open.getId()));
-        }
-        return run;
-    }
-
-    private String rootOf(Task task) {
-        return runtime.createProcessInstanceQuery()
-                .processInstanceId(task.getProcessInstanceId())
-                .singleResult()
-                .getRootProcessInstanceId();
+        transcript().note(run, "olga", "Swept with a broom.");
+        transcript().recordDecision(run, "t", "Task_Ask", "olga", "go", "", "{}");
+        return finish(run);
     }
 
     private void endedDaysAgo(int days, String run) {
-        jdbc.sql("update ACT_HI_PROCINST set END_TIME_ = ? where ROOT_PROC_INST_ID_ = ?")
-                .params(java.sql.Timestamp.from(NOW.minus(Duration.ofDays(days))), run)
-                .update();
+        execute(
+                "update ACT_HI_PROCINST set END_TIME_ = ? where ROOT_PROC_INST_ID_ = ?",
+                java.sql.Timestamp.from(NOW.minus(Duration.ofDays(days))),
+                run);
     }
 
     private void removeOlderThan(int days) {
@@ -126,7 +95,7 @@ class OldRunsIT {
     /** Returns the tables, ours or the engine's, that have rows of the run. */
     private List<String> tablesWith(String run) {
         record Column(String table, String name) {}
-        List<Column> columns = jdbc.sql(
+        List<Column> columns = jdbc().sql(
                         """
                         select c.table_name, c.column_name from information_schema.columns c
                         join information_schema.tables t
@@ -140,11 +109,7 @@ class OldRunsIT {
                 .contains("command", "act_hi_detail");
         List<String> tables = new ArrayList<>();
         for (Column column : columns) {
-            if (jdbc.sql("select count(*) from " + column.table() + " where " + column.name() + " = ?")
-                            .param(run)
-                            .query(Long.class)
-                            .single()
-                    > 0) {
+            if (countRows(column.table() + " where " + column.name() + " = ?", run) > 0) {
                 tables.add(column.table().toLowerCase(Locale.ROOT));
             }
         }
@@ -157,14 +122,12 @@ class OldRunsIT {
         String last = ended("removed");
         endedDaysAgo(40, run);
         endedDaysAgo(39, last);
-        String phase = jdbc.sql("select ID_ from ACT_HI_PROCINST where ROOT_PROC_INST_ID_ = :run and ID_ <> :run")
+        String phase = jdbc().sql("select ID_ from ACT_HI_PROCINST where ROOT_PROC_INST_ID_ = :run and ID_ <> :run")
                 .param("run", run)
                 .query(String.class)
                 .single();
         assertThat(tablesWith(run)).contains("act_hi_op_log", "command", "run_word", "path");
-        long bytes = jdbc.sql("select count(*) from ACT_GE_BYTEARRAY")
-                .query(Long.class)
-                .single();
+        long bytes = countRows("ACT_GE_BYTEARRAY");
 
         removeOlderThan(30);
 
@@ -173,21 +136,15 @@ class OldRunsIT {
         assertThat(tablesWith(last))
                 .as("the last run tells the state of its cluster")
                 .contains("act_hi_procinst", "command");
-        assertThat(jdbc.sql(
-                                "select count(*) from command_output o where not exists (select 1 from command c where c.no = o.command_no)")
-                        .query(Long.class)
-                        .single())
+        assertThat(countRows("command_output o where not exists (select 1 from command c where c.no = o.command_no)"))
                 .isZero();
-        assertThat(jdbc.sql("select count(*) from ACT_GE_BYTEARRAY")
-                        .query(Long.class)
-                        .single())
-                .isLessThanOrEqualTo(bytes);
+        assertThat(countRows("ACT_GE_BYTEARRAY")).isLessThanOrEqualTo(bytes);
     }
 
     /** Fails if a new table with evidence of runs is missing from the clean-up. */
     @Test
     void everyTableWithEvidenceOfRunsIsCleanedUp() {
-        assertThat(jdbc.sql("select lower(table_name) from information_schema.columns"
+        assertThat(jdbc().sql("select lower(table_name) from information_schema.columns"
                                 + " where lower(table_schema) = 'public' and lower(column_name) = 'root_id'")
                         .query(String.class)
                         .list())
@@ -199,7 +156,7 @@ class OldRunsIT {
 
     @Test
     void aRunStaysThatIsOnHoldsItsClusterOrIsYoung() {
-        String on = start("staying");
+        String on = startOn("staying");
         String holding = ended("staying");
         String young = ended("staying");
         String last = ended("staying");
@@ -240,9 +197,10 @@ class OldRunsIT {
         records.change(MemoKind.LEAVE, runs.get(3), "needed", leave, text -> text);
         for (int i = 0; i < 4; i++) {
             for (String table : List.of("shutdown_record", "leave_record")) {
-                jdbc.sql("update " + table + " set made_at = ? where root_id = ?")
-                        .params(NOW.minus(Duration.ofDays(60 - 2 * i)).atOffset(java.time.ZoneOffset.UTC), runs.get(i))
-                        .update();
+                execute(
+                        "update " + table + " set made_at = ? where root_id = ?",
+                        NOW.minus(Duration.ofDays(60 - 2 * i)).atOffset(java.time.ZoneOffset.UTC),
+                        runs.get(i));
             }
         }
 
@@ -260,13 +218,20 @@ class OldRunsIT {
         endedDaysAgo(41, run);
         endedDaysAgo(40, ended("halved"));
         List<String> before = tablesWith(run);
-        jdbc.sql("alter table debt rename to debt_elsewhere").update();
+        execute("alter table debt rename to debt_elsewhere");
         try {
             assertThatThrownBy(() -> removeOlderThan(30)).isInstanceOf(DataAccessException.class);
         } finally {
-            jdbc.sql("alter table debt_elsewhere rename to debt").update();
+            execute("alter table debt_elsewhere rename to debt");
         }
 
         assertThat(tablesWith(run)).containsExactlyInAnyOrderElementsOf(before);
+    }
+
+    private long countRows(String from, Object... parameters) {
+        return jdbc().sql("select count(*) from " + from)
+                .params(parameters)
+                .query(Long.class)
+                .single();
     }
 }

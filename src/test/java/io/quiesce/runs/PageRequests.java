@@ -14,6 +14,7 @@ import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import org.camunda.bpm.engine.AuthorizationService;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RuntimeService;
@@ -116,5 +117,16 @@ interface PageRequests {
             Thread.currentThread().interrupt();
             throw new AssertionError(e);
         }
+    }
+
+    default List<String> notes(String run) {
+        return jdbc().sql("select text from note where root_id = ? order by no")
+                .param(run)
+                .query(String.class)
+                .list();
+    }
+
+    default void execute(String sql, Object... parameters) {
+        jdbc().sql(sql).params(parameters).update();
     }
 }

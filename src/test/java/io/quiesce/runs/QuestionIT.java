@@ -79,11 +79,14 @@ class QuestionIT extends WithPages {
     }
 
     @Test
-    void isReadByWhoeverLooksAtRunsAndAnsweredOnlyByItsGroups() {
+    void isReadByWhoeverLooksAtRuns() {
         assertThat(question("aude").at("/mayAnswer").asBoolean()).isFalse();
         assertThat(question("aude").at("/whyNot").asText()).isNotEmpty();
         assertThat(get("edda", "/runs/" + run + "/questions").statusCode()).isEqualTo(403);
+    }
 
+    @Test
+    void isAnsweredOnlyByItsGroups() {
         HttpResponse<String> refused = answer("aude", task(), "{\"decision\": \"wait\"}");
 
         assertThat(refused.statusCode()).isEqualTo(403);
@@ -115,7 +118,7 @@ class QuestionIT extends WithPages {
         answer("olga", task(), "{\"decision\": \"wait\"}");
 
         assertThat(decisions()).containsExactly("olga wait");
-        assertThat(notes()).contains("olga took the task 'Decide' over from arno.");
+        assertThat(notes(run)).contains("olga took the task 'Decide' over from arno.");
     }
 
     @Test
@@ -161,7 +164,7 @@ class QuestionIT extends WithPages {
         assertThat(answer("olga", task(), "{\"decision\": \"refuse\"}").statusCode())
                 .isEqualTo(200);
 
-        assertThat(notes()).contains("olga withdrew the request for force.");
+        assertThat(notes(run)).contains("olga withdrew the request for force.");
         assertThat(decisions()).containsExactly("olga destroy", "olga refuse");
     }
 
@@ -172,7 +175,7 @@ class QuestionIT extends WithPages {
 
         runtime().createMessageCorrelation("AskDrained").processInstanceId(run).correlate();
 
-        assertThat(notes())
+        assertThat(notes(run))
                 .contains("The question 'Confirm force' closed by itself: the run goes on without an answer.");
         assertThat(jdbc().sql("select count(*) from force_to_confirm where root_id = ?")
                         .param(run)
@@ -197,14 +200,9 @@ class QuestionIT extends WithPages {
     }
 
     private List<String> decisions() {
-        return texts("select person || ' ' || choice from decision where root_id = ? order by no");
-    }
-
-    private List<String> notes() {
-        return texts("select text from note where root_id = ?");
-    }
-
-    private List<String> texts(String query) {
-        return jdbc().sql(query).param(run).query(String.class).list();
+        return jdbc().sql("select person || ' ' || choice from decision where root_id = ? order by no")
+                .param(run)
+                .query(String.class)
+                .list();
     }
 }

@@ -55,9 +55,7 @@ interface RunAbortCases extends TidyUpRuns {
 
         HttpResponse<String> answer = abort("arno", run, "{\"reason\":\"I would like to\"}");
 
-        assertThat(answer.statusCode()).isEqualTo(403);
-        assertThat(parsed(answer).at("/message").asText())
-                .isEqualTo("Only operators and administrators may abort a run.");
+        assertThat(refusalMessage(403, answer)).isEqualTo("Only operators and administrators may abort a run.");
         assertThat(abort("aude", run, "{\"reason\":\"x\"}").statusCode()).isEqualTo(403);
         assertThat(abort("edda", run, "{\"reason\":\"x\"}").statusCode()).isEqualTo(403);
         assertThat(live("aude", run).at("/notes").findValuesAsText("text"))
@@ -74,17 +72,14 @@ interface RunAbortCases extends TidyUpRuns {
 
         HttpResponse<String> answer = abort("olga", run, body);
 
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(parsed(answer).at("/message").asText()).contains("reason").endsWith(".");
+        assertThat(refusalMessage(400, answer)).contains("reason").endsWith(".");
     }
 
     @Test
     default void refusesAReasonThatIsTooLong() {
         HttpResponse<String> answer = abort("olga", start("because"), "{\"reason\":\"" + "x".repeat(2001) + "\"}");
 
-        assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(parsed(answer).at("/message").asText())
-                .isEqualTo("The reason has 2001 characters, at most 2000 are kept.");
+        assertThat(refusalMessage(400, answer)).isEqualTo("The reason has 2001 characters, at most 2000 are kept.");
     }
 
     @Test
@@ -98,8 +93,7 @@ interface RunAbortCases extends TidyUpRuns {
         String run = finish(start("because"));
 
         HttpResponse<String> ended = abort("olga", run, "{\"reason\":\"x\"}");
-        assertThat(ended.statusCode()).isEqualTo(409);
-        assertThat(parsed(ended).at("/message").asText()).contains("has ended already");
+        assertThat(refusalMessage(409, ended)).contains("has ended already");
     }
 
     @Test
@@ -109,8 +103,7 @@ interface RunAbortCases extends TidyUpRuns {
 
         HttpResponse<String> again = abort("olga", run, "{\"reason\":\"second\"}");
 
-        assertThat(again.statusCode()).isEqualTo(409);
-        assertThat(parsed(again).at("/message").asText()).isEqualTo("This run is being aborted already.");
+        assertThat(refusalMessage(409, again)).isEqualTo("This run is being aborted already.");
         assertThat(live("aude", run).at("/notes").findValuesAsText("text"))
                 .containsExactly(
                         "olga was refused: This run is being aborted already.", "The run was aborted by olga: first");
@@ -123,8 +116,7 @@ interface RunAbortCases extends TidyUpRuns {
 
         HttpResponse<String> answer = abort("olga", run, "{\"reason\":\"too late\"}");
 
-        assertThat(answer.statusCode()).isEqualTo(409);
-        assertThat(parsed(answer).at("/message").asText())
+        assertThat(refusalMessage(409, answer))
                 .isEqualTo("The diagram of this run waits for no abort at this point. The run goes on to its end."
                         + " What its tasks ask can still be decided in Tasklist.");
         assertThat(task(run, "Task_After").getName()).isEqualTo("Put things away");
@@ -156,5 +148,10 @@ interface RunAbortCases extends TidyUpRuns {
         abort("olga", run, "{\"reason\":\"first\"}");
 
         assertThat(live("aude", run).at("/noAbort").asText()).isEqualTo("This run is being aborted already.");
+    }
+
+    private String refusalMessage(int status, HttpResponse<String> answer) {
+        assertThat(answer.statusCode()).isEqualTo(status);
+        return parsed(answer).at("/message").asText();
     }
 }

@@ -81,21 +81,16 @@ interface RunCommandCases extends TidyUpRuns {
             })
     default void findsCommandsOfARun(String asked, String lines) {
         String run = start("because");
-        recordCommands(
-                run,
-                new ScriptedCommandRunner()
-                        .when("read_a")
-                        .prints("")
-                        .when("read_b")
-                        .prints("/dev/Array_1 4096\n")
-                        .when("act")
-                        .exits(3, "", "no")
-                        .when("read_c")
-                        .isNotStarted(Reason.UNREACHABLE),
-                "read_a",
-                "read_b",
-                "act",
-                "read_c");
+        ScriptedCommandRunner nodes = new ScriptedCommandRunner()
+                .when("read_a")
+                .prints("")
+                .when("read_b")
+                .prints("/dev/Array_1 4096\n")
+                .when("act")
+                .exits(3, "", "no")
+                .when("read_c")
+                .isNotStarted(Reason.UNREACHABLE);
+        recordCommands(run, nodes, "read_a", "read_b", "act", "read_c");
 
         JsonNode found = json("aude", "/runs/" + run + "/commands?" + asked);
 
@@ -115,19 +110,14 @@ interface RunCommandCases extends TidyUpRuns {
     @Test
     default void tellsHowEachStepWentOnEachNode() {
         String run = start("because");
-        recordCommands(
-                run,
-                new ScriptedCommandRunner()
-                        .when("a")
-                        .prints("")
-                        .when("b")
-                        .exits(1, "", "")
-                        .when("c")
-                        .isNotStarted(Reason.UNREACHABLE),
-                "a",
-                "a",
-                "b",
-                "c");
+        ScriptedCommandRunner nodes = new ScriptedCommandRunner()
+                .when("a")
+                .prints("")
+                .when("b")
+                .exits(1, "", "")
+                .when("c")
+                .isNotStarted(Reason.UNREACHABLE);
+        recordCommands(run, nodes, "a", "a", "b", "c");
 
         JsonNode tally = live("olga", run).at("/grid/0");
 
@@ -172,6 +162,8 @@ interface RunCommandCases extends TidyUpRuns {
         recordInput(run, "print(1)");
         recordInput(run, "</script>");
         recordInput(run, "");
+        String ofPrint = Output.of("print(1)").sha256();
+        String ofMarkup = Output.of("</script>").sha256();
 
         JsonNode record = json("aude", "/runs/" + run + "/record.json");
 
@@ -180,15 +172,10 @@ interface RunCommandCases extends TidyUpRuns {
                 .containsExactlyInAnyOrder("print(1)", "</script>");
         assertThat(record.at("/inputs"))
                 .extracting(input -> input.path("sha256").asText())
-                .containsExactlyInAnyOrder(
-                        Output.of("print(1)").sha256(), Output.of("</script>").sha256());
+                .containsExactlyInAnyOrder(ofPrint, ofMarkup);
         assertThat(record.at("/commands"))
                 .extracting(command -> command.at("/input/sha256").asText())
-                .containsExactly(
-                        Output.of("print(1)").sha256(),
-                        Output.of("print(1)").sha256(),
-                        Output.of("</script>").sha256(),
-                        "");
+                .containsExactly(ofPrint, ofPrint, ofMarkup, "");
     }
 
     @Test

@@ -217,14 +217,12 @@ interface RunDownloadCases extends TidyUpRuns {
             transcript().note(run, "x".repeat(4000));
         }
 
-        jdbc().sql("alter table command_output rename to command_output_elsewhere")
-                .update();
+        execute("alter table command_output rename to command_output_elsewhere");
         try {
             assertThatThrownBy(() -> get("aude", "/runs/" + run + "/record.json"))
                     .hasCauseInstanceOf(IOException.class);
         } finally {
-            jdbc().sql("alter table command_output_elsewhere rename to command_output")
-                    .update();
+            execute("alter table command_output_elsewhere rename to command_output");
         }
     }
 

@@ -6,7 +6,6 @@ import io.quiesce.command.Command;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
 import io.quiesce.lease.Leases;
-import io.quiesce.transcript.Origin;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,11 +78,7 @@ interface RunSearchCases extends TidyUpRuns {
         String about = start("because", "ovs-lab/ovs-m7");
         transcript().indexStart(about, "ovs-m7", "because");
         String acting = start("because");
-        transcript()
-                .runner(
-                        new ScriptedCommandRunner().when("df").prints(""),
-                        new Origin(acting, "work-1", "Task_Ask", "olga"),
-                        () -> true)
+        recordingRunner(acting, new ScriptedCommandRunner().when("df").prints(""))
                 .run(new Target("ovs-lab", "OVS-M7"), Command.read("df", "df", Duration.ofSeconds(5)));
         String neither = start("because ovs-m7 is well");
 
@@ -261,7 +256,7 @@ interface RunSearchCases extends TidyUpRuns {
                     .contains("There is no page <span>22</span>.", "<a href=\"/runs?cluster=crowd\">")
                     .doesNotContain("No runs match.");
         } finally {
-            jdbc().sql("delete from ACT_HI_PROCINST where ID_ like 'crowd%'").update();
+            execute("delete from ACT_HI_PROCINST where ID_ like 'crowd%'");
         }
     }
 
@@ -353,9 +348,8 @@ interface RunSearchCases extends TidyUpRuns {
 
     @Test
     default void anEmptyListLeadsNobodyToAPageThatRefusesThem() {
-        jdbc().sql(
-                        "update ACT_HI_PROCINST set SUPER_PROCESS_INSTANCE_ID_ = 'hidden' where SUPER_PROCESS_INSTANCE_ID_ is null")
-                .update();
+        execute(
+                "update ACT_HI_PROCINST set SUPER_PROCESS_INSTANCE_ID_ = 'hidden' where SUPER_PROCESS_INSTANCE_ID_ is null");
         try {
             assertThat(get("aude", "/runs").body())
                     .contains("Nothing has been run yet.")
@@ -363,9 +357,8 @@ interface RunSearchCases extends TidyUpRuns {
             assertThat(get("olga", "/runs").body())
                     .contains("Runbooks are started on <a href=\"/\">the front page</a>");
         } finally {
-            jdbc().sql(
-                            "update ACT_HI_PROCINST set SUPER_PROCESS_INSTANCE_ID_ = null where SUPER_PROCESS_INSTANCE_ID_ = 'hidden'")
-                    .update();
+            execute(
+                    "update ACT_HI_PROCINST set SUPER_PROCESS_INSTANCE_ID_ = null where SUPER_PROCESS_INSTANCE_ID_ = 'hidden'");
         }
     }
 
@@ -373,11 +366,11 @@ interface RunSearchCases extends TidyUpRuns {
     default void givesNoTableOfRunsThatCannotBeRead() {
         start("because");
 
-        jdbc().sql("alter table ACT_HI_DETAIL rename to ACT_HI_ELSEWHERE").update();
+        execute("alter table ACT_HI_DETAIL rename to ACT_HI_ELSEWHERE");
         try {
             assertThat(get("aude", "/runs.csv").statusCode()).isEqualTo(500);
         } finally {
-            jdbc().sql("alter table ACT_HI_ELSEWHERE rename to ACT_HI_DETAIL").update();
+            execute("alter table ACT_HI_ELSEWHERE rename to ACT_HI_DETAIL");
         }
     }
 

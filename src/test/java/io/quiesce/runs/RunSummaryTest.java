@@ -29,6 +29,8 @@ class RunSummaryTest {
             new StartableRunbook("x-down", "Shut down", "", List.of(OFF, OF_AN_EDITOR), false),
             new StartableRunbook("x-up", "Restart", "Brings it back.", List.of(), false)));
 
+    private static final RunFacts RUNNING = run(RunState.running, null, "", List.of());
+
     private static RunFacts run(RunState state, @Nullable String outcome, String ending, List<Debt> owed) {
         return new RunFacts(
                 "4711",
@@ -62,21 +64,12 @@ class RunSummaryTest {
     }
 
     private static TimelineSpan phase(String name, int from, @Nullable Integer to) {
-        return new TimelineSpan(
-                "1",
-                name,
-                name,
-                SpanKind.phase,
-                THEN.plusSeconds(from),
-                to == null ? null : THEN.plusSeconds(to),
-                1,
-                1,
-                false);
+        Instant ended = to == null ? null : THEN.plusSeconds(to);
+        return new TimelineSpan("1", name, name, SpanKind.phase, THEN.plusSeconds(from), ended, 1, 1, false);
     }
 
     private static String atWork(DrainChart drain, TimelineSpan... spans) {
-        RunFacts run = run(RunState.running, null, "", List.of());
-        return RunSummary.of(run, List.of(), false, drain, List.of(spans), ENDS, THEN.plusSeconds(98))
+        return RunSummary.of(RUNNING, List.of(), false, drain, List.of(spans), ENDS, THEN.plusSeconds(98))
                 .sentence();
     }
 
@@ -100,15 +93,14 @@ class RunSummaryTest {
 
     @Test
     void saysThatAStepWaitsForItsTurnUnlessAPersonIsNeeded() {
-        RunFacts run = run(RunState.running, null, "", List.of());
         List<TimelineSpan> survey = List.of(phase("Survey", 0, null));
 
-        assertThat(RunSummary.of(run, List.of(), false, null, survey, ENDS, THEN)
+        assertThat(RunSummary.of(RUNNING, List.of(), false, null, survey, ENDS, THEN)
                         .waitingForTurn()
                         .sentence())
                 .isEqualTo("ovs: Survey. A step waits for its turn, because Quiesce already does as many as its"
                         + " settings allow.");
-        RunSummary broken = RunSummary.of(run, List.of(), true, null, survey, ENDS, THEN);
+        RunSummary broken = RunSummary.of(RUNNING, List.of(), true, null, survey, ENDS, THEN);
         assertThat(broken.waitingForTurn()).isEqualTo(broken);
     }
 
@@ -132,13 +124,14 @@ class RunSummaryTest {
 
     @Test
     void aQuestionComesBeforeWorkAndWhatBrokeBeforeAQuestion() {
-        RunFacts run = run(RunState.running, null, "", List.of());
         List<OpenTask> tasks =
                 List.of(new OpenTask("t", "1", "Task_A", "Approve plan", THEN, null, List.of("operator")));
 
-        assertThat(RunSummary.of(run, tasks, false, null, List.of(), ENDS, THEN).sentence())
+        assertThat(RunSummary.of(RUNNING, tasks, false, null, List.of(), ENDS, THEN)
+                        .sentence())
                 .isEqualTo("ovs: Approve plan waits for an answer.");
-        assertThat(RunSummary.of(run, tasks, true, null, List.of(), ENDS, THEN).tone())
+        assertThat(RunSummary.of(RUNNING, tasks, true, null, List.of(), ENDS, THEN)
+                        .tone())
                 .isEqualTo(Tone.bad);
     }
 

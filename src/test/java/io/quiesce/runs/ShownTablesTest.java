@@ -2,19 +2,18 @@ package io.quiesce.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.json.Json;
 import org.junit.jupiter.api.Test;
 
 class ShownTablesTest {
 
-    private static JsonNode json(String text) throws JsonProcessingException {
-        return new ObjectMapper().readTree(text.replace('\'', '"'));
+    private static JsonNode json(String text) {
+        return Json.readTree("the example", text.replace('\'', '"'));
     }
 
     @Test
-    void haveTheColumnsOfTheFormByTheirTitles() throws JsonProcessingException {
+    void haveTheColumnsOfTheFormByTheirTitles() {
         JsonNode shown = ShownTables.asInForm(
                 json(
                         """
@@ -28,7 +27,7 @@ class ShownTablesTest {
     }
 
     @Test
-    void ofTwoForTheSameRowsTheOneIsShownThatTheRowsFill() throws JsonProcessingException {
+    void ofTwoForTheSameRowsTheOneIsShownThatTheRowsFill() {
         JsonNode shown = ShownTables.asInForm(
                 json(
                         """
@@ -40,14 +39,14 @@ class ShownTablesTest {
     }
 
     @Test
-    void rowsThatAreNotThereStayAway() throws JsonProcessingException {
+    void rowsThatAreNotThereStayAway() {
         String nothing = "{'planView': {'changes': null}, 'tables': [{'rows': 'planView.changes', 'columns': []}]}";
 
         assertThat(ShownTables.asInForm(json(nothing))).isEqualTo(json("{'planView': {'changes': null}}"));
     }
 
     @Test
-    void whatAnEarlierReleaseKeptStaysAsItIs() throws JsonProcessingException {
+    void whatAnEarlierReleaseKeptStaysAsItIs() {
         JsonNode kept = json("{'drain': {'rows': [{'what': 'web01', 'uuid': '7'}]}}");
 
         assertThat(ShownTables.asInForm(kept)).isEqualTo(kept);

@@ -165,22 +165,14 @@ class StuckRunIT extends WithPages {
         String run = runs.start(Diagrams.oneStep(), script);
         leases.take(new Lease("test-ovs", run, "oneStep", "olga", "a test", Map.of(), Instant.now()));
         hang.awaitBegun(1);
-        jdbc().sql(
-                        "insert into shutdown_record (root_id, cluster, made_at, body) values (?, 'test-ovs', current_timestamp, 'torn')")
-                .param(run)
-                .update();
+        execute(
+                "insert into shutdown_record (root_id, cluster, made_at, body) values (?, 'test-ovs', current_timestamp, 'torn')",
+                run);
         return run;
     }
 
     private void mend(String run) {
-        jdbc().sql("delete from shutdown_record where root_id = ?").param(run).update();
-    }
-
-    private List<String> notes(String run) {
-        return jdbc().sql("select text from note where root_id = ? order by no")
-                .param(run)
-                .query(String.class)
-                .list();
+        execute("delete from shutdown_record where root_id = ?", run);
     }
 
     private HttpResponse<String> ask(String person, String run, String what) {

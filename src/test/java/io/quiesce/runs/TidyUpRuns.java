@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.command.Command;
+import io.quiesce.command.CommandRunner;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
 import io.quiesce.lease.Lease;
@@ -108,7 +109,7 @@ interface TidyUpRuns extends PageRequests {
     }
 
     default void recordCommands(String run, ScriptedCommandRunner nodes, String... lines) {
-        var recorded = transcript().runner(nodes, new Origin(run, "work-1", "Task_Ask", "olga"), () -> true);
+        var recorded = recordingRunner(run, nodes);
         for (String line : lines) {
             recorded.run(NODE, Command.read(line, line, Duration.ofSeconds(5)));
         }
@@ -125,14 +126,14 @@ interface TidyUpRuns extends PageRequests {
     }
 
     default void recordInput(String run, String input) {
-        transcript()
-                .runner(
-                        new ScriptedCommandRunner().when("python2.7 -").prints(""),
-                        new Origin(run, "work-1", "Task_Ask", "olga"),
-                        () -> true)
+        recordingRunner(run, new ScriptedCommandRunner().when("python2.7 -").prints(""))
                 .run(
                         NODE,
                         Command.read("python", "python2.7 -", Duration.ofSeconds(5))
                                 .withInput(input));
+    }
+
+    default CommandRunner recordingRunner(String run, ScriptedCommandRunner nodes) {
+        return transcript().runner(nodes, new Origin(run, "work-1", "Task_Ask", "olga"), () -> true);
     }
 }
