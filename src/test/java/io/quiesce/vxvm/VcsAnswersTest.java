@@ -127,7 +127,10 @@ class VcsAnswersTest {
     void onlyWhatMustBeOnlineFirstIsRequired() {
         dependencies = dependencies.replace("online local firm", "offline local");
         assertThat(read().group("ora_sg").orElseThrow().requires()).isEmpty();
+    }
 
+    @Test
+    void refusesAnUnknownChildAndAnErrorAsDependencies() {
         dependencies = "#Parent Child Relationship\nora_sg other online global soft\n";
         assertUnreadable(this::read).hasMessageContaining("other");
 

@@ -27,19 +27,31 @@ class VcsMutationTest {
             read.forEach(
                     (system, state) -> assertThat(text).containsPattern("A\\s+" + system + "\\s+" + state + "\\s"));
         });
+    }
+
+    @Test
+    void anEngineThatPromptsNeverReadsAsEnabled() {
         hold("PromptClusStop\n", VcsAnswers::engineShutdown, (text, read) -> assertThat(read)
                 .isNotEqualTo("Enable"));
     }
 
     @Test
-    void aFrozenGroupAndATroubledResourceStayWhatTheyAre() {
+    void theStatesOfAGroupAreThoseOfItsRows() {
         hold(Samples.STATES, found -> vcs(Map.of("states", found)), VcsMutationTest::statesAreSaid);
+    }
+
+    @Test
+    void aFrozenGroupStaysFrozen() {
         hold(Samples.GROUP_ATTRIBUTES, found -> vcs(Map.of("groups", found)), (text, read) -> {
             assertThat(read.groups()).extracting(ServiceGroup::name).containsExactly("cvm", "ora_sg");
             if (!read.group("ora_sg").orElseThrow().frozen()) {
                 assertThat(text).containsPattern("ora_sg\\s+TFrozen\\s+\\S+\\s+0");
             }
         });
+    }
+
+    @Test
+    void aResourceThatDisturbsALeaveNeverDisappears() {
         Set<ResourceTrouble> troubles = Set.copyOf(vcs(Map.of()).troubles());
         hold(Samples.RESOURCES, found -> vcs(Map.of("resources", found)), (text, read) -> {
             if (!read.troubles().containsAll(troubles)) {
@@ -52,6 +64,10 @@ class VcsMutationTest {
                 assertThat(text).doesNotContainPattern("CVMDeportOnOffline\\s+global\\s+1");
             }
         });
+    }
+
+    @Test
+    void aDependencyNeverDisappears() {
         hold(Samples.DEPENDENCIES, found -> vcs(Map.of("dependencies", found)), (text, read) -> assertThat(filled(text))
                 .isEqualTo(read.groups().stream()
                                 .mapToLong(group -> group.requires().size())

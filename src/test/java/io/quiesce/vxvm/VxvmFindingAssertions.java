@@ -20,12 +20,6 @@ abstract class VxvmFindingAssertions {
                 .toList();
     }
 
-    List<Finding> informing() {
-        return findings().stream()
-                .filter(finding -> finding.severity() == FindingSeverity.INFORMS)
-                .toList();
-    }
-
     void assertOnlyBlocks(String subject, String text) {
         assertThat(graver()).containsExactly(blocks(subject, text));
     }
@@ -39,6 +33,6 @@ abstract class VxvmFindingAssertions {
     }
 
     void assertInforms(String subject, String text) {
-        assertThat(informing()).contains(informs(subject, text));
+        assertThat(findings()).contains(informs(subject, text));
     }
 }

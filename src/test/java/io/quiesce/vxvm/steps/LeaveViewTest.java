@@ -141,17 +141,11 @@ class LeaveViewTest {
 
     @Test
     void namesWhoHoldsWhichVolumeInTheOrderOfTheirNames() {
-        Openness openness = new Openness(
-                2,
-                List.of(),
-                List.of(),
-                Map.of(
-                        "webdg/logvol",
-                        List.of(new Holder(HolderKind.NFS_EXPORT, "/weblogs")),
-                        "oradg/oravol",
-                        List.of(
-                                new Holder(HolderKind.MOUNT, "/oradata"),
-                                new Holder(HolderKind.PROCESS, "pid 7 (vi, user root)"))));
+        List<Holder> ofLogs = List.of(new Holder(HolderKind.NFS_EXPORT, "/weblogs"));
+        List<Holder> ofDatabase = List.of(
+                new Holder(HolderKind.MOUNT, "/oradata"), new Holder(HolderKind.PROCESS, "pid 7 (vi, user root)"));
+        Openness openness =
+                new Openness(2, List.of(), List.of(), Map.of("webdg/logvol", ofLogs, "oradg/oravol", ofDatabase));
 
         assertThat(leave(MASTER, new Reading.Read<>(openness)).volumes())
                 .containsExactly(

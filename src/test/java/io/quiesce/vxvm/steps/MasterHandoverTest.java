@@ -21,43 +21,39 @@ class MasterHandoverTest {
 
     private static final LeavePlan TO_VX1 = Leaving.plan(List.of(), List.of(), "vx1");
 
+    private final Member master = member("vx3", MASTER, "vx3.lab");
+    private final Member slave = member("vx3", SLAVE, "vx1.lab");
+
     @Test
     void theMasterHandsItsRoleOnInAQuietCluster() {
-        assertThat(MasterHandover.of(
-                        TO_VX1, member("vx3", MASTER, "vx3.lab"), Optional.of(member("vx1", SLAVE, "vx3.lab"))))
+        assertThat(MasterHandover.of(TO_VX1, master, Optional.of(member("vx1", SLAVE, "vx3.lab"))))
                 .isEqualTo(new HandRoleTo("vx1.lab"));
     }
 
     @Test
     void nobodyIsAskedWhileSomebodyLeaves() {
-        assertThat(MasterHandover.of(
-                        TO_VX1, member("vx3", MASTER, "vx3.lab"), Optional.of(member("vx1", SLAVE, "vx3.lab", 1))))
+        assertThat(MasterHandover.of(TO_VX1, master, Optional.of(member("vx1", SLAVE, "vx3.lab", 1))))
                 .isEqualTo(new AwaitQuietCluster("vx3", "The cluster is reconfiguring, as vx1 says."));
     }
 
     @Test
     void itIsOverOnceNobodyTakesTheNodeForTheMaster() {
-        assertThat(MasterHandover.of(
-                        TO_VX1, member("vx3", SLAVE, "vx1.lab"), Optional.of(member("vx1", MASTER, "vx1.lab"))))
+        assertThat(MasterHandover.of(TO_VX1, slave, Optional.of(member("vx1", MASTER, "vx1.lab"))))
                 .isEqualTo(new NothingToHandOver());
-        assertThat(MasterHandover.of(
-                        TO_VX1, member("vx3", SLAVE, "vx1.lab"), Optional.of(member("vx1", SLAVE, "vx3.lab"))))
+        assertThat(MasterHandover.of(TO_VX1, slave, Optional.of(member("vx1", SLAVE, "vx3.lab"))))
                 .isEqualTo(new AwaitQuietCluster("vx1", "vx1 still names vx3.lab as the master."));
     }
 
     @Test
     void aNodeThatHasBecomeTheMasterSinceThePlanHandsTheRoleToNobody() {
-        assertThat(MasterHandover.of(Leaving.plan(), member("vx3", MASTER, "vx3.lab"), Optional.empty()))
-                .isEqualTo(new NoSuccessor());
-        assertThat(MasterHandover.of(Leaving.plan(), member("vx3", SLAVE, "vx1.lab"), Optional.empty()))
-                .isEqualTo(new NothingToHandOver());
+        assertThat(MasterHandover.of(Leaving.plan(), master, Optional.empty())).isEqualTo(new NoSuccessor());
+        assertThat(MasterHandover.of(Leaving.plan(), slave, Optional.empty())).isEqualTo(new NothingToHandOver());
     }
 
     /** Below cluster protocol 100 the role cannot be handed on. */
     @Test
     void aMasterLeavesWithoutASuccessorOnlyWithConsent() {
         Finding consent = Finding.needsConsent("vx3", "Too old.").ofKind(LeaveFindings.LEAVES_AS_MASTER);
-        Member master = member("vx3", MASTER, "vx3.lab");
 
         assertThat(MasterHandover.asApproved(
                         new SurveyedLeave(Leaving.plan(), List.of(consent)), master, Optional.empty()))

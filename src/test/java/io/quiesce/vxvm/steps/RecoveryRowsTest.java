@@ -20,7 +20,7 @@ class RecoveryRowsTest {
     private final Locale usual = Locale.getDefault();
 
     @AfterEach
-    void speakAsUsual() {
+    void restoreTheLocale() {
         Locale.setDefault(usual);
     }
 

@@ -35,6 +35,7 @@ class RejoinPlanTest {
     }
 
     static Stream<RejoinPlan> differing() {
+        List<String> reversed = List.of(BACK.get(1), BACK.get(0));
         return Stream.of(
                 new RejoinPlan("b", "vx-3", "vx-3.lab", Actor.VCS, "cvm", MEMBERS, STOPPED, "run-1", "", BACK),
                 new RejoinPlan("vx-lab", "vx-3", "b", Actor.VCS, "cvm", MEMBERS, STOPPED, "run-1", "", BACK),
@@ -45,13 +46,7 @@ class RejoinPlanTest {
                 plan("vx-3", Actor.VCS, MEMBERS, "user initiated abort", "run-1", BACK),
                 plan("vx-3", Actor.VCS, MEMBERS, STOPPED, "run-2", BACK),
                 plan("vx-3", Actor.VCS, MEMBERS, STOPPED, "run-1", List.of()),
-                plan(
-                        "vx-3",
-                        Actor.VCS,
-                        MEMBERS,
-                        STOPPED,
-                        "run-1",
-                        List.of("start collector", "bring the service group oradb online")));
+                plan("vx-3", Actor.VCS, MEMBERS, STOPPED, "run-1", reversed));
     }
 
     @ParameterizedTest

@@ -29,6 +29,8 @@ class UnmountingTest {
     private static final DrainRow ORACLE = new DrainRow("pid 4242 (oracle)", "vx3", "oradg/oravol", "process");
     private static final PrimaryMove PRIMARY = new PrimaryMove("/data", "vx1");
     private static final GroupMove MOUNTS = new GroupMove("ora_mnt", "", true);
+    private static final ClusterMount DATA_AS_PRIMARY =
+            new ClusterMount("oradg/oravol", "/data", "", false, "", "vx3.lab", "");
     private static final LeavePlan PLAN = Leaving.plan(List.of(MOUNTS), List.of(PRIMARY), "");
 
     private static Optional<Vcs> group(String... states) {
@@ -37,18 +39,14 @@ class UnmountingTest {
 
     @Test
     void thePrimaryMovesBeforeAnythingElse() {
-        ClusterMount ofTheNode = new ClusterMount("oradg/oravol", "/data", "", false, "", "vx3.lab", "");
-
-        assertThat(Unmounting.next(PLAN, Set.of(), mounted(MONDAY, ofTheNode), List.of(ORACLE), group("ONLINE")))
+        assertThat(Unmounting.next(PLAN, Set.of(), mounted(MONDAY, DATA_AS_PRIMARY), List.of(ORACLE), group("ONLINE")))
                 .isEqualTo(new MovePrimary(PRIMARY));
     }
 
     /** No other node could become the primary, so a handover would be refused again and again. */
     @Test
     void aFileSystemThatNobodyElseHasMountedIsUnmountedByItsPrimary() {
-        ClusterMount ofTheNode = new ClusterMount("oradg/oravol", "/data", "", false, "", "vx3.lab", "");
-
-        assertThat(Unmounting.next(PLAN, Set.of("/data"), mounted(ofTheNode), List.of(), group("ONLINE")))
+        assertThat(Unmounting.next(PLAN, Set.of("/data"), mounted(DATA_AS_PRIMARY), List.of(), group("ONLINE")))
                 .isEqualTo(new TakeOffline(MOUNTS, false));
     }
 
