@@ -84,7 +84,11 @@ final class Sketch {
 
     /** The element with the same id as one of another sketch of the same diagram. */
     Element same(Element other) {
-        return byId(id(other));
+        if (other.hasAttribute("id")) {
+            return byId(id(other));
+        }
+        // such as a timeDuration
+        return list(same((Element) other.getParentNode()), other.getLocalName()).get(0);
     }
 
     Element byId(String id) {
