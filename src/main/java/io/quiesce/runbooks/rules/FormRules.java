@@ -158,8 +158,8 @@ final class FormRules {
     }
 
     private static boolean isShown(JsonNode field) {
-        return FIELD_TYPES.contains(type(field))
-                && (!type(field).equals("iframe") || field.path("url").asText().startsWith("https://"));
+        String url = field.path("url").asText();
+        return FIELD_TYPES.contains(type(field)) && (!type(field).equals("iframe") || url.startsWith("https://"));
     }
 
     private static String type(JsonNode field) {
