@@ -76,7 +76,7 @@ def vxstat(arguments):
 
 
 def print_statistics(group, names, node, recovery, interval, count):
-    before = {}
+    last_blocks = {}
     for round_ in range(count):
         if round_:
             time.sleep(interval or 1)
@@ -92,27 +92,27 @@ def print_statistics(group, names, node, recovery, interval, count):
         for each in groups:
             for volume in each["volumes"]:
                 if not names or volume["name"] in names:
-                    row(found, each["name"] + "/" + volume["name"], node, recovery, before)
+                    print_row(found, each["name"] + "/" + volume["name"], node, recovery, last_blocks)
         sys.stdout.flush()
     return 0
 
 
-def row(found, name, node, recovery, before):
+def print_row(found, name, node, recovery, last_blocks):
     """Prints a volume's counters. The first row counts from the boot, each later one from the previous row (section 2.6)."""
     short = name.partition("/")[2]
     if recovery:
         record = found.recovering().get(name)
         done = progress(record, node_state.now()) if record else 0.0
         blocks = int((found.times_recovered(name) + done) * sectors(name))
-        shown = blocks - before.get(name, 0) if name in before else blocks
-        before[name] = blocks
+        shown = blocks - last_blocks.get(name, 0) if name in last_blocks else blocks
+        last_blocks[name] = blocks
         print(inferred_vxvm.VXSTAT_RECOVERY % ("vol", short, shown // 128, shown))
         return
     nodes = node_state.nodes() if node is None else [each for each in node_state.nodes() if str(found.node(each)["nid"]) == node]
     users = sum(1 for each in nodes if found.openers(each, name))
     blocks = int(node_state.now() % 1000000 * USED_BLOCKS_PER_SECOND) * users if users else 0
-    shown = max(0, blocks - before[name]) if name in before else blocks
-    before[name] = blocks
+    shown = max(0, blocks - last_blocks[name]) if name in last_blocks else blocks
+    last_blocks[name] = blocks
     print("vol %-12s %9d %9d %9d %9d %6.2f %6.2f" % (short, shown // 32, shown // 64, shown, shown // 2, 8.3 if users else 0, 0.47 if users else 0))
 
 
@@ -143,11 +143,11 @@ def resync(group, volume):
         sys.stderr.write(MOVING)
         return inferred_vxvm.FAILED_CODE
 
-    def begin(now):
-        now.needs_resync(name, None)
-        if now.reconfiguration() is None and now.state(name) == "NEEDSYNC":
-            now.begin_resync(name)
+    def begin(cluster):
+        cluster.needs_resync(name, None)
+        if cluster.reconfiguration() is None and cluster.state(name) == "NEEDSYNC":
+            cluster.begin_resync(name)
 
     vx_programs.act(begin)
-    vx_programs.wait_while(lambda now: now.state(name) != "ACTIVE")
+    vx_programs.wait_while(lambda cluster: cluster.state(name) != "ACTIVE")
     return 0

@@ -14,7 +14,7 @@ import org.springframework.security.core.authority.SimpleGrantedAuthority;
 /**
  * Authenticates people against the engine's own logins.
  *
- * <p>An attempt after wrong passwords takes some seconds, see {@link Guesses}. A refusal does not say why.
+ * <p>After wrong passwords, the next attempt is delayed by some seconds, see {@link Guesses}. A refusal does not say why.
  */
 final class EngineLogin implements AuthenticationProvider {
 

@@ -25,7 +25,7 @@ final class OnBehalf {
         return as(() -> identity.setAuthentication(person, groups), act);
     }
 
-    /** Gives operator rights to the login that reports a power failure. A power supply has no rights of its own. */
+    /** Acts with operator rights under the login that reported a power failure, which may be a power supply's. */
     <T> T ofOperator(String person, Supplier<T> act) {
         return as(() -> identity.setAuthentication(person, List.of(OPERATOR)), act);
     }
@@ -51,7 +51,7 @@ final class OnBehalf {
         }
     }
 
-    /** Returns a refusal if the second person is no longer an approver; otherwise empty. */
+    /** Returns a refusal if the person who approved in advance is no longer an approver; otherwise empty. */
     Optional<String> lacks(Approval approval) {
         String person = String.valueOf(approval.approvedBy());
         return groups(person).contains(Approval.APPROVER)

@@ -1,7 +1,7 @@
 package io.quiesce.lease;
 
 /**
- * A controller whose power was seen to change with a node.
+ * A management controller proved to belong to a node: its power reading changed when only that node went off or on.
  *
  * @param address the controller's address; empty if no such change was seen
  * @param uuid the UUID that the controller reported then; empty if it reported none

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** Selects the nodes of a step among those of the cluster that the run holds, as its diagram says. */
+/** Resolves a step's {@code nodes} input to nodes of the cluster whose lease the run holds. */
 @Described.Part(
         inputs =
                 @Described.Input(
@@ -42,7 +42,7 @@ final class ChosenNodes {
     /**
      * Returns the selected nodes, minus those left out at the start of the run. The result may be empty.
      *
-     * @throws StepRefused if nothing is selected: an empty selection never means all
+     * @throws StepRefused if the {@code nodes} input itself selects no node; an empty input never means all
      */
     List<Target> of(Assignment assignment) {
         RunScope scope = scope(assignment.rootId());

@@ -89,7 +89,7 @@ public final class OwnControllers {
     }
 
     /**
-     * Stores the power state of all nodes before a run switches one, so that the change can prove its controller.
+     * Stores the power state of all nodes before a run switches one, to see later which controller follows that node.
      * Stores nothing if several nodes are switched, the controller is already proved, or another run holds a lease.
      */
     public void beforeChange(String rootId, Collection<Target> switched, CommandRunner runner) {
@@ -144,16 +144,17 @@ public final class OwnControllers {
         return Ownership.of(look.at(List.of(target), runner)).get(target) instanceof Ownership.Own;
     }
 
+    /** Probes the given nodes, and revokes each stored proof in this cluster that is now contradicted. */
     private ControllerFindings findings(String cluster, Collection<Target> asked, CommandRunner runner) {
         List<ControlledNode> seen = look.at(asked, runner);
         Map<Target, Ownership> ownerships = Ownership.of(seen);
         ownerships.keySet().removeIf(target -> !target.cluster().equals(cluster));
-        Map<Target, String> places = new TreeMap<>();
-        Map<Target, String> silent = new TreeMap<>();
+        Map<Target, String> addresses = new TreeMap<>();
+        Map<Target, String> whyPowerUnknown = new TreeMap<>();
         seen.forEach(node -> {
-            places.put(node.node(), node.controller());
+            addresses.put(node.node(), node.controller());
             if (node.power().orElse(null) instanceof PowerState.PowerUnknown unknown) {
-                silent.put(node.node(), unknown.why());
+                whyPowerUnknown.put(node.node(), unknown.why());
             }
         });
         ownerships.forEach((target, ownership) -> {
@@ -161,7 +162,7 @@ public final class OwnControllers {
                 controllers.changed(target.cluster(), target.node(), ProvedController.NONE);
             }
         });
-        return new ControllerFindings(cluster, ownerships, places, silent);
+        return new ControllerFindings(cluster, ownerships, addresses, whyPowerUnknown);
     }
 
     private List<ControlledNode> probe(String cluster, CommandRunner runner) {

@@ -49,7 +49,7 @@ class ArakoonCensusTest {
                 .orElseThrow();
     }
 
-    private void is(String node, MemberState state) {
+    private void reportsState(String node, MemberState state) {
         answers.put(at(node), read(Map.of("ovsdb", state, "voldrv", state)));
     }
 
@@ -94,7 +94,7 @@ class ArakoonCensusTest {
     }
 
     @Test
-    void aMasterThatNobodyLookedAtDoesNotAnswerEither() {
+    void aMasterThatWasNotAskedIsAnUnhealthyMember() {
         nodes.remove("m3");
 
         assertThat(trouble("m3")).contains("was not asked");
@@ -130,14 +130,14 @@ class ArakoonCensusTest {
     }
 
     @Test
-    void aClusterThatStandsElsewhereNeedsNobodyHere() {
+    void aClusterWithNoMemberInTheInventoryIsLeftOut() {
         configured("ovsdb", "x1", "x2", "x3");
 
         assertThat(clusters()).extracting(ArakoonCluster::name).containsExactly("voldrv");
     }
 
     @Test
-    void aSilentMasterIsTheMemberThatNobodyElseIs() {
+    void anUnmatchedMemberIdIsAssignedToTheSilentMaster() {
         configured("ovsdb", "m1", "m2", "id of m3");
         readings.put(at("m3"), unreachable());
 
@@ -171,7 +171,7 @@ class ArakoonCensusTest {
 
     @Test
     void whoCatchesUpIsNotHealthyThoughItKnowsTheMaster() {
-        is("m3", Fixtures.CATCHES_UP);
+        reportsState("m3", Fixtures.CATCHES_UP);
 
         assertThat(trouble("m3")).isEqualTo("still catches up with the master (Slave_discovered_other_master)");
         assertThat(cluster("ovsdb").quorum()).isEqualTo(new Quorum(3, 2));
@@ -199,7 +199,7 @@ class ArakoonCensusTest {
 
     @Test
     void whereSeveralLeadNobodyIsHealthy() {
-        is("m3", Fixtures.LEADS);
+        reportsState("m3", Fixtures.LEADS);
 
         assertThat(cluster("ovsdb").master()).isEmpty();
         assertThat(trouble("m2")).isEqualTo("is one of several that lead: m1, m3");
@@ -207,7 +207,7 @@ class ArakoonCensusTest {
 
     @Test
     void aMasterWithoutAMajorityLeadsNobody() {
-        is("m2", Fixtures.SEEKS);
+        reportsState("m2", Fixtures.SEEKS);
         readings.put(at("m3"), unreachable());
 
         assertThat(cluster("ovsdb").master()).isEmpty();
@@ -226,9 +226,9 @@ class ArakoonCensusTest {
     }
 
     @Test
-    void anAnswerThatWasNotReadOrDoesNotTellIsNotHealthy() {
+    void aMemberWithAnUnreadOrUnknownStateIsNotHealthy() {
         answers.put(at("m1"), unreachable());
-        is("m2", new MemberState(PaxosStanding.UNKNOWN, true, "exit code 1: what"));
+        reportsState("m2", new MemberState(PaxosStanding.UNKNOWN, true, "exit code 1: what"));
 
         assertThat(trouble("m1")).contains("could not be asked", "no route");
         assertThat(trouble("m2")).isEqualTo("does not say how it is: exit code 1: what");
@@ -236,16 +236,16 @@ class ArakoonCensusTest {
 
     @Test
     void aMemberThatOnlyKnowsTheMasterIsHealthyWithoutProof() {
-        is("m2", new MemberState(PaxosStanding.FOLLOWS, false, "id-m1"));
+        reportsState("m2", new MemberState(PaxosStanding.FOLLOWS, false, "id-m1"));
 
         assertThat(trouble("m2")).isEqualTo("healthy");
         assertThat(cluster("ovsdb").unproved()).containsExactly("m2");
     }
 
     @Test
-    void aLeaderMayHaveANameOfItsOwn() {
+    void aLeadersNameNeedNotBeANodeName() {
         for (String node : List.of("m1", "m2", "m3")) {
-            is(node, new MemberState(PaxosStanding.FOLLOWS, false, "pilot"));
+            reportsState(node, new MemberState(PaxosStanding.FOLLOWS, false, "pilot"));
         }
 
         assertThat(cluster("ovsdb").master()).contains("pilot");

@@ -47,7 +47,7 @@ interface FrontPageCases extends TidyUpRuns {
     }
 
     @Test
-    default void saysAtTheFrontDoorWhatIsOnAndWhatWaits() {
+    default void showsAnActiveRunWithItsQuestionAndItsFailure() {
         String run = start("because", "ovs-lab/ovs-m1");
         breakStep(run, "no broom <b>anywhere</b>");
 
@@ -145,7 +145,7 @@ interface FrontPageCases extends TidyUpRuns {
     }
 
     @Test
-    default void passesOverARunWithoutApprovalUnlessItActed() {
+    default void clusterStateIgnoresAnUnapprovedRunUnlessItActed() {
         String ended = finish(start("because"));
         String rejected = start("because");
         bean(Plans.class).keep(rejected, "ovs-lab", "hash", "{}", "surveyEnvironment");

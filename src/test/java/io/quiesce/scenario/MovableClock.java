@@ -14,6 +14,7 @@ final class MovableClock extends Clock {
 
     private volatile Duration ahead = Duration.ZERO;
 
+    /** Makes this clock the one that the application uses. */
     @TestConfiguration(proxyBeanMethods = false)
     static class Wound {
         @Bean

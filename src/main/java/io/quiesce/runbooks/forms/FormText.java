@@ -39,9 +39,9 @@ final class FormText {
             String expression = tag.group(1).strip();
             from = tag.end();
             if (expression.startsWith("#")) {
-                int end = end(template, from);
-                text.append(block(expression, template.substring(from, end), feel));
-                from = afterTag(template, end);
+                int bodyEnd = closingTagStart(template, from);
+                text.append(block(expression, template.substring(from, bodyEnd), feel));
+                from = afterTag(template, bodyEnd);
             } else if (!expression.startsWith("/")) {
                 text.append(feel.text(expression));
             }
@@ -49,6 +49,7 @@ final class FormText {
         return text.append(plain(template.substring(from))).toString();
     }
 
+    /** Renders an {@code #if} block if its condition holds, and any other block once for each item of its list. */
     private static String block(String head, String body, Feel feel) {
         String[] parts = head.split("\\s+", 2);
         String expression = parts.length < 2 ? "null" : parts[1];
@@ -63,7 +64,7 @@ final class FormText {
     }
 
     /** Returns the index of the block's closing tag, or the length of the template if there is none. */
-    private static int end(String template, int from) {
+    private static int closingTagStart(String template, int from) {
         Matcher tag = TAG.matcher(template);
         int open = 1;
         int place = from;

@@ -98,7 +98,7 @@ final class WaitRules {
     private static boolean isLimitedAtBorder(Diagram diagram, ModelElementInstance node) {
         return diagram.boundariesOf(node).stream()
                 .filter(WaitRules::isTimer)
-                .anyMatch(event -> event.cancelActivity() || leadsToAnEnd(diagram, event));
+                .anyMatch(event -> event.cancelActivity() || leadsToPersonOrTermination(diagram, event));
     }
 
     /** Whether a boundary timer or a timer event sub-process limits one of the enclosing scopes. */
@@ -113,9 +113,9 @@ final class WaitRules {
                                 .anyMatch(WaitRules::isTimer));
     }
 
-    /** Whether a non-interrupting timer leads to a user task or to a terminate end event. */
-    private static boolean leadsToAnEnd(Diagram diagram, FlowNode timer) {
-        return diagram.reachableFrom(timer).stream()
+    /** Whether the given node leads to a user task or to a terminate end event. */
+    private static boolean leadsToPersonOrTermination(Diagram diagram, FlowNode from) {
+        return diagram.reachableFrom(from).stream()
                 .anyMatch(node -> asks(diagram, node) || has(node, TerminateEventDefinition.class));
     }
 
@@ -140,16 +140,16 @@ final class WaitRules {
         return diagram.all(IntermediateCatchEvent.class).filter(WaitRules::isTimer);
     }
 
-    /** Whether another branch of the scope has a user task or timer that leads on to a person or terminates it. */
+    /** Whether a user task or timer on another branch leads to a person or to a terminate end event. */
     private static boolean isLimitedBeside(Diagram diagram, FlowNode node) {
-        Set<FlowNode> begun = diagram.in(node.getParentElement(), StartEvent.class)
+        Set<FlowNode> reachableFromStart = diagram.in(node.getParentElement(), StartEvent.class)
                 .flatMap(start -> diagram.reachableFrom(start).stream())
                 .collect(Collectors.toSet());
         return Stream.concat(diagram.all(UserTask.class), timers(diagram))
-                .filter(begun::contains)
+                .filter(reachableFromStart::contains)
                 .filter(other -> !diagram.reachableFrom(node).contains(other)
                         && !diagram.reachableFrom(other).contains(node))
-                .anyMatch(other -> leadsToAnEnd(diagram, other) && !comesBack(diagram, other));
+                .anyMatch(other -> leadsToPersonOrTermination(diagram, other) && !comesBack(diagram, other));
     }
 
     /** Whether a run can loop back to the node without asking a person, and without a step requesting the round. */

@@ -70,7 +70,7 @@ final class LeaveSteps {
         return waited.compareTo(settings.doneWithin()) < 0 ? Optional.empty() : Optional.of(waited);
     }
 
-    /** Records a sample with the reasons why the leave is waiting. An empty list means that the wait is over. */
+    /** Records a sample with the reasons why the node cannot leave yet. An empty list means that the wait is over. */
     void recordWait(Assignment assignment, LeavePlan plan, List<String> reasons) {
         List<DrainRow> rows = reasons.stream()
                 .map(reason -> new DrainRow(reason, plan.node(), "waits"))
@@ -78,9 +78,9 @@ final class LeaveSteps {
         drains.keep(assignment, "leave", "reasons", rows);
     }
 
-    /** Whether the probe could not even be started. A failed or unparseable probe does not mean the host is down. */
+    /** Whether the probe could not even be started. False if it started, but failed or could not be parsed. */
     static boolean isOffTheNetwork(Reading<?> look) {
-        return look instanceof NotRead<?> silent && silent.result() instanceof CommandResult.NotStarted;
+        return look instanceof NotRead<?> unread && unread.result() instanceof CommandResult.NotStarted;
     }
 
     static String notAskedSentence(List<String> obstacles) {
@@ -107,9 +107,9 @@ final class LeaveSteps {
      * connection or a timeout is not a refusal: the caller probes for the result.
      */
     static Optional<String> refusal(Reading<ActReceipt> asked) {
-        if (asked instanceof NotRead<ActReceipt> lost) {
-            return lost.result() instanceof CommandResult.NotStarted && !lost.isSilence()
-                    ? Optional.of(lost.why())
+        if (asked instanceof NotRead<ActReceipt> unread) {
+            return unread.result() instanceof CommandResult.NotStarted && !unread.isSilence()
+                    ? Optional.of(unread.why())
                     : Optional.empty();
         }
         return asked.asOptional()

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** RabbitMQ that stops, waits, gives up, is split and loses a member, against recorded outputs and the field notes 6.1 to 6.3. */
+/** Checks the lab's RabbitMQ against recorded outputs and the field notes 6.1 to 6.3. */
 @ExtendWith(WhenTheLabChanges.class)
 class BrokerTest {
 
@@ -43,7 +43,7 @@ class BrokerTest {
         }
 
         @Test
-        void waitsForTheLastOneAndSaysSoAsRecorded() {
+        void waitsForTheBrokerThatStoppedLastAsRecorded() {
             Past past = new Past(hosts, 1000);
             past.shutDown("node1", 10);
             past.shutDown("node2", 20);
@@ -79,7 +79,7 @@ class BrokerTest {
         }
 
         @Test
-        void isNotThereAndSaysSoAsRecorded() {
+        void answersAsRecordedWhileItsServiceIsStopped() {
             hosts.on("node2", "systemctl stop rabbitmq-server");
 
             sameButForProcessNumbers("rabbitmqctl list_queues", "rabbit-list_queues-stopped");
@@ -229,7 +229,7 @@ class BrokerTest {
         }
 
         @Test
-        void standsAloneOnAnExtra() {
+        void theBrokerOfAnExtraNodeIsAClusterOfOne() {
             Past past = new Past(lab, 1000);
             past.shutDown("ovs-e1", 10);
             past.boots("ovs-e1", 100);
