@@ -47,8 +47,9 @@ final class Tasklist {
 
     void logIn(String person, String password) {
         driver.get(url);
-        type(By.cssSelector("input[ng-model='username']"), person);
+        // the name comes last: Tasklist moves the focus there soon after its start, even in the middle of a password
         type(By.cssSelector("input[ng-model='password']"), password);
+        type(By.cssSelector("input[ng-model='username']"), person);
         click(By.cssSelector("form button[type='submit']"));
         see(startProcess());
     }
