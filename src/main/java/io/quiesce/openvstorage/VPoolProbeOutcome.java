@@ -2,7 +2,7 @@ package io.quiesce.openvstorage;
 
 import java.util.List;
 
-/** What a {@link VPoolProbe} found out about one vPool on one node. */
+/** The result of a {@link VPoolProbe} for one vPool on one node. */
 public sealed interface VPoolProbeOutcome {
 
     /** Returns the probe files that may still exist. They must be removed later. */
