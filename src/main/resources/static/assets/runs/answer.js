@@ -1,9 +1,8 @@
 // Fills the top of the run page: the state of the run, what to do, and the last known state of each node.
 
-import { setText, show } from './elements.js';
+import { byId, setText, show } from './elements.js';
 import { countsByPresence, showNodes } from './nodes.js';
 
-const byId = id => document.getElementById(id);
 const title = document.title;
 
 export function showAnswer({ answer, nodes, ahead }) {

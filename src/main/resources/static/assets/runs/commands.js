@@ -5,24 +5,23 @@ import { lazyDetails } from './folded.js';
 import { tone } from './source.js';
 import { bytes, clock, duration, moment } from './words.js';
 
-const PORTION = 100;
-
 // The server sends at most this many commands at once. If more are needed, the list starts afresh to avoid a gap.
 const MAX_PORTION = 200;
+const PROBE = /^\s*(?:section|ask) [a-z][a-z0-9-]* (?:timeout -s KILL \d+ )?(.+)$/;
 
 export class CommandList {
 
+  list = element('div', { class: 'q-commands' });
+  empty = element('p', { class: 'q-quiet', text: 'No command has been sent yet.' });
+  known = new Map();
+  // The total on the server, of which the list may show only some. Null until the server has told it.
+  count = null;
+  // Grows with each replace(), so that responses to earlier requests can be dropped.
+  generation = 0;
+  runEndedAt = null;
+
   constructor(host, source) {
     this.source = source;
-    this.list = element('div', { class: 'q-commands' });
-    this.empty = element('p', { class: 'q-quiet', text: 'No command has been sent yet.' });
-    this.known = new Map();
-    // The total on the server, of which the list may show only some. Null until the server has told it.
-    this.count = null;
-    // Grows with each replace(), so that responses to earlier requests can be dropped.
-    this.generation = 0;
-    // Null while the run is going on.
-    this.runEndedAt = null;
     host.append(this.empty, this.list);
   }
 
@@ -69,7 +68,7 @@ export class CommandList {
   }
 
   async loadOlder(filter = {}) {
-    const commands = await this.fetchPortion(filter, { limit: PORTION, before: Math.min(...this.known.keys()) });
+    const commands = await this.fetchPortion(filter, { before: Math.min(...this.known.keys()) });
     if (commands !== null) {
       this.update(commands);
     }
@@ -133,9 +132,8 @@ export class CommandList {
     }
     const hint = `SHA-256 of all of it: ${output.sha256 || 'not known, the node did not keep it'}`;
     const caption = `${title}, ${bytes(output.bytes)}${output.cut ? ', the beginning' : ''} `;
-    const link = output.cut
-      ? element('a', { href: this.source.outputUrl(command.no, stream), text: 'show all that is kept' })
-      : null;
+    const href = this.source.isRecord ? null : this.source.address('commands', command.no, stream);
+    const link = output.cut ? element('a', { href, text: 'show all that is kept' }) : null;
     return [
       element('p', { class: 'q-stream', title: hint }, caption, link),
       element('pre', { class: `q-${stream}`, tabindex: '0', 'aria-label': title, text: output.text }),
@@ -146,10 +144,7 @@ export class CommandList {
 // Shortens a script to one row: its probes if it has any, else its first line apart from the PATH setting.
 export function inOneRow(line) {
   const lines = line.split('\n');
-  const probes = lines
-    .map(each => /^\s*(?:section|ask) [a-z][a-z0-9-]* (?:timeout -s KILL \d+ )?(.+)$/.exec(each))
-    .filter(match => match)
-    .map(match => match[1]);
+  const probes = lines.flatMap(each => PROBE.exec(each)?.[1] ?? []);
   if (probes.length > 0) {
     return probes.join('; ');
   }

@@ -23,36 +23,27 @@ export class RunDiagram {
     this.number = ++diagramCount;
     this.tabs = element('div', { class: 'q-tabs', role: 'tablist', 'aria-label': 'Processes of this run' });
     this.tabs.addEventListener('keydown', event => this.switchTabByKey(event));
-    this.canvas = element('div', {
-      class: 'q-canvas', role: 'tabpanel', id: `q-panel-${this.number}`,
-    });
+    this.canvas = element('div', { class: 'q-canvas', role: 'tabpanel', id: `q-panel-${this.number}` });
     this.summary = element('p', { class: 'q-where', 'aria-live': 'polite' });
-    this.frame = element('div', { class: 'q-diagram' }, this.canvas, this.buttons());
-    host.append(this.tabs, this.summary, this.frame, legend());
-    this.xml = new Map();
+    const frame = element('div', { class: 'q-diagram' }, this.canvas, this.buttons());
+    host.append(this.tabs, this.summary, frame, legend());
+    this.xml = {};
     this.drawnDefinition = null;
     this.marked = [];
     this.drawQueue = Promise.resolve();
   }
 
   buttons() {
-    const button = (text, label, act) =>
-      element('button', { type: 'button', 'aria-label': label, title: label, text, onclick: act });
+    const button = (text, label, act) => element('button', {
+      type: 'button', 'aria-label': label, title: label, text,
+      onclick: () => this.viewer && act(this.viewer.get('canvas')),
+    });
+    const zoomBy = factor => canvas => canvas.zoom(clamp(canvas.zoom() * factor, 0.2, 4), 'auto');
     return element('div', { class: 'q-zoom' },
-      button('+', 'Zoom in', () => this.zoomBy(1.25)),
-      button('−', 'Zoom out', () => this.zoomBy(0.8)),
-      button('⤢', 'Show the whole diagram', () => this.withCanvas(canvas => canvas.zoom('fit-viewport', 'auto'))),
-      button('◎', 'Show where it is', () => this.goToToken()));
-  }
-
-  withCanvas(act) {
-    if (this.viewer) {
-      act(this.viewer.get('canvas'));
-    }
-  }
-
-  zoomBy(factor) {
-    this.withCanvas(canvas => canvas.zoom(Math.max(0.2, Math.min(4, canvas.zoom() * factor)), 'auto'));
+      button('+', 'Zoom in', zoomBy(1.25)),
+      button('−', 'Zoom out', zoomBy(0.8)),
+      button('⤢', 'Show the whole diagram', canvas => canvas.zoom('fit-viewport', 'auto')),
+      button('◎', 'Show where it is', canvas => this.goToToken(canvas, true)));
   }
 
   switchTabByKey(event) {
@@ -71,7 +62,7 @@ export class RunDiagram {
   openCalledProcess(activity) {
     const called = this.calledBy(this.canvas.dataset.instance).filter(each => each.calledFrom === activity);
     if (called.length > 0) {
-      this.chosenId = called[called.length - 1].id;
+      this.chosenId = called.at(-1).id;
       this.render();
     }
   }
@@ -126,18 +117,17 @@ export class RunDiagram {
   // The instance that the reader chose, else the last one still running, else the root.
   currentInstance() {
     const chosen = this.instances.find(each => each.id === this.chosenId);
-    const running = this.instances.filter(each => !each.ended);
-    return chosen ?? running.at(-1) ?? this.instances[0];
+    return chosen ?? this.instances.findLast(each => !each.ended) ?? this.instances[0];
   }
 
   async draw(instance) {
     const BpmnJS = await loadDiagramViewer();
     const definition = instance.runbook.id;
     if (this.drawnDefinition !== definition) {
-      const xml = await this.load(definition);
+      this.xml[definition] ??= await this.source.diagram(definition);
       this.viewer ??= this.newViewer(BpmnJS);
       this.marked = [];
-      await this.viewer.importXML(xml);
+      await this.viewer.importXML(this.xml[definition]);
       this.drawnDefinition = definition;
       this.shownPosition = null;
     }
@@ -145,7 +135,7 @@ export class RunDiagram {
     this.canvas.dataset.instance = instance.id;
     const position = instance.id + instance.active.join();
     if (this.shownPosition !== position && this.canvas.clientWidth > 0) {
-      this.adjustView(this.shownPosition === null);
+      this.adjustView(this.viewer.get('canvas'), this.shownPosition === null);
       this.shownPosition = position;
     }
   }
@@ -161,13 +151,6 @@ export class RunDiagram {
     });
     viewer.on('element.click', event => this.openCalledProcess(event.element.id));
     return viewer;
-  }
-
-  async load(definition) {
-    if (!this.xml.has(definition)) {
-      this.xml.set(definition, await this.source.diagram(definition));
-    }
-    return this.xml.get(definition);
   }
 
   shape(id) {
@@ -237,11 +220,11 @@ export class RunDiagram {
     this.summary.classList.toggle('q-failed', failures.length > 0);
   }
 
-  adjustView(isNewDiagram) {
+  adjustView(canvas, isNewDiagram) {
     if (isNewDiagram) {
-      this.withCanvas(canvas => this.resetView(canvas));
+      this.resetView(canvas);
     }
-    this.goToToken(isNewDiagram);
+    this.goToToken(canvas, isNewDiagram);
   }
 
   resetView(canvas) {
@@ -261,26 +244,24 @@ export class RunDiagram {
   }
 
   // Scrolls to the run's position. A visible position is centred only on request, and only if the diagram does not fit.
-  goToToken(centreIfVisible = true) {
-    this.withCanvas(canvas => {
-      const instance = this.currentInstance();
-      const leftOut = leftOutIn(instance.id, this.live).keys();
-      const target = [...instance.active, ...leftOut, ...instance.finished.slice(-1)]
-        .map(id => this.shape(id)).find(isFlowNode);
-      if (!target) {
-        return;
-      }
-      const box = canvas.viewbox();
-      const x = target.x + target.width / 2;
-      const y = target.y + target.height / 2;
-      const inside = x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height;
-      const fits = box.inner.width <= box.width && box.inner.height <= box.height;
-      if (!inside || (centreIfVisible && !fits)) {
-        const left = clamp(x - box.width / 2, box.inner.x - 20, box.inner.x + box.inner.width + 20 - box.width);
-        const top = clamp(y - box.height / 2, box.inner.y - 20, box.inner.y + box.inner.height + 20 - box.height);
-        canvas.viewbox({ x: left, y: top, width: box.width, height: box.height });
-      }
-    });
+  goToToken(canvas, centreIfVisible) {
+    const instance = this.currentInstance();
+    const leftOut = leftOutIn(instance.id, this.live).keys();
+    const target = [...instance.active, ...leftOut, ...instance.finished.slice(-1)]
+      .map(id => this.shape(id)).find(isFlowNode);
+    if (!target) {
+      return;
+    }
+    const box = canvas.viewbox();
+    const x = target.x + target.width / 2;
+    const y = target.y + target.height / 2;
+    const inside = x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height;
+    const fits = box.inner.width <= box.width && box.inner.height <= box.height;
+    if (!inside || (centreIfVisible && !fits)) {
+      const left = clamp(x - box.width / 2, box.inner.x - 20, box.inner.x + box.inner.width + 20 - box.width);
+      const top = clamp(y - box.height / 2, box.inner.y - 20, box.inner.y + box.inner.height + 20 - box.height);
+      canvas.viewbox({ x: left, y: top, width: box.width, height: box.height });
+    }
   }
 
   destroy() {

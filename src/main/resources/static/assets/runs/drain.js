@@ -1,7 +1,7 @@
 // Shows the progress of a drain as a sentence, a plot and a table. A plain wait has no plot.
 
 import { instanceTitles } from './diagram.js';
-import { element, syncChildren, setText, show } from './elements.js';
+import { element, scrollingTable, syncChildren, setText, show } from './elements.js';
 import { loadPlotLibrary } from './vendored.js';
 import { clock, moment } from './words.js';
 
@@ -44,37 +44,52 @@ const OTHER = { columns: { what: 'Left', node: 'Node', state: 'State', left: 'Ho
 
 export class DrainView {
 
-  // title: the heading element, whose text this view sets
-  // choose: called with the name of the drain that the reader picks
-  constructor(host, title, choose = () => {}) {
-    this.title = title;
-    this.choose = choose;
+  // section: has a heading, and is hidden while the run has no drain
+  constructor(section, source, onError) {
+    Object.assign(this, { section, source, onError });
+    this.chosen = null;
     this.drainButtons = element('p', { class: 'q-others' });
     this.sentence = element('p', { class: 'q-left', 'aria-live': 'polite' });
     this.probe = element('span', { class: 'q-probe', 'aria-hidden': 'true' });
     this.canvas = element('div', { class: 'q-plot', role: 'img', 'aria-label': 'What was left, over time' });
     this.head = element('tr');
     this.body = element('tbody');
-    this.table = element('div', { class: 'q-scroll', tabindex: '0', role: 'group', 'aria-label': 'What is left' },
-      element('table', {}, element('thead', {}, this.head), this.body));
-    host.append(this.drainButtons, this.sentence, this.canvas, this.table, this.probe);
+    this.table = scrollingTable('What is left', this.head, this.body);
+    section.append(this.drainButtons, this.sentence, this.canvas, this.table, this.probe);
     this.observer = new ResizeObserver(() => this.resize());
     this.observer.observe(this.canvas);
     this.darkTheme = matchMedia('(prefers-color-scheme: dark)');
-    this.onThemeChange = () => this.redraw();
+    this.onThemeChange = () => this.data && this.redraw();
     this.darkTheme.addEventListener('change', this.onThemeChange);
   }
 
-  update(live) {
+  // A run carries only its newest drain, so another one is fetched. The reader may choose again meanwhile.
+  async update(live) {
+    this.live = live;
+    const { chosen } = this;
+    const withDrain = chosen === null || chosen === live.drain?.name ? live : await this.source.live({ drain: chosen });
+    if (chosen === this.chosen) {
+      this.render(withDrain);
+    }
+  }
+
+  // Whoever chooses the newest drain follows the run again.
+  choose(name) {
+    this.chosen = name === this.live.drains.at(-1) ? null : name;
+    this.update(this.live).catch(this.onError);
+  }
+
+  render(live) {
     const { drain } = live;
+    show(this.section, drain !== null);
     this.showDrainButtons(live);
     if (!drain) {
       return;
     }
     const wait = WAITS[drain.name];
-    setText(this.title, wait?.title ?? 'What is left');
+    setText(this.section.querySelector('h2'), wait?.title ?? 'What is left');
     setText(this.sentence, `${wait ? waitSentence(wait, drain) : amountSentence(drain)} (${moment(drain.updated)}).`);
-    this.showRows(drain.rows, (wait ?? DRAINS[drain.name] ?? OTHER).columns);
+    this.showRows(Array.isArray(drain.rows) ? drain.rows : [], (wait ?? DRAINS[drain.name] ?? OTHER).columns);
     const hasPlot = !wait && drain.samples.length > 1;
     show(this.canvas, hasPlot);
     if (hasPlot) {
@@ -104,18 +119,14 @@ export class DrainView {
   }
 
   showRows(rows, columns) {
-    const list = Array.isArray(rows) ? rows : [];
     const keys = Object.keys(columns);
-    show(this.table, list.length > 0);
+    show(this.table, rows.length > 0);
     syncChildren(this.head, keys, key => columns[key], key => element('th', { scope: 'col', text: columns[key] }));
-    syncChildren(this.body, list, row => JSON.stringify([keys, row]), row => element('tr', {},
+    syncChildren(this.body, rows, row => JSON.stringify([keys, row]), row => element('tr', {},
       ...keys.map(key => element('td', { text: String(row[key] ?? '') }))));
   }
 
   async redraw() {
-    if (!this.data) {
-      return;
-    }
     const uPlot = await loadPlotLibrary();
     if (this.destroyed) {
       return;

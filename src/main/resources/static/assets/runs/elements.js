@@ -15,6 +15,8 @@ function revealInvisible(text) {
   return String(text).replace(INVISIBLE, visibleSign);
 }
 
+export const byId = id => document.getElementById(id);
+
 export function element(tag, properties = {}, ...children) {
   const created = document.createElement(tag);
   for (const [name, value] of Object.entries(properties)) {
@@ -47,6 +49,18 @@ export function show(target, visible) {
   target.hidden = !visible;
 }
 
+// Hides the target if there is no text.
+export function showText(target, text) {
+  setText(target, text ?? '');
+  show(target, Boolean(text));
+}
+
+// The frame takes the focus, so that a wide table can be scrolled by keyboard.
+export function scrollingTable(label, headRow, body, properties = {}) {
+  return element('div', { class: 'q-scroll', tabindex: '0', role: 'group', 'aria-label': label },
+    element('table', properties, element('thead', {}, headRow), body));
+}
+
 // Keeps one child per item, in the order of the items. A child is reused if its key matches, else created; then
 // update() is called for it. Children without an item are removed.
 export function syncChildren(parent, items, keyOf, create, update = () => {}) {
@@ -57,13 +71,9 @@ export function syncChildren(parent, items, keyOf, create, update = () => {}) {
     const occurrence = (keyCounts.get(keyOf(item)) ?? 0) + 1;
     keyCounts.set(keyOf(item), occurrence);
     const id = `${keyOf(item)} ${occurrence}`;
-    let child = unused.get(id);
-    if (child) {
-      unused.delete(id);
-    } else {
-      child = create(item);
-      child.dataset.key = id;
-    }
+    const child = unused.get(id) ?? create(item);
+    unused.delete(id);
+    child.dataset.key = id;
     update(child, item);
     if (child === cursor) {
       cursor = cursor.nextElementSibling;

@@ -1,6 +1,6 @@
 // Counts the commands by outcome, with one row per node and one column per step.
 
-import { element, syncChildren, setText } from './elements.js';
+import { element, scrollingTable, syncChildren, setText } from './elements.js';
 
 // Worst first. The signs serve readers who cannot see the colours.
 const TONES = [
@@ -29,8 +29,7 @@ export class NodeGrid {
     this.body = element('tbody');
     const legend = TONES.filter(tone => tone.sign).map(tone => `${tone.sign} ${tone.text}`).join(', ');
     host.append(
-      element('div', { class: 'q-scroll', tabindex: '0', role: 'group', 'aria-label': 'Commands by node and step' },
-        element('table', { class: 'q-grid' }, element('thead', {}, this.head), this.body)),
+      scrollingTable('Commands by node and step', this.head, this.body, { class: 'q-grid' }),
       element('p', { class: 'q-quiet q-signs', text: `Commands of each step on each node; of them ${legend}.` }));
   }
 
@@ -59,10 +58,8 @@ export class NodeGrid {
     if (!tally) {
       return;
     }
-    if (!cell.firstElementChild) {
-      cell.append(element('button', { type: 'button', onclick: () => this.choose(node, step.id) }));
-    }
-    const button = cell.firstElementChild;
+    const button = cell.firstElementChild
+      ?? cell.appendChild(element('button', { type: 'button', onclick: () => this.choose(node, step.id) }));
     const tones = TONES.filter(tone => tally[tone.name] > 0);
     const label = `${node}, ${step.name}: ${tones.map(tone => `${tally[tone.name]} ${tone.text}`).join(', ')}`;
     button.className = `q-cell q-cell-${tones[0]?.name ?? 'fine'}`;

@@ -1,13 +1,11 @@
 // Keeps the front page up to date: fetches it regularly and swaps its content without a reload.
 
-import { element, setText } from './elements.js';
-import { startClock, localizeTimes } from './words.js';
+import { byId, element, setText } from './elements.js';
+import { startClock, localizeTimes, minute } from './words.js';
 
 const POLL_MILLIS = 5000;
 const TIMEOUT_MILLIS = 10000;
-const TIME = new Intl.DateTimeFormat('sv',
-  { dateStyle: 'short', timeStyle: 'short', timeZone: document.documentElement.dataset.zone });
-const main = document.getElementById('now');
+const main = byId('now');
 const trouble = element('p', { role: 'status' });
 let lastHtml = main.innerHTML;
 let asOf = new Date();
@@ -58,17 +56,18 @@ function mayNotify() {
 }
 
 const questionLinks = () => [...main.querySelectorAll('.q-asked a')];
-let knownQuestions = new Set(questionLinks().map(link => link.href + link.textContent));
+const questionKey = link => link.href + link.textContent;
+let knownQuestions = new Set(questionLinks().map(questionKey));
 
 function notifyOfNewQuestions() {
   const open = questionLinks();
   if (mayNotify()) {
-    open.filter(link => !knownQuestions.has(link.href + link.textContent)).forEach(link => {
+    open.filter(link => !knownQuestions.has(questionKey(link))).forEach(link => {
       const notification = new Notification('Quiesce', { body: link.textContent, tag: link.href });
       notification.onclick = () => { window.focus(); location.assign(link.href); };
     });
   }
-  knownQuestions = new Set(open.map(link => link.href + link.textContent));
+  knownQuestions = new Set(open.map(questionKey));
 }
 
 function showTrouble(sentence) {
@@ -78,12 +77,12 @@ function showTrouble(sentence) {
 
 async function poll() {
   if (!document.hidden || mayNotify()) {
-    await refresh().catch(() => showTrouble(`As of ${TIME.format(asOf)}: the server does not answer. Trying again.`));
+    await refresh().catch(() => showTrouble(`As of ${minute(asOf)}: the server does not answer. Trying again.`));
   }
   setTimeout(poll, POLL_MILLIS);
 }
 
-const notifyButton = document.getElementById('tell-me');
+const notifyButton = byId('tell-me');
 if (notifyButton && 'Notification' in window && Notification.permission === 'default') {
   notifyButton.hidden = false;
   notifyButton.addEventListener('click', async () => {

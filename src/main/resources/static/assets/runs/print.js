@@ -1,7 +1,7 @@
 // Prepares a record for printing: lists all commands with shortened output, and cuts the diagram into readable pieces.
 
 import { inOneRow, result } from './commands.js';
-import { element } from './elements.js';
+import { byId, element } from './elements.js';
 import { tone } from './source.js';
 import { clock, moment } from './words.js';
 
@@ -14,13 +14,12 @@ const LONGEST_LINE = 400;
 const PIECE_WIDTH = 1100;
 const OVERLAP = 40;
 
-const page = document.getElementById('run');
-const printed = document.getElementById('printed');
+const page = byId('run');
 
 addEventListener('beforeprint', () => {
-  const { commands } = JSON.parse(document.getElementById('record').textContent);
-  document.getElementById('printed-count').textContent = String(commands.length);
-  document.getElementById('printed-commands').replaceChildren(...groupRepeatedReads(commands).map(entry));
+  const { commands } = JSON.parse(byId('record').textContent);
+  byId('printed-count').textContent = String(commands.length);
+  byId('printed-commands').replaceChildren(...groupRepeatedReads(commands).map(entry));
   const diagram = page.querySelector('.q-diagram');
   const svg = diagram?.querySelector('.djs-container > svg');
   if (svg) {
@@ -31,7 +30,7 @@ addEventListener('beforeprint', () => {
 });
 
 addEventListener('afterprint', () => {
-  printed.querySelector('ol').replaceChildren();
+  byId('printed-commands').replaceChildren();
   page.querySelectorAll('.q-pieces').forEach(diagram => diagram.remove());
   page.classList.remove('q-in-pieces');
 });

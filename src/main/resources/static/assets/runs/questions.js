@@ -1,16 +1,16 @@
 // Shows the open questions of a run in <section id="questions" data-run="…"> and sends the answers. Nobody has to claim
 // a task first.
 
-import { element, syncChildren, setText, show } from './elements.js';
-import { fetchOk, RunSource } from './source.js';
+import { element, syncChildren, setText, show, showText } from './elements.js';
+import { fetchJson, RunSource } from './source.js';
 import { loadStyle } from './vendored.js';
-import { clock, moment } from './words.js';
+import { clock, minute } from './words.js';
 
 const POLL_MILLIS = 5000;
-const rootUrl = new URL('../../', import.meta.url).href;
 const INITIAL_ROWS = 10;
 const MESSAGE_MILLIS = 10000;
 const MINUTE = 60000;
+const GRAVE_SEVERITIES = ['blocks', 'needs consent'];
 
 export class Questions {
 
@@ -18,10 +18,9 @@ export class Questions {
   // onAnswered: called with the server's message once it has accepted an answer
   constructor(section, { only = null, onAnswered = () => {} } = {}) {
     loadStyle('runs/questions.css');
-    this.section = section;
-    this.source = new RunSource(rootUrl, section.dataset.run);
-    this.only = only;
-    this.onAnswered = onAnswered;
+    Object.assign(this, { section, only, onAnswered });
+    this.source = new RunSource(section.dataset.run);
+    this.views = new Map();
     this.message = element('p', { class: 'ask-said', role: 'status', hidden: true });
     this.list = element('div');
     section.classList.add('ask-all');
@@ -38,7 +37,7 @@ export class Questions {
 
   async refresh() {
     try {
-      const open = await (await fetchOk(this.source.address('questions'))).json();
+      const open = await fetchJson(this.source.address('questions'));
       this.update(open.filter(question => this.only === null || question.task === this.only));
       this.showTrouble(null);
     } catch (error) {
@@ -53,7 +52,6 @@ export class Questions {
   }
 
   update(open) {
-    this.views ??= new Map();
     syncChildren(this.list, open, question => question.task, question => {
       const view = new Question(this, question);
       this.views.set(question.task, view);
@@ -68,12 +66,7 @@ export class Questions {
   }
 
   async answer(question, values) {
-    const response = await fetchOk(this.source.address('questions', question.task), 'application/json', {
-      method: 'POST',
-      headers: { 'Content-Type': 'application/json' },
-      body: JSON.stringify(values),
-    });
-    const { text } = await response.json();
+    const text = await this.source.post(['questions', question.task], values);
     this.showMessage(text);
     this.onAnswered(text);
     await this.refresh();
@@ -81,8 +74,7 @@ export class Questions {
 
   showMessage(text) {
     this.message.classList.remove('ask-refused');
-    setText(this.message, text);
-    show(this.message, true);
+    showText(this.message, text);
     show(this.section, true);
     clearTimeout(this.messageTimer);
     this.messageTimer = setTimeout(() => {
@@ -93,9 +85,8 @@ export class Questions {
 
   showTrouble(error) {
     if (error || this.showsTrouble) {
-      setText(this.message, error ? troubleSentence(error) : '');
+      showText(this.message, error && troubleSentence(error));
       this.message.classList.toggle('ask-refused', error !== null);
-      show(this.message, error !== null);
       this.showsTrouble = error !== null;
     }
   }
@@ -103,8 +94,8 @@ export class Questions {
 
 // Repeats a plan's findings, except notes, above the buttons: whoever approves the plan accepts these risks.
 function risks(parts) {
-  const table = parts.find(part => part.kind === 'table' && part.columns[0] === 'Importance');
-  const grave = (table?.rows ?? []).filter(([importance]) => importance !== 'Note');
+  const grave = parts.flatMap(({ rows, severities }) =>
+    rows.filter((_, index) => GRAVE_SEVERITIES.includes(severities[index])));
   return grave.length === 0 ? [] : [element('ul', { class: 'ask-risks' },
     ...grave.map(([importance, ...what]) =>
       element('li', {}, element('strong', { text: `${importance}: ` }), what.join(': '))))];
@@ -114,6 +105,7 @@ class Question {
 
   constructor(questions, question) {
     this.questions = questions;
+    this.states = {};
     this.id = `question-${question.task}`;
     this.title = element('h2', { id: this.id });
     this.intro = element('div', { class: 'ask-why' });
@@ -143,7 +135,6 @@ class Question {
 
   rebuildIfChanged(name, value, rebuild) {
     const state = JSON.stringify(value);
-    this.states ??= {};
     if (this.states[name] !== state) {
       this.states[name] = state;
       rebuild();
@@ -236,7 +227,7 @@ class Question {
 
   submit(choice, { fields, comment, submitButton, refusal }) {
     if (choice.needsComment && comment.value.trim() === '') {
-      showRefusal(refusal, 'Say why in a few words.');
+      showText(refusal, 'Say why in a few words.');
       comment.focus();
       return;
     }
@@ -257,7 +248,7 @@ class Question {
     try {
       await this.questions.answer(this.question, values);
     } catch (error) {
-      showRefusal(refusal, error.message);
+      showText(refusal, error.message);
       if (error.status === 409) {
         this.questions.showMessage(error.message);
         await this.questions.refresh();
@@ -351,22 +342,17 @@ function expandableTable({ columns, rows }) {
   return [element('table', {}, head, body), hiddenRows.length > 0 ? moreButton : null];
 }
 
-function showRefusal(target, sentence) {
-  setText(target, sentence);
-  show(target, true);
-}
-
 function troubleSentence(error) {
   return error.status === 401
     ? 'Your session has ended. Load this page again to log in.'
     : `The questions may be out of date: ${error.message}. Trying again.`;
 }
 
-function instruction({ mayAnswer, choices }) {
+function instruction({ question, mayAnswer, choices }) {
   if (!mayAnswer) {
     return 'Somebody else has to answer.';
   }
-  const isOwnRequest = choices.length === 1 && choices[0].label === 'Withdraw';
+  const isOwnRequest = question === 'Task_ConfirmForce' && choices.every(choice => choice.value === 'refuse');
   return isOwnRequest ? 'Call a second person.' : 'Answer below.';
 }
 
@@ -379,7 +365,7 @@ function ageSentence(question) {
   const age = hours < 2 ? `${minutes} min` : `${hours} h ${minutes % 60} min`;
   return hours < 12
     ? `Asked ${age} ago, at ${clock(question.since).slice(0, 5)}.`
-    : `Asked ${moment(question.since).slice(0, 16)}.`;
+    : `Asked ${minute(question.since)}.`;
 }
 
 function minutesWaited(question) {

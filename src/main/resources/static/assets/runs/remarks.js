@@ -19,9 +19,9 @@ export function leftOutIn(instanceId, { leftOut, instances }) {
   return remarks;
 }
 
-function remark({ way: how, what }) {
-  if (how === 'leftOut') {
+function remark({ way, what }) {
+  if (way === 'leftOut') {
     return what ? `${what} left out` : 'left out';
   }
-  return what ? `${how} with ${what} left` : how;
+  return what ? `${way} with ${what} left` : way;
 }

@@ -4,27 +4,25 @@ import { showAnswer } from './answer.js';
 import { CommandList } from './commands.js';
 import { RunDiagram } from './diagram.js';
 import { DrainView } from './drain.js';
-import { element, syncChildren, setText, show } from './elements.js';
+import { byId, element, syncChildren, setText, show, showText } from './elements.js';
 import { lazyDetails } from './folded.js';
 import { NodeGrid, nodesOf, stepsOf } from './grid.js';
 import { namesByPresence } from './nodes.js';
 import { renderValue } from './shown.js';
-import { RecordSource, RunSource } from './source.js';
+import { PORTION, RecordSource, RunSource } from './source.js';
 import { Steps } from './steps.js';
 import { Times } from './times.js';
 import { startClock, duration, localizeTimes, moment } from './words.js';
 
 const TYPING_PAUSE_MILLIS = 300;
-const PORTION = 100;
 
 const page = document.getElementById('run');
-const byId = id => document.getElementById(id);
 const source = byId('record')
   ? new RecordSource(JSON.parse(byId('record').textContent))
-  : new RunSource(page.dataset.root, page.dataset.run);
+  : new RunSource(page.dataset.run);
 const diagram = new RunDiagram(byId('diagram'), source);
 const commands = new CommandList(byId('commands'), source);
-const drains = new DrainView(byId('drain'), byId('drain-title'), chooseDrain);
+const drains = new DrainView(byId('drain-section'), source, showTrouble);
 const steps = new Steps(byId('steps'), source);
 const times = new Times(byId('times'), source);
 const grid = new NodeGrid(byId('grid'), (node, step) => {
@@ -44,7 +42,6 @@ const KEPT_REASONS = {
     + ' Its cluster is kept until an administrator has looked at it.',
 };
 
-let chosenDrain = null;
 let latest = null;
 let lastFilter = null;
 let gridAtLastSearch = null;
@@ -53,64 +50,43 @@ async function showRun(live) {
   latest = live;
   show(byId('trouble'), false);
   showAnswer(live);
-  showFacts(live);
-  showStuckAndKept(live);
-  showTasks(live);
+  setText(byId('ended-label'), live.run.ended ? 'Ended' : 'So far');
+  setText(byId('diagram-title'), live.run.ended ? 'The path it took' : 'Where it is');
+  showDuration();
+  if (source.isRecord) {
+    showTasks(live.tasks);
+  } else {
+    showAbort(live);
+    showHindrances(live);
+  }
   diagram.update(live);
   await steps.update(live);
-  await showDrain(live);
-  showDecisions(live.decisions);
-  setText(byId('decision-count'), truncationNote(live.decisions, live.decisionCount));
+  await drains.update(live);
+  showDecisions(live);
   showReports(live.reports);
-  showNotes(live.notes);
-  setText(byId('note-count'), truncationNote(live.notes, live.noteCount));
+  showNotes(live);
   show(byId('times-section'), live.spans.length > 0);
   times.update(live);
   show(byId('grid-section'), live.grid.length > 0);
   grid.update(live.grid);
-  offerSearchOptions(live.grid);
+  setOptions(search.elements.node, nodesOf(live.grid).map(node => ({ id: node, name: node })));
+  setOptions(search.elements.step, stepsOf(live.grid));
   await showCommands(live);
 }
 
 async function showCommands(live) {
   const state = JSON.stringify(live.grid);
-  if (isSearch()) {
-    if (state !== gridAtLastSearch) {
-      await runSearch();
-      gridAtLastSearch = state;
-    }
-    return;
+  if (!isSearch()) {
+    await commands.take(live);
+    showCommandCount();
+  } else if (state !== gridAtLastSearch) {
+    await runSearch();
+    gridAtLastSearch = state;
   }
-  await commands.take(live);
-  showCommandCount();
 }
 
-async function showDrain(live) {
-  const requested = chosenDrain;
-  const needsFetch = requested !== null && requested !== live.drain?.name;
-  const withDrain = needsFetch ? await source.live({ drain: requested }) : live;
-  if (requested !== chosenDrain) {
-    return;
-  }
-  show(byId('drain-section'), withDrain.drain !== null);
-  drains.update(withDrain);
-}
-
-function chooseDrain(name) {
-  chosenDrain = name === latest.drains[latest.drains.length - 1] ? null : name;
-  showDrain(latest).catch(showTrouble);
-}
-
-function showFacts({ run, nodes, noAbort, hindrance }) {
-  setText(byId('ended-label'), run.ended ? 'Ended' : 'So far');
-  showDuration();
-  setText(byId('diagram-title'), run.ended ? 'The path it took' : 'Where it is');
-  for (const [name, sentence] of [['no-abort', noAbort], ['hindrance', hindrance]]) {
-    if (byId(name)) {
-      setText(byId(name), sentence ?? '');
-      show(byId(name), Boolean(sentence));
-    }
-  }
+function showAbort({ run, nodes, noAbort }) {
+  showText(byId('no-abort'), noAbort);
   if (byId('abort')) {
     show(byId('abort'), !run.ended && !noAbort);
     setText(byId('abort-nodes'), `Nodes as they were seen last. ${namesByPresence(nodes)}`);
@@ -121,10 +97,8 @@ function showFacts({ run, nodes, noAbort, hindrance }) {
   }
 }
 
-function showStuckAndKept({ kept, instances }) {
-  if (source.isRecord) {
-    return;
-  }
+function showHindrances({ hindrance, kept, instances }) {
+  showText(byId('hindrance'), hindrance);
   const stuck = kept === 'stuck' || instances.some(instance => instance.incidents.length > 0);
   show(byId('stuck'), stuck);
   if (!stuck) {
@@ -145,16 +119,11 @@ function showDuration() {
 }
 
 // Only a record lists the waiting tasks. The live page shows the questions instead.
-function showTasks(live) {
-  if (!byId('waiting')) {
-    return;
-  }
-  show(byId('waiting'), live.tasks.length > 0);
-  syncChildren(byId('tasks'), live.tasks, task => task.id, task => element('li', {},
-    element(source.taskUrl(task.id) ? 'a' : 'strong', { href: source.taskUrl(task.id), text: task.name }),
-    element('span', { class: 'q-quiet' })), (item, task) => {
-    setText(item.lastElementChild, ` ${addressee(task)}, since ${moment(task.since)}`);
-  });
+function showTasks(tasks) {
+  show(byId('waiting'), tasks.length > 0);
+  byId('tasks').replaceChildren(...tasks.map(task => element('li', {},
+    element('strong', { text: task.name }),
+    element('span', { class: 'q-quiet', text: ` ${addressee(task)}, since ${moment(task.since)}` }))));
 }
 
 function addressee({ assignee, groups }) {
@@ -164,9 +133,10 @@ function addressee({ assignee, groups }) {
   return groups.length > 0 ? `for ${groups.join(' or ')}` : '';
 }
 
-function showDecisions(list) {
-  show(byId('decisions-section'), list.length > 0);
-  syncChildren(byId('decisions'), list, decision => decision.no, decision => element('li', {},
+function showDecisions({ decisions, decisionCount }) {
+  show(byId('decisions-section'), decisions.length > 0);
+  setText(byId('decision-count'), truncationNote(decisions, decisionCount));
+  syncChildren(byId('decisions'), decisions, decision => decision.no, decision => element('li', {},
     element('p', {},
       element('strong', { text: decision.choice }), ` at ${decision.taskName}, by ${decision.person}, `,
       element('time', { datetime: decision.at, text: moment(decision.at) })),
@@ -189,7 +159,7 @@ function showReports(list) {
 function reportFileEntries(number, masked) {
   const form = masked ? 'Names and addresses masked' : 'As it is';
   const link = (ending, text) => element('a', {
-    href: source.reportUrl(number, ending, masked), download: true, text,
+    href: source.address('reports', `${number}.${ending}`) + (masked ? '?masked=true' : ''), download: true, text,
     'aria-label': `${text}, ${form.toLowerCase()}`,
   });
   const fileLine = ({ name, bytes, sha256 }) =>
@@ -206,16 +176,12 @@ function truncationNote(newest, count) {
   return count > newest.length ? `the last ${newest.length} of ${count}; the record has all` : '';
 }
 
-function showNotes(list) {
-  show(byId('notes-section'), list.length > 0);
-  syncChildren(byId('notes'), list, note => note.at + note.text, note => element('li', {},
+function showNotes({ notes, noteCount }) {
+  show(byId('notes-section'), notes.length > 0);
+  setText(byId('note-count'), truncationNote(notes, noteCount));
+  syncChildren(byId('notes'), notes, note => note.at + note.text, note => element('li', {},
     element('time', { class: 'q-quiet', datetime: note.at, text: moment(note.at) }),
     element('p', { text: note.text })));
-}
-
-function offerSearchOptions(tallies) {
-  setOptions(search.elements.node, nodesOf(tallies).map(node => ({ id: node, name: node })));
-  setOptions(search.elements.step, stepsOf(tallies));
 }
 
 function setOptions(select, options) {
@@ -235,12 +201,11 @@ function isSearch() {
 async function runSearch() {
   if (!isSearch()) {
     commands.replace([]);
-    await commands.take(latest);
-    showCommandCount();
+    await showCommands(latest);
     return;
   }
   const requested = JSON.stringify(searchFilter());
-  const answer = await source.commands(searchFilter(), { limit: PORTION });
+  const answer = await source.commands(searchFilter());
   if (requested !== JSON.stringify(searchFilter())) {
     return;
   }
@@ -271,15 +236,13 @@ search.addEventListener('submit', event => event.preventDefault());
 byId('older').addEventListener('click', () => commands.loadOlder(searchFilter()).then(showCommandCount, showTrouble));
 
 function showTrouble(error) {
-  const trouble = byId('trouble');
-  show(trouble, true);
-  setText(trouble, error.status === 401
+  showText(byId('trouble'), error.status === 401
     ? 'You are logged out. Load this page again to log in.'
     : `What is shown may be out of date: ${error.message}. Trying again.`);
 }
 
 // Wires a button to a dialog that asks for a reason before it acts.
-function wireReasonDialog(action, act, done) {
+function wireReasonDialog(action, onDone = () => {}) {
   const dialog = byId(`${action}-dialog`);
   const refused = byId(`${action}-refused`);
   byId(action).addEventListener('click', () => dialog.showModal());
@@ -288,31 +251,26 @@ function wireReasonDialog(action, act, done) {
     event.preventDefault();
     show(refused, false);
     try {
-      await act(byId(`${action}-reason`).value);
+      await source.post([action], { reason: byId(`${action}-reason`).value });
       dialog.close();
-      await done();
+      onDone();
     } catch (error) {
-      setText(refused, error.message);
-      show(refused, true);
+      showText(refused, error.message);
     }
   });
 }
 
 if (byId('abort')) {
-  wireReasonDialog('abort', reason => source.abort(reason), () => {});
-}
-if (byId('retry')) {
-  byId('retry').addEventListener('click', async () => {
-    byId('retry').disabled = true;
-    setText(byId('retry-answer'), await source.retry().catch(error => error.message));
-    byId('retry').disabled = false;
-  });
+  wireReasonDialog('abort');
 }
 if (byId('give-back')) {
-  wireReasonDialog('give-back', reason => source.giveBack(reason), () => {
-    byId('kept').hidden = true;
-  });
+  wireReasonDialog('give-back', () => show(byId('kept'), false));
 }
+byId('retry')?.addEventListener('click', async () => {
+  byId('retry').disabled = true;
+  setText(byId('retry-answer'), await source.post(['retry']).catch(error => error.message));
+  byId('retry').disabled = false;
+});
 
 // Unfolds everything for printing.
 let foldedBeforePrint = [];
@@ -326,8 +284,8 @@ setInterval(() => {
   if (latest && !latest.run.ended && !source.isRecord && !document.hidden) {
     showDuration();
     commands.tick();
-    times.tick();
-    steps.tick();
+    times.update(latest);
+    steps.update(latest);
   }
 }, 1000);
 localizeTimes();

@@ -5,18 +5,13 @@ import { startClock, localizeTimes, minute } from './words.js';
 const form = document.getElementById('search');
 
 form.querySelectorAll('[data-moment]').forEach(field => {
-  field.value = minute(field.dataset.moment);
+  field.value = minute(field.dataset.moment).replace(' ', 'T');
 });
 
 form.addEventListener('submit', event => {
   event.preventDefault();
-  const query = new URLSearchParams();
-  new FormData(form).forEach((value, name) => {
-    if (value.trim() !== '') {
-      query.set(name, value.trim());
-    }
-  });
-  location.assign(`${form.action}?${query}`);
+  const fields = [...new FormData(form)].map(([name, value]) => [name, value.trim()]);
+  location.assign(`${form.action}?${new URLSearchParams(fields.filter(([, value]) => value !== ''))}`);
 });
 
 localizeTimes();

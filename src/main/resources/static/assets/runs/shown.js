@@ -1,6 +1,7 @@
 // Renders the values that a task showed when it was answered, as lists, tables and plain text.
 
-import { element } from './elements.js';
+import { element, scrollingTable } from './elements.js';
+import { capitalized } from './words.js';
 
 export function renderValue(value) {
   if (Array.isArray(value)) {
@@ -37,14 +38,10 @@ function table(rows) {
   const columns = [...new Set(rows.flatMap(Object.keys))];
   const headers = columns.map(name => element('th', { scope: 'col', text: labelOf(name) }));
   const tableRow = row => element('tr', {}, ...columns.map(name => element('td', {}, renderValue(row[name]))));
-  return element('div', { class: 'q-scroll', tabindex: '0', role: 'group', 'aria-label': 'What was shown' },
-    element('table', {},
-      element('thead', {}, element('tr', {}, ...headers)),
-      element('tbody', {}, ...rows.map(tableRow))));
+  return scrollingTable('What was shown', element('tr', {}, ...headers), element('tbody', {}, ...rows.map(tableRow)));
 }
 
 // Turns "startedBy" into "Started by".
 function labelOf(name) {
-  const words = name.replace(/([a-z])([A-Z])/g, (all, end, begin) => `${end} ${begin.toLowerCase()}`);
-  return words.charAt(0).toUpperCase() + words.slice(1);
+  return capitalized(name.replace(/([a-z])([A-Z])/g, (all, end, begin) => `${end} ${begin.toLowerCase()}`));
 }

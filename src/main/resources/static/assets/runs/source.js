@@ -1,43 +1,37 @@
 // The two sources of a run: the server, or the record that is embedded in a page.
 
-const RETRY_MILLIS = 5000;
+export const RETRY_MILLIS = 5000;
+export const PORTION = 100;
+
+// The URL of a path of Quiesce on this server.
+export const urlOf = path => new URL(`../../${path}`, import.meta.url).href;
 
 export class RunSource {
 
-  // root: the URL of Quiesce on this server, ending in a slash
-  constructor(root, run) {
-    this.root = root;
+  constructor(run) {
     this.run = run;
     this.isRecord = false;
   }
 
-  resolve(path) {
-    return new URL(path, new URL(this.root, location.href)).href;
-  }
-
   address(...parts) {
-    return this.resolve(`runs/${[this.run, ...parts].map(encodeURIComponent).join('/')}`);
+    return urlOf(`runs/${[this.run, ...parts].map(encodeURIComponent).join('/')}`);
   }
 
-  async live({ drain = null } = {}) {
-    return (await fetchOk(this.address('live') + (drain === null ? '' : `?${new URLSearchParams({ drain })}`))).json();
+  live(query = {}) {
+    return fetchJson(`${this.address('live')}?${new URLSearchParams(query)}`);
   }
 
   // Returns a portion of the matching commands, newest first, and the count of all matches.
-  async commands(filter, { limit = 100, before = null } = {}) {
-    const query = new URLSearchParams({ ...filter, limit });
-    if (before !== null) {
-      query.set('before', before);
-    }
-    return (await fetchOk(this.address('commands') + `?${query}`)).json();
+  commands(filter, bounds) {
+    return fetchJson(`${this.address('commands')}?${new URLSearchParams({ ...filter, limit: PORTION, ...bounds })}`);
   }
 
   async diagram(definition) {
     return (await fetchOk(this.address('diagram', definition), 'application/xml')).text();
   }
 
-  async shownValues(decision) {
-    return (await fetchOk(this.address('decisions', decision))).json();
+  shownValues(decision) {
+    return fetchJson(this.address('decisions', decision));
   }
 
   // The standard input of a command.
@@ -45,37 +39,10 @@ export class RunSource {
     return (await fetchOk(this.address('commands', command.no, 'in'), 'text/plain')).text();
   }
 
-  outputUrl(number, stream) {
-    return this.address('commands', number, stream);
-  }
-
-  reportUrl(number, ending, masked) {
-    return this.address('reports', `${number}.${ending}`) + (masked ? '?masked=true' : '');
-  }
-
-  taskUrl(id) {
-    return this.resolve(`camunda/app/tasklist/default/#/?task=${encodeURIComponent(id)}`);
-  }
-
-  abort(reason) {
-    return this.post('abort', reason);
-  }
-
-  retry() {
-    return this.post('retry');
-  }
-
-  giveBack(reason) {
-    return this.post('give-back', reason);
-  }
-
-  async post(action, reason) {
-    const response = await fetchOk(this.address(action), 'application/json', {
-      method: 'POST',
-      headers: { 'Content-Type': 'application/json' },
-      body: JSON.stringify({ reason }),
-    });
-    return (await response.json()).text;
+  // Returns the server's message.
+  async post(path, values = {}) {
+    const request = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(values) };
+    return (await fetchJson(this.address(...path), request)).text;
   }
 
   // The time up to which running steps are measured, in milliseconds since 1970.
@@ -87,7 +54,6 @@ export class RunSource {
   // the run cannot be loaded or shown. Returns a function that stops following.
   follow(onUpdate, onError) {
     const subscription = new RunSubscription(this, onUpdate, onError);
-    subscription.start();
     return () => subscription.stop();
   }
 }
@@ -96,19 +62,9 @@ export class RunSource {
 class RunSubscription {
 
   constructor(source, onUpdate, onError) {
-    this.source = source;
-    this.onUpdate = onUpdate;
-    this.onError = onError;
-    this.events = null;
-    this.reconnectTimer = null;
-    this.warningTimer = null;
-    this.stopped = false;
+    Object.assign(this, { source, onUpdate, onError });
     this.updateQueue = Promise.resolve();
-    this.latest = null;
     this.onVisibilityChange = () => (document.hidden ? this.disconnect() : this.connect());
-  }
-
-  start() {
     document.addEventListener('visibilitychange', this.onVisibilityChange);
     this.connect();
   }
@@ -182,11 +138,11 @@ export class RecordSource {
 
   async live({ drain = null } = {}) {
     const { run, drains } = this.record;
-    const chosen = drains.find(each => each.name === drain) ?? drains[drains.length - 1] ?? null;
-    return { ...run, drain: chosen, commands: this.newestFirst.slice(0, 100) };
+    const chosen = drains.find(each => each.name === drain) ?? drains.at(-1) ?? null;
+    return { ...run, drain: chosen, commands: this.newestFirst.slice(0, PORTION) };
   }
 
-  async commands({ text = '', node = '', step = '', how = '' }, { limit = 100, before = Infinity } = {}) {
+  async commands({ text = '', node = '', step = '', how = '' }, { limit = PORTION, before = Infinity } = {}) {
     const searchText = text.trim().toLowerCase();
     const hasText = ({ line, detail, out, err }) =>
       [line, detail, out?.text, err?.text].some(each => each?.toLowerCase().includes(searchText));
@@ -194,8 +150,7 @@ export class RecordSource {
       && (!step || command.step === step)
       && (!how || tone(command) === how)
       && hasText(command));
-    const commands = matches.filter(command => command.no < (before ?? Infinity)).slice(0, limit);
-    return { commands, count: matches.length };
+    return { commands: matches.filter(command => command.no < before).slice(0, limit), count: matches.length };
   }
 
   async diagram(definition) {
@@ -212,17 +167,9 @@ export class RecordSource {
     return this.record.inputs.find(given => given.sha256 === command.input.sha256).text;
   }
 
-  outputUrl() {
-    return null;
-  }
-
   // A record has only the names, sizes and digests of these files; the server has their content.
   reportFiles(number, masked) {
     return this.record.reportFiles.filter(file => file.report === number && file.masked === masked);
-  }
-
-  taskUrl() {
-    return null;
   }
 
   // Running steps are measured up to the time when the record was made.
@@ -232,7 +179,6 @@ export class RecordSource {
 
   follow(onUpdate, onError) {
     this.live().then(onUpdate).catch(onError);
-    return () => {};
   }
 }
 
@@ -247,23 +193,18 @@ export function tone(command) {
   return command.outcome === 'not started' ? 'answered' : 'unknown';
 }
 
-class HttpError extends Error {
-
-  constructor(status, message) {
-    super(message);
-    this.status = status;
-  }
+export async function fetchJson(address, request) {
+  return (await fetchOk(address, 'application/json', request)).json();
 }
 
-export async function fetchOk(address, accept = 'application/json', options = {}) {
-  const response = await fetch(address, {
-    credentials: 'same-origin',
-    ...options,
-    headers: { Accept: accept, 'X-Requested-With': 'quiesce', ...options.headers },
-  });
+// Throws an error that has the `status` of a refusal.
+async function fetchOk(address, accept, request = {}) {
+  const headers = { Accept: accept, 'X-Requested-With': 'quiesce', ...request.headers };
+  const response = await fetch(address, { ...request, headers });
   if (!response.ok) {
     const body = await response.json().catch(() => ({}));
-    throw new HttpError(response.status, body.message ?? `the server answered ${response.status}`);
+    throw Object.assign(new Error(body.message ?? `the server answered ${response.status}`),
+      { status: response.status });
   }
   return response;
 }

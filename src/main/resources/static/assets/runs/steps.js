@@ -1,6 +1,6 @@
 // Shows the steps of a run as a checklist: done, running, and still ahead on the main line of the diagram.
 
-import { element, syncChildren, setText, show } from './elements.js';
+import { element, syncChildren, setText, showText } from './elements.js';
 import { leftOutIn, callChain } from './remarks.js';
 import { activeMillis } from './times.js';
 import { duration } from './words.js';
@@ -17,28 +17,17 @@ export class Steps {
     this.source = source;
     this.list = element('ol', { class: 'q-steps', 'aria-label': 'Steps of this run' });
     host.append(this.list);
-    this.mainLine = null;
   }
 
   async update(live) {
-    const root = live.instances[0];
-    this.mainLine ??= await this.source.diagram(root.runbook.id).then(mainLineSteps, () => []);
+    const { run, spans, tasks, instances } = live;
     this.live = live;
-    this.draw();
-  }
-
-  // Updates the durations of the running steps.
-  tick() {
-    if (this.live && !this.live.run.ended) {
-      this.draw();
-    }
-  }
-
-  draw() {
-    const { run, spans, tasks, instances } = this.live;
+    this.mainLine ??= await this.source.diagram(instances[0].runbook.id).then(mainLineSteps, () => []);
     const reached = this.reachedSteps();
     const ahead = run.ended ? [] : this.mainLine.filter(step => !reached.has(step.id));
-    const rootSteps = items => new Set(items.map(item => rootStepOf(item.activity, item.instance, instances)));
+    // A question inside a called process is listed at the calling step of the root process.
+    const rootStep = ({ activity, instance }) => callChain(activity, instance, instances).at(-1).activity;
+    const rootSteps = items => new Set(items.map(rootStep));
     const stepIds = {
       waiting: rootSteps(tasks),
       decided: rootSteps(spans.filter(span => span.kind === 'task' && span.instance !== run.id && !span.cancelled)),
@@ -63,13 +52,11 @@ export class Steps {
 
   fillItem(item, step, stepIds) {
     const state = displayState(step, stepIds);
-    const remark = this.remark(step, state, stepIds);
     const [nameCell, durationCell, remarkCell] = item.children;
     item.className = `q-step-${state}`;
     setText(nameCell, step.name);
     setText(durationCell, step.millis === undefined ? '' : duration(step.millis));
-    setText(remarkCell, remark);
-    show(remarkCell, remark !== '');
+    showText(remarkCell, this.remark(step, state, stepIds));
     item.setAttribute('aria-current', String(step.state === 'on'));
   }
 
@@ -108,11 +95,6 @@ function displayState({ id, state = 'next' }, { waiting, leftOut }) {
     return 'waits';
   }
   return state === 'done' && leftOut.has(id) ? 'remarks' : state;
-}
-
-// A question inside a called process is listed at the calling step of the root process.
-function rootStepOf(activity, instance, instances) {
-  return callChain(activity, instance, instances).at(-1).activity;
 }
 
 // The steps that are level with the start event of their process or subprocess, from left to right.

@@ -1,11 +1,8 @@
 // Builds a plugin tab about a run for Camunda's Tasklist or Cockpit.
 
-import { element, setText, show } from './elements.js';
-import { fetchOk, RunSource } from './source.js';
+import { element, showText } from './elements.js';
+import { fetchJson, RETRY_MILLIS, RunSource, urlOf } from './source.js';
 import { loadStyle } from './vendored.js';
-
-const RETRY_MILLIS = 5000;
-const rootUrl = new URL('../../', import.meta.url).href;
 
 // lookupPath(context): gives the path at which the server names the run; Camunda supplies the context
 // fill(host, source, instance, showError, context): renders the run and returns a function that stops its updates;
@@ -34,9 +31,7 @@ class OpenTab {
 
   constructor(node, context, lookupPath, fill) {
     loadStyle('runs/run.css');
-    this.context = context;
-    this.lookupPath = lookupPath;
-    this.fill = fill;
+    Object.assign(this, { context, lookupPath, fill });
     this.trouble = element('p', { class: 'q-warn', role: 'alert', hidden: true });
     this.host = element('div', { class: 'q-run q-light' }, this.trouble);
     node.replaceChildren(this.host);
@@ -44,14 +39,13 @@ class OpenTab {
 
   async load() {
     try {
-      const { run, instance } = await (await fetchOk(new URL(this.lookupPath(this.context), rootUrl))).json();
+      const { run, instance } = await fetchJson(urlOf(this.lookupPath(this.context)));
       if (!this.closed) {
         this.showRun(run, instance);
       }
     } catch (error) {
       if (error.status === 403 || error.status === 404) {
-        setText(this.trouble, error.message);
-        show(this.trouble, true);
+        showText(this.trouble, error.message);
         return;
       }
       this.showError(error);
@@ -61,16 +55,14 @@ class OpenTab {
 
   showRun(run, instance) {
     this.showError(null);
-    const { href } = new URL(`runs/${encodeURIComponent(run)}`, rootUrl);
+    const source = new RunSource(run);
     this.host.append(element('p', {},
-      element('a', { href, target: '_blank', rel: 'noopener', text: 'Everything about this run' })));
-    const source = new RunSource(rootUrl, run);
+      element('a', { href: source.address(), target: '_blank', rel: 'noopener', text: 'Everything about this run' })));
     this.stopUpdates = this.fill(this.host, source, instance, error => this.showError(error), this.context);
   }
 
   showError(error) {
-    setText(this.trouble, error ? `The run cannot be shown just now: ${error.message}. Trying again.` : '');
-    show(this.trouble, error !== null);
+    showText(this.trouble, error && `The run cannot be shown just now: ${error.message}. Trying again.`);
   }
 
   close() {

@@ -4,7 +4,7 @@ import { element, syncChildren, setText } from './elements.js';
 import { clock, duration, moment } from './words.js';
 
 const MIN_BAR_PERCENT = 0.3;
-const MARKS = 5;
+const MARK_PERCENTS = [0, 25, 50, 75, 100];
 
 export class Times {
 
@@ -15,29 +15,15 @@ export class Times {
     host.append(this.scale, this.rows);
   }
 
-  update(live) {
-    this.live = live;
-    this.draw();
-  }
-
-  // Lets the bars of running steps grow.
-  tick() {
-    if (this.live && !this.live.run.ended) {
-      this.draw();
-    }
-  }
-
-  draw() {
-    const { run, spans, instances } = this.live;
+  update({ run, spans, instances }) {
     const from = new Date(run.started).getTime();
     const to = Math.max(from + 1000, run.ended ? new Date(run.ended).getTime() : this.source.now());
-    const depths = depthsOf(instances);
-    syncChildren(this.scale, marks(from, to), mark => mark.percent, () => element('span'), (mark, { percent, at }) => {
+    syncChildren(this.scale, MARK_PERCENTS, percent => percent, () => element('span'), (mark, percent) => {
       mark.style.left = `${percent}%`;
-      setText(mark, clock(at));
+      setText(mark, clock(from + (to - from) * percent / 100));
     });
     syncChildren(this.rows, rowsOf(spans, instances), row => row.key, newRow,
-      (item, row) => fillRow(item, row, depths.get(row.instance) ?? 0, { from, to }));
+      (item, row) => fillRow(item, row, { from, to }));
   }
 }
 
@@ -48,7 +34,7 @@ function newRow(row) {
     element('span', { class: 'q-took' }));
 }
 
-function fillRow(item, { spans }, depth, range) {
+function fillRow(item, { spans, depth }, range) {
   const [name, track, total] = item.children;
   name.style.paddingInlineStart = `${depth}em`;
   syncChildren(track, spans, span => span.started, () => element('span', { class: 'q-span' }),
@@ -92,29 +78,8 @@ function rowsOf(spans, instances) {
     }
     rows.get(key).spans.push(span);
   }
-  const ordered = [];
-  const add = instance => {
-    for (const row of rows.values()) {
-      if (row.instance === instance.id) {
-        ordered.push(row);
-        instances.filter(each => each.parent === instance.id && each.calledFrom === row.activity).forEach(add);
-      }
-    }
-  };
-  instances.slice(0, 1).forEach(add);
-  return ordered;
-}
-
-function depthsOf(instances) {
-  const depths = new Map();
-  for (const instance of instances) {
-    depths.set(instance.id, instance.parent ? (depths.get(instance.parent) ?? 0) + 1 : 0);
-  }
-  return depths;
-}
-
-function marks(from, to) {
-  return Array.from({ length: MARKS }, (_, index) => ({
-    percent: 100 * index / (MARKS - 1), at: new Date(from + (to - from) * index / (MARKS - 1)).toISOString(),
-  }));
+  const calledBy = row => instances.filter(each => each.parent === row.instance && each.calledFrom === row.activity);
+  const rowsIn = (instance, depth) => [...rows.values()].filter(row => row.instance === instance.id)
+    .flatMap(row => [{ ...row, depth }, ...calledBy(row).flatMap(called => rowsIn(called, depth + 1))]);
+  return rowsIn(instances[0], 0);
 }

@@ -1,50 +1,35 @@
 // Loads bpmn-js and uPlot on demand. They would register with Tasklist's RequireJS instead of setting their globals, so
 // `define` is hidden while they load.
 
+import { element } from './elements.js';
+
 // A self-contained page already includes both libraries and their styles.
 const selfContained = 'selfContained' in document.documentElement.dataset;
 const assets = new URL('../', import.meta.url);
-const loaded = new Map();
-
-function loadScript(path) {
-  return new Promise((resolve, reject) => {
-    const tag = document.createElement('script');
-    tag.src = new URL(path, assets).href;
-    tag.onload = resolve;
-    tag.onerror = () => reject(new Error(`${path} could not be loaded`));
-    document.head.append(tag);
-  });
-}
+let lastLoad = Promise.resolve();
 
 export function loadStyle(path) {
   const href = new URL(path, assets).href;
   if (!selfContained && ![...document.styleSheets].some(sheet => sheet.href === href)) {
-    const link = document.createElement('link');
-    link.rel = 'stylesheet';
-    link.href = href;
-    document.head.append(link);
+    document.head.append(element('link', { rel: 'stylesheet', href }));
   }
 }
 
-let loadQueue = Promise.resolve();
+function loadScript(path) {
+  const { define } = window;
+  window.define = undefined;
+  return new Promise((resolve, reject) => {
+    const onerror = () => reject(new Error(`${path} could not be loaded`));
+    document.head.append(element('script', { src: new URL(path, assets).href, onload: resolve, onerror }));
+  }).finally(() => { window.define = define; });
+}
 
-function loadOnce(path, global) {
-  if (selfContained) {
-    return Promise.resolve(window[global]);
-  }
-  if (!loaded.has(path)) {
-    loadQueue = loadQueue.then(async () => {
-      const define = window.define;
-      window.define = undefined;
-      try {
-        await loadScript(path);
-      } finally {
-        window.define = define;
-      }
-    });
-    loaded.set(path, loadQueue.then(() => window[global]));
-  }
-  return loaded.get(path);
+// Libraries load one after the other, because each puts `define` back. The next call repeats a load that failed.
+async function loadOnce(path, global) {
+  const loadIfMissing = () => window[global] ?? loadScript(path);
+  lastLoad = lastLoad.then(loadIfMissing, loadIfMissing);
+  await lastLoad;
+  return window[global];
 }
 
 export function loadDiagramViewer() {

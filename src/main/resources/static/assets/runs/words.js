@@ -22,18 +22,10 @@ export function startClock() {
   }
 }
 
-export function clock(iso) {
-  return TIME.format(new Date(iso));
-}
-
-export function moment(iso) {
-  return DATE_TIME.format(new Date(iso));
-}
-
-// The value for a datetime-local input: to the minute, without a zone.
-export function minute(iso) {
-  return MINUTE.format(new Date(iso)).replace(' ', 'T');
-}
+export const clock = time => TIME.format(new Date(time));
+export const minute = time => MINUTE.format(new Date(time));
+export const moment = time => DATE_TIME.format(new Date(time));
+export const capitalized = text => text.charAt(0).toUpperCase() + text.slice(1);
 
 export function duration(millis) {
   if (millis < 1000) {

@@ -177,28 +177,87 @@ class PageScriptsIT {
                         "Flush volumes 6"));
     }
 
+    /** Defines {@code ask}, which shows one open question. */
+    private static final String ASK =
+            """
+            const { Questions } = await import('/assets/runs/questions.js');
+            const questions = new Questions(document.body.appendChild(document.createElement('section')));
+            questions.stop();
+            const ask = question => questions.update([{
+              task: 't', since: new Date().toISOString(), groups: [], mayAnswer: true, title: 'Plan', parts: [], fields: [], choices: [], ...question,
+            }]);
+            """;
+
     @Test
     void offersFirstWhatCanBeDoneAndSaysWhyTheRestCannot() {
-        assertThat(
-                        run(
-                                """
-                        const section = document.createElement('section');
-                        section.dataset.run = 'r';
-                        document.body.append(section);
-                        const { Questions } = await import('/assets/runs/questions.js');
-                        const questions = new Questions(section);
-                        questions.stop();
-                        const choice = { force: false, needsComment: false, whyNot: '' };
-                        questions.update([{
-                          task: 't', since: new Date().toISOString(), groups: [], mayAnswer: true, title: 'Plan', parts: [], fields: [],
-                          choices: [
-                            { ...choice, value: 'approve', label: 'Approve', cost: 'Now.', whyNot: 'Something blocks this plan.' },
-                            { ...choice, value: 'reject', label: 'Reject', cost: 'Touch nothing.' },
-                          ],
-                        }]);
-                        return [...document.querySelectorAll('.ask-choice')].flatMap(each =>
-                          [each.querySelector('button')?.className ?? 'no button', each.lastElementChild.textContent]);
-                        """))
+        String script =
+                """
+                ask({ choices: [
+                  { value: 'approve', label: 'Approve', cost: 'Now.', whyNot: 'Something blocks this plan.' },
+                  { value: 'reject', label: 'Reject', cost: 'Touch nothing.', whyNot: '' },
+                ] });
+                return [...document.querySelectorAll('.ask-choice')].flatMap(each =>
+                  [each.querySelector('button')?.className ?? 'no button', each.lastElementChild.textContent]);
+                """;
+
+        assertThat(run(ASK + script))
                 .isEqualTo(List.of("no button", "Something blocks this plan.", "ask-first", "Touch nothing."));
+    }
+
+    /** An editor may translate a form. */
+    @Test
+    void repeatsTheRisksOfAPlanWhateverTheirLabelsSay() {
+        String script =
+                """
+                ask({ parts: [{ kind: 'table', label: 'Befunde', columns: ['Gewicht', 'Wo'],
+                  rows: [['Hinweis', 'm1'], ['Risiko', 'm2'], ['Sperre', 'm3']], severities: ['informs', 'needs consent', 'blocks'] }] });
+                return [...document.querySelectorAll('.ask-risks li')].map(risk => risk.textContent);
+                """;
+
+        assertThat(run(ASK + script)).isEqualTo(List.of("Risiko: m2", "Sperre: m3"));
+    }
+
+    @Test
+    void sendsForASecondPersonWhateverTheOnlyChoiceIsCalled() {
+        String script =
+                """
+                ask({ question: 'Task_ConfirmForce', choices: [{ value: 'refuse', label: 'Take back' }] });
+                return document.querySelector('.ask-now strong').textContent;
+                """;
+
+        assertThat(run(ASK + script)).isEqualTo("Call a second person.");
+    }
+
+    /** A load fails while the server restarts. */
+    @Test
+    void loadsALibraryAgainAfterOneLoadHasFailed() {
+        String script =
+                """
+                const { loadPlotLibrary } = await import('/assets/runs/vendored.js');
+                document.head.append = tag => tag.dispatchEvent(new Event('error'));
+                const first = await loadPlotLibrary().catch(error => error.message);
+                delete document.head.append;
+                return [first, typeof await loadPlotLibrary()];
+                """;
+
+        assertThat(run(script)).isEqualTo(List.of("vendor/uplot/uPlot.iife.min.js could not be loaded", "function"));
+    }
+
+    @Test
+    void showsTheDrainChosenLastThoughAnotherArrivesLater() {
+        String script =
+                """
+                const { DrainView } = await import('/assets/runs/drain.js');
+                const withDrain = name => ({ ...live, drains: ['leave', 'join'], drain: { name, updated: at, rows: [], samples: [] } });
+                const response = Promise.withResolvers();
+                const title = document.body.appendChild(document.createElement('h2'));
+                await new DrainView(document.body, { live: () => response.promise }).update(withDrain('join'));
+                document.querySelectorAll('.q-others button').forEach(button => button.click());
+                response.resolve(withDrain('leave'));
+                await new Promise(later => setTimeout(later));
+                return title.textContent;
+                """;
+
+        assertThat(run(RUN + script)).isEqualTo("What the join waits for");
     }
 }

@@ -1,21 +1,12 @@
 // Opens the run's page after a person starts a run or completes a task. Tasklist itself would be empty then.
 
-const rootUrl = new URL('../../../../../', import.meta.url);
+import { fetchJson, RunSource, urlOf } from '../../../../../assets/runs/source.js';
+
 const SUBMIT_PATH = /\/(process-definition|task)\/(?:key\/)?([^/]+)\/(?:submit-form|start|complete)$/;
 
-async function runOf(kind, id, responseText) {
-  if (kind === 'process-definition') {
-    return JSON.parse(responseText).id;
-  }
-  const response = await fetch(new URL(`runs/of-task/${id}`, rootUrl));
-  return response.ok ? (await response.json()).run : null;
-}
-
 async function openRunPage(kind, id, responseText) {
-  const run = await runOf(kind, id, responseText);
-  if (run) {
-    location.assign(new URL(`runs/${encodeURIComponent(run)}`, rootUrl));
-  }
+  const run = kind === 'task' ? (await fetchJson(urlOf(`runs/of-task/${id}`))).run : JSON.parse(responseText).id;
+  location.assign(new RunSource(run).address());
 }
 
 // Tasklist has no plugin event for a submitted form, so this watches its requests.

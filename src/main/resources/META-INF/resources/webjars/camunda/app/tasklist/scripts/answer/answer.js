@@ -15,10 +15,7 @@ export default runTab({
   fill(host, source, instance, showError, { taskId }) {
     const section = element('section', { 'data-run': source.run });
     host.append(section);
-    const questions = new Questions(section, {
-      only: taskId,
-      onAnswered: () => location.assign(new URL(`runs/${encodeURIComponent(source.run)}`, source.root)),
-    });
+    const questions = new Questions(section, { only: taskId, onAnswered: () => location.assign(source.address()) });
     return () => questions.stop();
   },
 });

@@ -3,7 +3,7 @@
 import { CommandList } from '../../../../../assets/runs/commands.js';
 import { RunDiagram } from '../../../../../assets/runs/diagram.js';
 import { DrainView } from '../../../../../assets/runs/drain.js';
-import { element, show } from '../../../../../assets/runs/elements.js';
+import { element } from '../../../../../assets/runs/elements.js';
 import { runTab } from '../../../../../assets/runs/tab.js';
 
 const MAX_COMMANDS = 8;
@@ -15,44 +15,20 @@ export default runTab({
   lookupPath: ({ taskId }) => `runs/of-task/${encodeURIComponent(taskId)}`,
 
   fill(host, source, instance, showError) {
-    const view = new LiveRunView(host, source, instance, showError);
-    const stop = source.follow(live => view.update(live), showError);
+    const addSection = title => host.appendChild(element('section', {}, element('h2', { text: title })));
+    const diagram = new RunDiagram(addSection('Where it is'), source, { only: instance });
+    const drain = new DrainView(addSection('What is left'), source, showError);
+    const commands = new CommandList(addSection('Last commands'), source);
+    const stop = source.follow(async live => {
+      diagram.update(live);
+      await drain.update(live);
+      commands.replace(live.commands.slice(0, MAX_COMMANDS));
+      showError(null);
+    }, showError);
     return () => {
       stop();
-      view.destroy();
+      diagram.destroy();
+      drain.destroy();
     };
   },
 });
-
-class LiveRunView {
-
-  constructor(host, source, instance, showError) {
-    const addSection = title => host.appendChild(element('section', {}, element('h2', { text: title })));
-    this.source = source;
-    this.showError = showError;
-    this.chosenDrain = null;
-    this.diagram = new RunDiagram(addSection('Where it is'), source, { only: instance });
-    this.drainSection = addSection('What is left');
-    this.drain = new DrainView(this.drainSection, this.drainSection.querySelector('h2'), name => {
-      this.chosenDrain = name;
-      this.update(this.latest).catch(showError);
-    });
-    this.commands = new CommandList(addSection('Last commands'), source);
-  }
-
-  async update(live) {
-    this.latest = live;
-    this.diagram.update(live);
-    const needsFetch = this.chosenDrain !== null && this.chosenDrain !== live.drain?.name;
-    const withDrain = needsFetch ? await this.source.live({ drain: this.chosenDrain }) : live;
-    show(this.drainSection, withDrain.drain !== null);
-    this.drain.update(withDrain);
-    this.commands.replace(live.commands.slice(0, MAX_COMMANDS));
-    this.showError(null);
-  }
-
-  destroy() {
-    this.diagram.destroy();
-    this.drain.destroy();
-  }
-}

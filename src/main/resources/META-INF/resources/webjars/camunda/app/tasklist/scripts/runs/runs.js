@@ -1,15 +1,14 @@
 // Adds the link "Runs" to Tasklist's navigation bar.
 
 import { element } from '../../../../../assets/runs/elements.js';
-
-const rootUrl = new URL('../../../../../', import.meta.url);
+import { urlOf } from '../../../../../assets/runs/source.js';
 
 export default {
   id: 'quiesce-runs',
   pluginPoint: 'tasklist.navbar.action',
   priority: 400,
   render(node) {
-    node.replaceChildren(element('a', { href: new URL('runs', rootUrl).href, text: 'Runs' }));
+    node.replaceChildren(element('a', { href: urlOf('runs'), text: 'Runs' }));
   },
   unmount() {},
 };
