@@ -76,7 +76,13 @@ public final class Lab implements AutoCloseable {
             throw new LabFailure("the lab cannot use the directory " + directory, e);
         }
         DirectoryLock lock = DirectoryLock.take(real);
-        Lab lab = new Lab(real, options, Clock.systemUTC(), resources, lock);
+        Lab lab;
+        try {
+            lab = new Lab(real, options, Clock.systemUTC(), resources, lock);
+        } catch (RuntimeException e) {
+            lock.close();
+            throw e;
+        }
         try {
             lab.open();
         } catch (RuntimeException e) {

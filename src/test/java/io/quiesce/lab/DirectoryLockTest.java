@@ -22,4 +22,14 @@ class DirectoryLockTest {
             assertThat(second).isNotNull();
         }
     }
+
+    @Test
+    void aLabThatFailsToStartGivesItsDirectoryBack(@TempDir Path directory) {
+        assertThatThrownBy(() -> Lab.start(directory, LabOptions.defaults(), "no-such-folder"))
+                .hasMessageContaining("the lab's programs are missing");
+
+        try (DirectoryLock next = DirectoryLock.take(directory)) {
+            assertThat(next).isNotNull();
+        }
+    }
 }
