@@ -9,6 +9,7 @@ import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.FindingSeverity;
+import io.quiesce.plan.Naming;
 import io.quiesce.work.Failure;
 import io.quiesce.work.StepRefused;
 import java.beans.Introspector;
@@ -110,6 +111,11 @@ public final class ApprovedPlan {
             }
             step.put("node", row.where()).put("what", row.description(hasStackSteps));
         });
+        if (own.rows().size() > MOST_ROWS) {
+            String more = Naming.counted(own.rows().size() - MOST_ROWS, "more step");
+            String hint = "Not shown here, but covered by the approval: %s of the diagram.".formatted(more);
+            steps.addObject().put("node", "").put("what", hint);
+        }
     }
 
     /** Plans of earlier releases have no digest of their view. */

@@ -10,6 +10,7 @@ import io.quiesce.plan.Finding;
 import io.quiesce.steps.PlanFixtures.StopPlan;
 import io.quiesce.work.StepRefused;
 import java.time.Clock;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,5 +104,15 @@ class ApprovedPlanTest {
         plans.approve(RUN, "olga");
 
         assertThat(approved.of(RUN, StopPlan.class).machine()).isEqualTo("web");
+    }
+
+    @Test
+    void saysHowManyActsTheFormDoesNotShow() {
+        drawn = new DrawnPlan(Collections.nCopies(203, row("tell all", "")), List.of());
+
+        ShownPlan shown = approved.keep(RUN, new StopPlan("web", List.of()), LOOK, Map.of());
+
+        assertThat(shown.view().at("/steps/200/what").asText())
+                .isEqualTo("Not shown here, but covered by the approval: 3 more steps of the diagram.");
     }
 }
