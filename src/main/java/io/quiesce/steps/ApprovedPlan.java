@@ -58,7 +58,7 @@ public final class ApprovedPlan {
                 PlanBody.viewDigest(kept.body()));
         if (!kept.hash().equals(actual) || !kept.hash().equals(hash)) {
             throw refusal("The plan is not the one that %s approved: its fingerprint is %s, expected %s."
-                    .formatted(kept.approvedBy(), hash, kept.hash()));
+                    .formatted(kept.approvedBy(), kept.hash().equals(actual) ? hash : actual, kept.hash()));
         }
         if (!surveyed.cluster().equals(lease.cluster())) {
             throw refusal("The plan is for the cluster %s, but the run holds %s."

@@ -115,4 +115,15 @@ class ApprovedPlanTest {
         assertThat(shown.view().at("/steps/200/what").asText())
                 .isEqualTo("Not shown here, but covered by the approval: 3 more steps of the diagram.");
     }
+
+    /** Somebody has edited the row in the database. */
+    @Test
+    void namesTheFingerprintOfAnAlteredPlan() {
+        planHash = "hash of web";
+        plans.keep(RUN, "ovs", planHash, "{\"machine\":\"db\",\"findings\":[]}", "look");
+        plans.approve(RUN, "olga");
+
+        assertThatThrownBy(() -> approved.of(RUN, StopPlan.class))
+                .hasMessageContaining("its fingerprint is hash of db, expected hash of web.");
+    }
 }
