@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -20,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The runner of one piece of work. Gives each command its full id and a transcript line before sending it.
@@ -61,7 +61,7 @@ public final class TranscribingRunner implements CommandRunner {
         }
         Command named =
                 new Command(id(target, command), command.line(), command.input(), command.kind(), command.deadline());
-        return sendWithLine(target, named, named.kind().name().toLowerCase(Locale.ROOT), () -> wire.run(target, named));
+        return sendWithLine(target, named, null, () -> wire.run(target, named));
     }
 
     private String id(Target target, Command command) {
@@ -141,8 +141,8 @@ public final class TranscribingRunner implements CommandRunner {
 
     @Override
     public CommandResult stop(Target target, String idPrefix) {
-        Command asLine = Command.read("stop", Transcript.END_ALL + idPrefix, Duration.ofSeconds(1));
-        CommandResult result = sendWithLine(target, asLine, "stop", () -> wire.stop(target, idPrefix));
+        Command asLine = Command.read("stop", "end all processes of " + idPrefix, Duration.ofSeconds(1));
+        CommandResult result = sendWithLine(target, asLine, idPrefix, () -> wire.stop(target, idPrefix));
         if (idPrefix.equals(Origin.runPrefix(origin.rootId())) && nothingIsLeft(result)) {
             transcript.markRemoved(origin.rootId(), target);
         }
@@ -157,8 +157,9 @@ public final class TranscribingRunner implements CommandRunner {
         return !lines.isEmpty() && lines.get(lines.size() - 1).strip().equals(Transcript.NOTHING_LEFT);
     }
 
-    private CommandResult sendWithLine(Target target, Command command, String kind, Supplier<CommandResult> sending) {
-        OptionalLong number = transcript.recordSending(origin, target, command, kind, maySend);
+    private CommandResult sendWithLine(
+            Target target, Command command, @Nullable String stopPrefix, Supplier<CommandResult> sending) {
+        OptionalLong number = transcript.recordSending(origin, target, command, stopPrefix, maySend);
         if (number.isEmpty()) {
             cancel();
             return cancellation();

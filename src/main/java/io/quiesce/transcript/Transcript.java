@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,12 +41,6 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 @Component
 public final class Transcript {
-
-    /**
-     * The start of a stop's transcript line; the id or id prefix to stop follows. It is a stored format, and must not be
-     * reworded: no other column says what a stop covered, so {@link #nodesWithOpenActs} compares the line.
-     */
-    static final String END_ALL = "end all processes of ";
 
     /** The last line of a stop's output, if nothing is left. */
     static final String NOTHING_LEFT = "0";
@@ -121,29 +116,34 @@ public final class Transcript {
     /**
      * Records that a command is about to be sent, and returns the line's number. Returns empty if the piece of work may
      * no longer send. The caller must not send the command then, nor if this method throws.
+     *
+     * @param stopPrefix the start of the ids of the acts to stop; null unless the command is a stop
      */
-    OptionalLong recordSending(Origin origin, Target target, Command command, String kind, BooleanSupplier maySend) {
+    OptionalLong recordSending(
+            Origin origin, Target target, Command command, @Nullable String stopPrefix, BooleanSupplier maySend) {
         OptionalLong line = atOnce.execute(status -> {
             if (!maySend.getAsBoolean()) {
                 return OptionalLong.empty();
             }
-            long number = insertLine(origin, target, command, kind);
+            long number = insertLine(origin, target, command, stopPrefix);
             CommandWords.queue(jdbc, number);
             return OptionalLong.of(number);
         });
         return Objects.requireNonNull(line, "a transcript line was not written");
     }
 
-    private long insertLine(Origin origin, Target target, Command command, String kind) {
+    private long insertLine(Origin origin, Target target, Command command, @Nullable String stopPrefix) {
+        String kind = stopPrefix == null ? command.kind().name().toLowerCase(Locale.ROOT) : "stop";
         GeneratedKeyHolder key = new GeneratedKeyHolder();
         jdbc.sql(
                         """
                         insert into command (command_id, root_id, work_id, step, person, cluster, node, kind, line,
-                            input, kept, sent_at)
-                        values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""")
+                            input, kept, sent_at, stop_prefix)
+                        values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""")
                 .params(command.id(), origin.rootId(), origin.workId(), origin.step(), origin.person())
                 .params(target.cluster(), target.node(), kind, command.line(), command.input())
                 .params(command.kind() == Command.Kind.ACT, now())
+                .param(stopPrefix)
                 .update(key, "no");
         Number number = key.getKey();
         if (number == null) {
@@ -461,12 +461,11 @@ public final class Transcript {
                           and not exists (
                             select 1 from command s join command_output o on o.command_no = s.no
                             where s.root_id = c.root_id and s.cluster = c.cluster and s.node = c.node and s.no > c.no
-                              and s.kind = 'stop' and s.line in (:all || c.command_id, :allOfRun)
+                              and s.stop_prefix in (c.command_id, :allOfRun)
                               and s.outcome = 'exited' and s.exit_code = 0 and o.stream = 'out' and o.text = :none)"""
                                 .formatted(END_UNKNOWN))
                 .param("root", rootId)
-                .param("all", END_ALL)
-                .param("allOfRun", END_ALL + Origin.runPrefix(rootId))
+                .param("allOfRun", Origin.runPrefix(rootId))
                 .param("none", NOTHING_LEFT + "\n")
                 .query(Transcript::target)
                 .list());
