@@ -1,6 +1,7 @@
 package io.quiesce.openvstorage.steps;
 
 import io.quiesce.command.FanOut;
+import io.quiesce.command.NodePresence;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.MachineListing;
@@ -9,6 +10,7 @@ import io.quiesce.openvstorage.MachineToStart;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.openvstorage.VirtualMachine;
 import io.quiesce.openvstorage.VirtualMachines;
+import io.quiesce.plan.Naming;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +24,8 @@ import java.util.function.Function;
 /**
  * Starts and checks the virtual machines that ran before the shutdown, and no others. Nodes are handled in parallel,
  * the machines of one node in sequence. A machine that has moved and is active on another node is left alone. That
- * machine is still defined on its old node, and must never run twice.
+ * machine is still defined on its old node, and must never run twice. For the same reason no machine is started
+ * while a node is neither down nor readable.
  *
  * @param byNode the names of the machines, by the node that they ran on
  * @param nodes all nodes of the plan, since a machine may have moved to any of them
@@ -50,12 +53,23 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
 
     /** Starts each machine that does not run. Returns the problems by node. */
     Map<Target, String> start(VirtualMachines libvirt, FanOut fanOut) {
-        return onEachNode(libvirt, fanOut, expected -> start(libvirt, expected));
+        Map<Target, Reading<MachineListing>> listings = listings(libvirt, fanOut);
+        List<String> unread = new ArrayList<>();
+        listings.forEach((target, listing) -> {
+            if (listing instanceof Reading.NotRead<?> failed && NodePresence.of(failed.result()) != NodePresence.DOWN) {
+                unread.add(target.node());
+            }
+        });
+        return onEachNode(listings, fanOut, expected -> start(libvirt, expected, unread));
     }
 
     /** Checks that each machine runs. Returns the problems by node. */
     Map<Target, String> notRunning(VirtualMachines libvirt, FanOut fanOut) {
-        return onEachNode(libvirt, fanOut, GuestsToRestart::notRunning);
+        return onEachNode(listings(libvirt, fanOut), fanOut, GuestsToRestart::notRunning);
+    }
+
+    private Map<Target, Reading<MachineListing>> listings(VirtualMachines libvirt, FanOut fanOut) {
+        return fanOut.over(nodes, target -> Reading.readable(() -> libvirt.list(target)));
     }
 
     /**
@@ -67,9 +81,9 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
     private record ExpectedMachines(Target node, List<String> names, Map<String, VirtualMachine> now) {}
 
     private Map<Target, String> onEachNode(
-            VirtualMachines libvirt, FanOut fanOut, Function<ExpectedMachines, List<String>> work) {
-        Map<Target, Reading<MachineListing>> listings =
-                fanOut.over(nodes, target -> Reading.readable(() -> libvirt.list(target)));
+            Map<Target, Reading<MachineListing>> listings,
+            FanOut fanOut,
+            Function<ExpectedMachines, List<String>> work) {
         Set<String> activeUuids = new HashSet<>();
         for (Reading<MachineListing> listing : listings.values()) {
             if (listing instanceof Reading.Read<MachineListing> read) {
@@ -113,11 +127,15 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
     }
 
     /** Gives up on the node after a start that gets no answer. The next start would hang as well. */
-    private static List<String> start(VirtualMachines libvirt, ExpectedMachines expected) {
+    private static List<String> start(VirtualMachines libvirt, ExpectedMachines expected, List<String> unread) {
         List<String> problems = new ArrayList<>();
         for (String name : expected.names()) {
             VirtualMachine machine = expected.now().get(name);
             if (machine != null && machine.state().runs()) {
+                continue;
+            }
+            if (!unread.isEmpty()) {
+                problems.add(name + " was not started: it may run on " + Naming.all(unread) + ", which cannot be read");
                 continue;
             }
             Reading<MachineStart> start = Reading.readable(() -> libvirt.start(expected.node(), name));

@@ -146,6 +146,29 @@ class GuestsToRestartTest {
         assertThat(startsOn("e1")).isEmpty();
     }
 
+    /** Guests go on running when the connection to their node breaks. */
+    @Test
+    void startsNoMachineThatMayRunOnANodeThatCannotBeRead() {
+        nodes.when("e1", LIST).prints(listed("web01 shut off", "files01 running"));
+        nodes.when("e2", LIST).losesTheLine();
+        isStarted("web01", "tried 0\nrunning\n");
+
+        Map<Target, String> problems = THREE.start(machines, fanOut);
+
+        assertThat(startsOn("e1")).isEmpty();
+        assertThat(problems.get(E1)).contains("web01 was not started", "e2").doesNotContain("files01");
+    }
+
+    @Test
+    void aNodeThatIsDownHoldsNoOtherMachineBack() {
+        nodes.when("e1", LIST).prints(listed("web01 shut off", "files01 running"));
+        nodes.when("e2", LIST).isNotStarted(Reason.UNREACHABLE);
+        isStarted("web01", "tried 0\nrunning\n");
+
+        assertThat(THREE.start(machines, fanOut)).containsOnlyKeys(E2);
+        assertThat(startsOn("e1")).containsExactly("web01");
+    }
+
     @Test
     void aNodeWithoutLibvirtRunsNone() {
         nodes.when(LIST).prints("@nfs 0\n@list 127\n|timeout: failed to run command 'virsh'\n@end 0\n");
