@@ -110,14 +110,14 @@ final class LeftOnVolumes {
     }
 
     /** Cleans one {@code node/vpool}. Returns a sentence if files may remain there. */
-    private static Optional<String> removeProbeFilesAt(String place, Cluster cluster, Assignment assignment) {
+    static Optional<String> removeProbeFilesAt(String place, Cluster cluster, Assignment assignment) {
         Target target = new Target(cluster.name(), place.substring(0, place.indexOf('/')));
         String name = place.substring(place.indexOf('/') + 1);
         Optional<VPool> vpool = cluster.vpools().stream()
                 .filter(pool -> pool.name().equals(name))
                 .findFirst();
         if (vpool.isEmpty()) {
-            return Optional.empty();
+            return Optional.of(place + ": files of a probe may be left: the inventory has no vPool " + name);
         }
         VPoolProbe probe = new VPoolProbe(assignment.runner());
         String mark = LeftoverNames.runMark(assignment.rootId());
