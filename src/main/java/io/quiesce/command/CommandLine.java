@@ -1,6 +1,7 @@
 package io.quiesce.command;
 
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Builds shell lines in which every argument is quoted, so that no name can become a command. */
 public final class CommandLine {
@@ -10,6 +11,8 @@ public final class CommandLine {
 
     /** The environment variable that marks a daemon as meant to stay, even though it descends from a command. */
     private static final String LEAVES = "QUIESCE_LEAVES";
+
+    private static final Pattern HARMLESS = Pattern.compile("[A-Za-z0-9@%+:,./_-]+");
 
     private CommandLine() {}
 
@@ -44,16 +47,9 @@ public final class CommandLine {
         if (argument.indexOf('\0') >= 0) {
             throw new IllegalArgumentException("an argument holds a NUL character: " + argument.replace('\0', '?'));
         }
-        if (!argument.isEmpty() && argument.chars().allMatch(CommandLine::harmless)) {
+        if (HARMLESS.matcher(argument).matches()) {
             return argument;
         }
         return "'" + argument.replace("'", "'\\''") + "'";
-    }
-
-    private static boolean harmless(int c) {
-        return (c >= 'a' && c <= 'z')
-                || (c >= 'A' && c <= 'Z')
-                || (c >= '0' && c <= '9')
-                || "@%+:,./_-".indexOf(c) >= 0;
     }
 }

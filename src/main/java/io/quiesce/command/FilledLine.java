@@ -1,13 +1,11 @@
 package io.quiesce.command;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -29,25 +27,19 @@ public final class FilledLine {
     private final String line;
     private final List<LinePlaceholder> places;
 
-    private record LinePlaceholder(String name, int from, int to) {}
+    private record LinePlaceholder(String name, String text, int from, int to) {}
 
     private FilledLine(String line) {
         this.line = line;
-        this.places = places(line);
+        this.places = PLACE.matcher(line)
+                .results()
+                .map(found -> new LinePlaceholder(found.group(1), found.group(), found.start(), found.end()))
+                .toList();
     }
 
     /** Parses a line as written in a diagram. */
     public static FilledLine of(String line) {
         return new FilledLine(line);
-    }
-
-    private static List<LinePlaceholder> places(String line) {
-        List<LinePlaceholder> places = new ArrayList<>();
-        Matcher found = PLACE.matcher(line);
-        while (found.find()) {
-            places.add(new LinePlaceholder(found.group(1), found.start(), found.end()));
-        }
-        return List.copyOf(places);
     }
 
     /** Returns the names of the placeholders, in order of appearance. */
@@ -68,13 +60,13 @@ public final class FilledLine {
     }
 
     private Optional<String> fault(LinePlaceholder place) {
-        String written = line.substring(place.from(), place.to());
         if (place.from() > 0 && "\\$".indexOf(line.charAt(place.from() - 1)) >= 0) {
             return Optional.of("'%s' stands behind '%s', expected a blank or the beginning of an argument"
-                    .formatted(written, line.charAt(place.from() - 1)));
+                    .formatted(place.text(), line.charAt(place.from() - 1)));
         }
         return ShellNesting.unsafeContextAfter(line.substring(0, place.from()))
-                .map(what -> "'%s' stands within %s; write it outside, it is quoted anyway".formatted(written, what));
+                .map(what ->
+                        "'%s' stands within %s; write it outside, it is quoted anyway".formatted(place.text(), what));
     }
 
     /**
@@ -107,10 +99,7 @@ public final class FilledLine {
 
     /** Fills in the values unquoted, for people to read. A placeholder without a value stays as written. */
     public String asText(Map<String, List<String>> values) {
-        return filled(
-                places,
-                place -> String.join(
-                        ", ", values.getOrDefault(place.name(), List.of(line.substring(place.from(), place.to())))));
+        return filled(places, place -> String.join(", ", values.getOrDefault(place.name(), List.of(place.text()))));
     }
 
     private String filled(List<LinePlaceholder> toFill, Function<LinePlaceholder, String> value) {

@@ -1,7 +1,7 @@
 /**
  * The types for one command on one node: what runs, where it runs, and how it ended.
  *
- * <p>Nearly every other package uses these types, so this package may depend only on the JDK.
+ * <p>Nearly every other package uses these types, so this package may depend only on the JDK and {@code basics}.
  *
  * <ul>
  *   <li>A non-zero exit code is an answer. If the connection breaks after the command was sent, its effect is

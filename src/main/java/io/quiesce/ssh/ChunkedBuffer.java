@@ -1,5 +1,6 @@
 package io.quiesce.ssh;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,13 +39,8 @@ final class ChunkedBuffer {
     }
 
     byte[] whole() {
-        byte[] whole = new byte[length];
-        int at = 0;
-        for (byte[] piece : full) {
-            System.arraycopy(piece, 0, whole, at, piece.length);
-            at += piece.length;
-        }
-        System.arraycopy(last, 0, whole, at, usedOfLast);
-        return whole;
+        ByteBuffer whole = ByteBuffer.allocate(length);
+        full.forEach(whole::put);
+        return whole.put(last, 0, usedOfLast).array();
     }
 }

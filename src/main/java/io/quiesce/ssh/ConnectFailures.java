@@ -10,7 +10,9 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.DisconnectReason;
 import net.schmizz.sshj.common.SSHException;
@@ -34,7 +36,7 @@ final class ConnectFailures {
             if (refusal.reason() == Reason.HOST_KEY_CHANGED) {
                 log.warn("{}", refusal.why());
             }
-            return new NotConnected(refusal, e);
+            return new NotConnected(refusal.reason(), refusal.why(), e);
         }
         throwIfInterrupt(e);
         Reason reason = reason(client, givenUp, e);
@@ -47,7 +49,7 @@ final class ConnectFailures {
                     case NO_WAY -> "%s cannot be asked, for its name is not known here";
                     default -> "the connection to %s broke before the login was complete";
                 };
-        return new NotConnected(new NotStarted(reason, what.formatted(endpoint) + " (" + message(e) + ")"), e);
+        return new NotConnected(reason, what.formatted(endpoint) + " (" + message(e) + ")", e);
     }
 
     private static Reason reason(SSHClient client, boolean givenUp, IOException e) {
@@ -83,10 +85,8 @@ final class ConnectFailures {
                 return Reason.SILENT;
             }
             if (cause instanceof ConnectException) {
-                boolean closed = String.valueOf(cause.getMessage())
-                        .toLowerCase(Locale.ROOT)
-                        .contains("refused");
-                return closed ? Reason.REFUSED : Reason.UNREACHABLE;
+                String message = message(cause).toLowerCase(Locale.ROOT);
+                return message.contains("refused") ? Reason.REFUSED : Reason.UNREACHABLE;
             }
         }
         return null;
@@ -100,13 +100,13 @@ final class ConnectFailures {
 
     /** Whether the failure was caused by an interrupt of the waiting thread. */
     static boolean isInterrupt(Throwable e) {
-        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-            if (cause instanceof InterruptedException
-                    || (cause instanceof InterruptedIOException && !(cause instanceof SocketTimeoutException))) {
-                return true;
-            }
-        }
-        return false;
+        return causes(e)
+                .anyMatch(cause -> cause instanceof InterruptedException
+                        || (cause instanceof InterruptedIOException && !(cause instanceof SocketTimeoutException)));
+    }
+
+    static Stream<Throwable> causes(Throwable e) {
+        return Stream.iterate(e, Objects::nonNull, Throwable::getCause);
     }
 
     static void throwIfInterrupt(Exception e) throws InterruptedException {

@@ -1,7 +1,6 @@
 package io.quiesce.ssh;
 
 import io.quiesce.basics.DaemonThreads;
-import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -49,31 +48,24 @@ final class Connections implements AutoCloseable {
      * Sends a command line. Once this method returns, the command counts as sent.
      *
      * @param patience how long to wait while all channels to this endpoint are in use
+     * @param maySend asked just before sending; opening the connection may have taken a long time
      * @throws NotConnected if nothing was sent
      * @throws InterruptedException if the thread was interrupted before anything was sent
      */
-    Exec send(Endpoint endpoint, ExecRequest request, Duration patience) throws NotConnected, InterruptedException {
-        return send(endpoint, request, patience, () -> true);
-    }
-
-    /**
-     * Like {@link #send(Endpoint, Request, Duration)}, with a last check just before sending.
-     *
-     * @param may whether the command may still be sent; opening the connection may have taken a long time
-     */
-    Exec send(Endpoint endpoint, ExecRequest request, Duration patience, BooleanSupplier may)
+    Exec send(Endpoint endpoint, ExecRequest request, Duration patience, BooleanSupplier maySend)
             throws NotConnected, InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
         EndpointPool pool = pool(endpoint);
         Session session = pool.open(patience);
-        if (!may.getAsBoolean()) {
+        if (!maySend.getAsBoolean()) {
             Exec.giveBack(pool, session, background);
-            throw new NotConnected(new NotStarted(
+            throw new NotConnected(
                     Reason.BROKEN,
                     "%s: not sent, since another engine may be at it by now: this one stood still or cannot reach the database"
-                            .formatted(endpoint)));
+                            .formatted(endpoint),
+                    null);
         }
         return new Exec(pool, session, request, budget, background);
     }

@@ -1,13 +1,13 @@
 package io.quiesce.ssh;
 
 import com.hierynomus.sshj.userauth.certificate.Certificate;
-import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.ssh.Connection.Tunnel;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -22,7 +22,6 @@ import net.schmizz.sshj.Config;
 import net.schmizz.sshj.DefaultConfig;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.connection.ConnectionException;
-import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 import net.schmizz.sshj.userauth.UserAuthException;
 import net.schmizz.sshj.userauth.keyprovider.KeyProvider;
 import org.jspecify.annotations.Nullable;
@@ -107,7 +106,7 @@ final class Connector {
         Permit permit = new Permit();
         AtomicBoolean givenUp = new AtomicBoolean();
         Future<?> watchdog =
-                giveUpAfter(settings.timeouts().untilLoggedIn(endpoint.connectTimeout()), connection, givenUp);
+                giveUpAfter(settings.timeouts().untilLoggedIn(endpoint.client().connectTimeout()), connection, givenUp);
         try {
             logIn(connection.client(), endpoint, connection.tunnel());
         } catch (IOException e) {
@@ -156,9 +155,7 @@ final class Connector {
             Future<?> cut =
                     watch.schedule(() -> cut(connection), SshSettings.CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             try {
-                connection.client().close();
-            } catch (IOException e) {
-                log.debug("closing a connection: {}", ConnectFailures.message(e));
+                closeQuietly(connection.client());
             } finally {
                 cut.cancel(false);
                 close(connection.tunnel());
@@ -171,9 +168,7 @@ final class Connector {
             return;
         }
         try {
-            tunnel.channel().close();
-        } catch (IOException e) {
-            log.debug("closing a tunnel: {}", ConnectFailures.message(e));
+            closeQuietly(tunnel.channel());
         } finally {
             tunnel.jump().releaseTunnel();
         }
@@ -182,34 +177,31 @@ final class Connector {
     private void cut(Connection connection) {
         Socket socket = connection.client().getSocket();
         Tunnel tunnel = connection.tunnel();
-        try {
-            if (socket != null) {
-                socket.close();
-            }
-            if (tunnel != null) {
-                // closing the channel blocks until the jump host answers
-                background.execute(() -> closeQuietly(tunnel.channel()));
-            }
-        } catch (IOException e) {
-            log.debug("cutting a connection: {}", ConnectFailures.message(e));
+        if (socket != null) {
+            closeQuietly(socket);
+        }
+        if (tunnel != null) {
+            // closing the channel blocks until the jump host answers
+            background.execute(() -> closeQuietly(tunnel.channel()));
         }
     }
 
-    private static void closeQuietly(Closeable channel) {
+    static void closeQuietly(Closeable resource) {
         try {
-            channel.close();
+            resource.close();
         } catch (IOException e) {
-            log.debug("cutting a tunnel: {}", ConnectFailures.message(e));
+            log.debug("closing {}: {}", resource.getClass().getSimpleName(), ConnectFailures.message(e));
         }
     }
 
     private HostKeyCheck hostKeyCheck(Endpoint endpoint) throws NotConnected {
+        Path file = endpoint.client().knownHosts();
         try {
-            return new HostKeyCheck(endpoint, knownHosts.hosts(endpoint.knownHosts()), endpoint.knownHosts());
+            return new HostKeyCheck(endpoint, knownHosts.hosts(file), file);
         } catch (IOException e) {
             String why = "the host key of %s cannot be checked, for %s cannot be read: %s; nothing was sent"
-                    .formatted(endpoint, endpoint.knownHosts(), ConnectFailures.message(e));
-            throw new NotConnected(new NotStarted(Reason.HOST_KEY_UNKNOWN, why), e);
+                    .formatted(endpoint, file, ConnectFailures.message(e));
+            throw new NotConnected(Reason.HOST_KEY_UNKNOWN, why, e);
         }
     }
 
@@ -229,14 +221,13 @@ final class Connector {
 
     private Tunnel tunnel(Endpoint endpoint, Endpoint via) throws NotConnected, InterruptedException {
         EndpointPool jump = pools.apply(via);
-        DirectConnection channel = jump.tunnel(endpoint.host(), endpoint.port());
-        return new Tunnel(jump, channel);
+        return new Tunnel(jump, jump.tunnel(endpoint.host(), endpoint.port()));
     }
 
     private void logIn(SSHClient client, Endpoint endpoint, @Nullable Tunnel tunnel) throws IOException {
-        KeyProvider identity = identity(client, endpoint);
+        KeyProvider identity = identity(client, endpoint.client().identity());
         if (tunnel == null) {
-            client.setConnectTimeout(millis(endpoint.connectTimeout()));
+            client.setConnectTimeout(millis(endpoint.client().connectTimeout()));
             client.connect(endpoint.host(), endpoint.port());
         } else {
             client.connectVia(tunnel.channel());
@@ -250,30 +241,27 @@ final class Connector {
         }
     }
 
-    private static KeyProvider identity(SSHClient client, Endpoint endpoint) throws IOException {
+    private static KeyProvider identity(SSHClient client, Path file) throws IOException {
         try {
-            KeyProvider identity = client.loadKeys(endpoint.identity().toString());
+            KeyProvider identity = client.loadKeys(file.toString());
             if (!(identity.getPublic() instanceof Certificate<?>)) {
                 // sshj trusts the .pub file, which may belong to an older key; the private key file has both halves
-                identity = client.loadKeys(Files.readString(endpoint.identity()), null, null);
+                identity = client.loadKeys(Files.readString(file), null, null);
                 identity.getPublic();
             }
             identity.getPrivate();
             return identity;
         } catch (IOException e) {
-            throw new UserAuthException(
-                    "the identity " + endpoint.identity() + " cannot be read: " + ConnectFailures.message(e), e);
+            throw new UserAuthException("the identity " + file + " cannot be read: " + ConnectFailures.message(e), e);
         }
     }
 
     private Future<?> giveUpAfter(Duration patience, Connection connection, AtomicBoolean givenUp) {
-        return watch.schedule(
-                () -> {
-                    givenUp.set(true);
-                    cut(connection);
-                },
-                patience.toMillis(),
-                TimeUnit.MILLISECONDS);
+        Runnable giveUp = () -> {
+            givenUp.set(true);
+            cut(connection);
+        };
+        return watch.schedule(giveUp, patience.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static int millis(Duration duration) {

@@ -14,27 +14,19 @@ import java.util.Optional;
  * @param name the name in messages: {@code cluster/node}, {@code jump host} or {@code management host}
  * @param via the jump host, if any
  */
-record Endpoint(
-        String name,
-        String user,
-        String host,
-        int port,
-        Path identity,
-        Path knownHosts,
-        Duration connectTimeout,
-        Optional<Endpoint> via) {
+record Endpoint(String name, String user, String host, int port, ClientOptions client, Optional<Endpoint> via) {
+
+    /** The settings that a node shares with its jump host. */
+    record ClientOptions(Path identity, Path knownHosts, Duration connectTimeout) {
+        ClientOptions(SshAccess ssh) {
+            this(ssh.identity(), ssh.knownHosts(), ssh.connectTimeout());
+        }
+    }
 
     static Endpoint of(Target target, Node node) {
         SshAccess ssh = node.ssh();
-        return new Endpoint(
-                target.toString(),
-                ssh.user(),
-                node.address(),
-                node.port(),
-                ssh.identity(),
-                ssh.knownHosts(),
-                ssh.connectTimeout(),
-                ssh.jump().map(jump -> ofJump(jump, ssh)));
+        Optional<Endpoint> via = ssh.jump().map(jump -> ofJump(jump, ssh));
+        return new Endpoint(target.toString(), ssh.user(), node.address(), node.port(), new ClientOptions(ssh), via);
     }
 
     private static Endpoint ofJump(JumpHost jump, SshAccess ssh) {
@@ -48,20 +40,7 @@ record Endpoint(
     }
 
     private static Endpoint ofHost(String name, JumpHost host, SshAccess ssh, Optional<Endpoint> via) {
-        return new Endpoint(
-                name,
-                host.user(),
-                host.host(),
-                host.port(),
-                ssh.identity(),
-                ssh.knownHosts(),
-                ssh.connectTimeout(),
-                via);
-    }
-
-    /** Returns the name of the server as known_hosts writes it. */
-    String knownHostsName() {
-        return port == 22 ? host : "[" + host + "]:" + port;
+        return new Endpoint(name, host.user(), host.host(), host.port(), new ClientOptions(ssh), via);
     }
 
     @Override

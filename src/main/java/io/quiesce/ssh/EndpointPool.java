@@ -1,6 +1,5 @@
 package io.quiesce.ssh;
 
-import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,6 +14,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.DirectConnection;
@@ -102,19 +103,26 @@ final class EndpointPool {
 
     /** Reserves a channel on an open connection, or opens another connection if all are full. */
     private PooledConnection take(List<PooledConnection> avoided) throws NotConnected, InterruptedException {
+        return existingOrNew(() -> takeVacantConnection(avoided), pooled -> pooled.take(channelsPerConnection));
+    }
+
+    /** @param reserve gets a new connection before other threads can find it */
+    private PooledConnection existingOrNew(
+            Supplier<Optional<PooledConnection>> find, Consumer<PooledConnection> reserve)
+            throws NotConnected, InterruptedException {
         int failuresSeen = failures.get();
-        Optional<PooledConnection> vacant = takeVacantConnection(avoided);
-        if (vacant.isPresent()) {
-            return vacant.get();
+        Optional<PooledConnection> existing = find.get();
+        if (existing.isPresent()) {
+            return existing.get();
         }
         opening.lockInterruptibly();
         try {
-            vacant = takeVacantConnection(avoided);
-            if (vacant.isPresent()) {
-                return vacant.get();
+            existing = find.get();
+            if (existing.isPresent()) {
+                return existing.get();
             }
             PooledConnection pooled = newConnection(failuresSeen);
-            pooled.take(channelsPerConnection);
+            reserve.accept(pooled);
             connections.add(pooled);
             return pooled;
         } finally {
@@ -165,11 +173,8 @@ final class EndpointPool {
             opened = true;
             return tunnel;
         } catch (OpenFailException e) {
-            throw new NotConnected(
-                    new NotStarted(
-                            reasonOfTarget(e),
-                            "%s does not get through to %s:%d: %s".formatted(endpoint, host, port, e.getMessage())),
-                    e);
+            String why = "%s does not get through to %s:%d: %s".formatted(endpoint, host, port, e.getMessage());
+            throw new NotConnected(reasonOfTarget(e), why, e);
         } catch (IOException e) {
             ConnectFailures.throwIfInterrupt(e);
             throw broken("the connection broke before the tunnel was open", e);
@@ -183,17 +188,15 @@ final class EndpointPool {
     /** Connects to this jump host. Its own closed port or silence says nothing about the host behind it. */
     private Connection jumpConnection(String host, int port) throws NotConnected, InterruptedException {
         try {
-            return connectionForTunnel().connection();
+            // reserves no channel, because servers do not count tunnels as sessions
+            return existingOrNew(this::runningConnection, pooled -> {}).connection();
         } catch (NotConnected e) {
             if (e.reason() != Reason.REFUSED && e.reason() != Reason.UNREACHABLE && e.reason() != Reason.SILENT) {
                 throw e;
             }
-            throw new NotConnected(
-                    new NotStarted(
-                            Reason.NO_WAY,
-                            "%s:%d cannot be asked, for there is no way through %s: %s"
-                                    .formatted(host, port, endpoint, e.getMessage())),
-                    e);
+            String why = "%s:%d cannot be asked, for there is no way through %s: %s"
+                    .formatted(host, port, endpoint, e.getMessage());
+            throw new NotConnected(Reason.NO_WAY, why, e);
         }
     }
 
@@ -257,27 +260,6 @@ final class EndpointPool {
         return connections.stream().filter(PooledConnection::isRunning).findFirst();
     }
 
-    /** Returns a connection for a tunnel. Reserves no channel, because servers do not count tunnels as sessions. */
-    private PooledConnection connectionForTunnel() throws NotConnected, InterruptedException {
-        int failuresSeen = failures.get();
-        Optional<PooledConnection> running = runningConnection();
-        if (running.isPresent()) {
-            return running.get();
-        }
-        opening.lockInterruptibly();
-        try {
-            running = runningConnection();
-            if (running.isPresent()) {
-                return running.get();
-            }
-            PooledConnection pooled = newConnection(failuresSeen);
-            connections.add(pooled);
-            return pooled;
-        } finally {
-            opening.unlock();
-        }
-    }
-
     /** Opens a connection; the caller holds the lock. */
     private PooledConnection newConnection(int failuresSeen) throws NotConnected, InterruptedException {
         if (lastFailure != null && failures.get() > failuresSeen) {
@@ -285,12 +267,8 @@ final class EndpointPool {
             throw lastFailure;
         }
         connections.stream().filter(pooled -> !pooled.isRunning()).forEach(this::drop);
-        return new PooledConnection(connect());
-    }
-
-    private Connection connect() throws NotConnected, InterruptedException {
         try {
-            return connectTwice();
+            return new PooledConnection(connectTwice());
         } catch (NotConnected e) {
             lastFailure = e;
             failures.incrementAndGet();
@@ -319,7 +297,6 @@ final class EndpointPool {
 
     private NotConnected broken(String why, @Nullable Exception cause) {
         String detail = cause == null ? "" : " (" + ConnectFailures.message(cause) + ")";
-        NotStarted refusal = new NotStarted(Reason.BROKEN, "%s: %s%s".formatted(endpoint, why, detail));
-        return cause == null ? new NotConnected(refusal) : new NotConnected(refusal, cause);
+        return new NotConnected(Reason.BROKEN, "%s: %s%s".formatted(endpoint, why, detail), cause);
     }
 }

@@ -216,9 +216,7 @@ final class Exec implements AutoCloseable {
         }
         background.execute(() -> {
             try {
-                session.close();
-            } catch (IOException e) {
-                log.debug("closing a channel: {}", ConnectFailures.message(e));
+                Connector.closeQuietly(session);
             } finally {
                 pool.release(session);
             }

@@ -39,7 +39,7 @@ final class HostKeyCheck implements HostKeyVerifier {
         if (verdict instanceof HostKeyVerdict.KeyTrusted) {
             return true;
         }
-        String key256 = shown.type() + " key " + shown.fingerprint();
+        String shownKey = shown.type() + " key " + shown.fingerprint();
         if (verdict instanceof HostKeyVerdict.KeyChanged changed) {
             String expected = changed.revoked()
                     ? "which %s says is revoked".formatted(file)
@@ -47,8 +47,9 @@ final class HostKeyCheck implements HostKeyVerifier {
             refusal = new NotStarted(
                     Reason.HOST_KEY_CHANGED,
                     "the host key of %s has changed: it shows the %s, %s; nothing was sent"
-                            .formatted(endpoint, key256, expected));
+                            .formatted(endpoint, shownKey, expected));
         } else if (verdict instanceof HostKeyVerdict.KeyUnknown unknown) {
+            String name = KnownHosts.name(endpoint.host(), endpoint.port());
             String authorities = unknown.authorities().isEmpty()
                     ? ""
                     : " (certificates are not supported, so its @cert-authority in line %d does not help)"
@@ -56,7 +57,7 @@ final class HostKeyCheck implements HostKeyVerifier {
             refusal = new NotStarted(
                     Reason.HOST_KEY_UNKNOWN,
                     "the host key of %s is unknown: it shows the %s, and %s has no key for %s%s; nothing was sent"
-                            .formatted(endpoint, key256, file, endpoint.knownHostsName(), authorities));
+                            .formatted(endpoint, shownKey, file, name, authorities));
         }
         return false;
     }

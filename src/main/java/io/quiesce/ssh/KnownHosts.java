@@ -143,7 +143,8 @@ final class KnownHosts {
         return entries.stream().anyMatch(e -> e.marker() == marker);
     }
 
-    private static String name(String host, int port) {
+    /** Returns the name of a server as the file writes it. */
+    static String name(String host, int port) {
         return port == 22 ? host : "[" + host + "]:" + port;
     }
 

@@ -82,7 +82,7 @@ sealed interface LaunchReply {
     private static Output output(byte[] bytes, int from, long length, String sha256) {
         byte[] kept = Arrays.copyOfRange(bytes, from, bytes.length);
         boolean cut = kept.length < length;
-        String text = StreamTally.text(kept, kept.length, cut);
+        String text = StreamTally.text(kept, cut);
         return new Output(text, length, cut ? sha256.replace("-", "") : Sha256.of(kept), cut);
     }
 }

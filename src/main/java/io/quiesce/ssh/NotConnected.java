@@ -3,6 +3,7 @@ package io.quiesce.ssh;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** Thrown when a command could not be sent. The runner returns the reason to its caller as {@link NotStarted}. */
 final class NotConnected extends Exception {
@@ -11,27 +12,14 @@ final class NotConnected extends Exception {
 
     private final transient NotStarted refusal;
 
-    NotConnected(NotStarted refusal, Throwable cause) {
-        super(refusal.why(), cause);
-        this.refusal = refusal;
-    }
-
-    NotConnected(NotStarted refusal) {
-        super(refusal.why());
-        this.refusal = refusal;
+    NotConnected(Reason reason, String why, @Nullable Throwable cause) {
+        super(why, cause);
+        this.refusal = new NotStarted(reason, why);
     }
 
     /** Whether the connection broke for a reason other than a timeout. An immediate retry may then succeed. */
     boolean isReset() {
-        if (reason() != Reason.BROKEN) {
-            return false;
-        }
-        for (Throwable cause = getCause(); cause != null; cause = cause.getCause()) {
-            if (cause instanceof TimeoutException) {
-                return false;
-            }
-        }
-        return true;
+        return reason() == Reason.BROKEN && ConnectFailures.causes(this).noneMatch(TimeoutException.class::isInstance);
     }
 
     Reason reason() {

@@ -47,6 +47,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     private static final Duration WAIT_FOR_KILL = Duration.ofMillis(1500);
     // how long close() waits for pending removals
     private static final Duration WAIT_FOR_REMOVALS = Duration.ofSeconds(5);
+    private static final BooleanSupplier ALWAYS = () -> true;
 
     private final Function<Target, Optional<Node>> nodes;
     private final SshSettings settings;
@@ -57,11 +58,11 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
 
     /** @param nodes looks up a node; called for each command */
     public SshCommandRunner(Function<Target, Optional<Node>> nodes, SshSettings settings) {
-        this(nodes, settings, ids -> {}, () -> true);
+        this(nodes, settings, ids -> {}, ALWAYS);
     }
 
     public SshCommandRunner(Inventory inventory, SshSettings settings) {
-        this(inventory, settings, ids -> {}, () -> true);
+        this(inventory, settings, ids -> {}, ALWAYS);
     }
 
     /**
@@ -241,7 +242,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         ExecRequest request =
                 new ExecRequest(Scripts.read(command, sudo), command.input(), settings.outputCapBytes(), Scripts.BEGUN);
         Duration deadline = command.deadline();
-        return sendAndWait(endpoint, () -> connections.send(endpoint, request, deadline), deadline, reply -> {
+        return sendAndWait(endpoint, () -> connections.send(endpoint, request, deadline, ALWAYS), deadline, reply -> {
             if (!reply.isRunning()) {
                 return reply.loginRefusal(sudo).orElseGet(reply::result);
             }
@@ -267,21 +268,19 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
     /** Kills a read and returns how many processes remain, or -1 if unknown. The interrupt flag must be clear. */
     private int kill(Endpoint endpoint, String id, boolean sudo) {
         CommandResult result = runScript(endpoint, Scripts.stop(id, true, sudo), STOP_DEADLINE);
-        if (result instanceof Exited exited
-                && exited.ok()
-                && !exited.out().lines().isEmpty()) {
-            List<String> lines = exited.out().lines();
-            String last = lines.get(lines.size() - 1).strip();
-            return last.matches("\\d{1,6}") ? Integer.parseInt(last) : -1;
+        if (!(result instanceof Exited exited && exited.ok())) {
+            return -1;
         }
-        return -1;
+        List<String> lines = exited.out().lines();
+        String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1).strip();
+        return last.matches("\\d{1,6}") ? Integer.parseInt(last) : -1;
     }
 
     /** Runs one of the runner's own scripts. A script that misses the deadline is not killed. */
     private CommandResult runScript(Endpoint endpoint, String script, Duration deadline) {
         long begin = System.nanoTime();
         ExecRequest request = new ExecRequest(script, "", settings.outputCapBytes());
-        return sendAndWait(endpoint, () -> connections.send(endpoint, request, deadline), deadline, reply -> {
+        return sendAndWait(endpoint, () -> connections.send(endpoint, request, deadline, ALWAYS), deadline, reply -> {
             if (reply.interrupted()) {
                 return reply.timedOut(Duration.ofNanos(System.nanoTime() - begin), -1);
             }

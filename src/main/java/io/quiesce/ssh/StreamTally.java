@@ -132,11 +132,8 @@ final class StreamTally implements Runnable {
     }
 
     synchronized Output output() {
-        return new Output(
-                text(kept.whole(), kept.length(), length > kept.length()),
-                length,
-                HexFormat.of().formatHex(hash()),
-                length > kept.length());
+        boolean cut = length > kept.length();
+        return new Output(text(kept.whole(), cut), length, HexFormat.of().formatHex(hash()), cut);
     }
 
     private byte[] hash() {
@@ -148,8 +145,9 @@ final class StreamTally implements Runnable {
     }
 
     /** The text of the first bytes of a stream; a character that the cap cut in two is left out. */
-    static String text(byte[] bytes, int length, boolean cut) {
-        return new String(bytes, 0, cut ? endOfWholeCharacters(bytes, length) : length, StandardCharsets.UTF_8);
+    static String text(byte[] bytes, boolean cut) {
+        return new String(
+                bytes, 0, cut ? endOfWholeCharacters(bytes, bytes.length) : bytes.length, StandardCharsets.UTF_8);
     }
 
     /** In UTF-8, a lead byte 11xxxxxx announces up to three bytes 10xxxxxx. */

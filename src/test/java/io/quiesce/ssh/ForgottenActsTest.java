@@ -15,9 +15,7 @@ class ForgottenActsTest {
             "root",
             "192.0.2.1",
             22,
-            Path.of("id"),
-            Path.of("known_hosts"),
-            Duration.ofSeconds(1),
+            new Endpoint.ClientOptions(Path.of("id"), Path.of("known_hosts"), Duration.ofSeconds(1)),
             Optional.empty());
 
     private final ForgottenActs forgotten = new ForgottenActs();
