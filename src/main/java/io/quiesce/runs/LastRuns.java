@@ -18,8 +18,11 @@ import org.springframework.stereotype.Component;
 @Component
 final class LastRuns {
 
-    /** How many ended runs of each cluster are examined. */
-    private static final int LOOKED_AT = 5;
+    /**
+     * A run on the whole cluster counts only while it is among this many latest runs: later work suggests that somebody
+     * brought the cluster back by hand. Such work says nothing of one stopped server, so a run on a node never ages.
+     */
+    private static final int RECENT = 5;
 
     private final RunSearch search;
     private final RunList runs;
@@ -33,7 +36,7 @@ final class LastRuns {
 
     /** Maps each cluster to the run that determines its state. Clusters without an ended run have no entry. */
     Map<String, RunFacts> all(RunbookEnds ends) {
-        return decisive(search.lastEnded(LOOKED_AT), ends);
+        return decisive(search.lastEnded(RECENT), ends);
     }
 
     /** Returns the ids of the runs that {@link #all} finds. */
@@ -43,7 +46,7 @@ final class LastRuns {
 
     /** Whether this run still determines its cluster's state, because no later run has superseded it. */
     boolean determinesState(RunFacts run) {
-        RunFacts last = decisive(search.lastEnded(run.cluster(), LOOKED_AT), startable.ends())
+        RunFacts last = decisive(search.lastEnded(run.cluster(), RECENT), startable.ends())
                 .get(run.cluster());
         return last != null && last.id().equals(run.id());
     }
@@ -72,10 +75,12 @@ final class LastRuns {
     /** @param ended the ended runs of one cluster, the latest first */
     static Optional<RunFacts> decisive(List<RunFacts> ended, RunbookEnds ends) {
         Set<String> doneLater = new HashSet<>();
-        for (RunFacts run : ended) {
+        for (int age = 0; age < ended.size(); age++) {
+            RunFacts run = ended.get(age);
+            boolean counts = age < RECENT || !run.node().isEmpty();
             Optional<RunbookEnd> end = ends.of(run);
             String next = end.flatMap(RunbookEnd::next).orElse(null);
-            if (next != null && !doneLater.contains(next) && !doneLater.contains(next + "/" + run.node())) {
+            if (counts && next != null && !doneLater.contains(next) && !doneLater.contains(next + "/" + run.node())) {
                 return Optional.of(run);
             }
             if (RunSummary.tone(run, end).isDone()) {

@@ -32,8 +32,10 @@ final class RunSearch {
 
     private static final String LAST_ENDED =
             """
-            select cluster, ID_
-            from (select p.ID_, %1$s as cluster,
+            select cluster, ID_, alike,
+                case when exists (select 1 from plan n where n.root_id = ID_ and n.approved_by is null)
+                    and not exists (select 1 from command c where c.root_id = ID_ and %2$s) then 1 else 0 end as idle
+            from (select p.ID_, p.alike, %1$s as cluster,
                     row_number() over (partition by %1$s order by p.END_TIME_ desc, p.START_TIME_ desc, p.ID_) as place
                 from (select p.ID_, p.BUSINESS_KEY_, p.START_TIME_, p.END_TIME_,
                         row_number() over (partition by p.BUSINESS_KEY_, p.PROC_DEF_KEY_, p.END_ACT_ID_
@@ -42,9 +44,8 @@ final class RunSearch {
                     where p.SUPER_PROCESS_INSTANCE_ID_ is null and p.END_TIME_ is not null
                         and (:only = '' or p.BUSINESS_KEY_ like :begins)) p
                 where p.alike = 1 or exists (select 1 from plan n where n.root_id = p.ID_)) ended
-            where place <= 21 and (:only = '' or cluster = :only)
-            order by case when exists (select 1 from plan n where n.root_id = ID_ and n.approved_by is null)
-                and not exists (select 1 from command c where c.root_id = ID_ and %2$s) then 1 else 0 end, place"""
+            where (place <= 21 or alike = 1) and (:only = '' or cluster = :only)
+            order by idle, place"""
                     .formatted(CLUSTER_OF_RUN, Evidence.ACTS);
 
     private final JdbcClient jdbc;
@@ -124,21 +125,23 @@ final class RunSearch {
     }
 
     /**
-     * Maps each cluster to its most recently ended runs, the latest first. Runs with an unapproved plan that only read
-     * come last, because they changed nothing. Only the latest 21 runs of a cluster are examined.
+     * Maps each cluster to its ended runs, the latest first. Runs are alike if they have the same runbook, place and
+     * end. A run is idle if its plan was not approved and it only read.
      *
-     * <p>A run without a plan does not count if a later one has the same runbook, place and end. Regular health checks
-     * would otherwise push out the run that switched a server off.
+     * <p>The list begins with {@code recent} runs. Among the latest 21, idle runs come last. A run without a plan does
+     * not count if a later one is alike, or regular health checks would push out all others.
+     *
+     * <p>Older runs follow, unless they are idle or a later one is alike. So the list does not grow with the history.
      */
-    Map<String, List<String>> lastEnded(int atMost) {
-        return lastEnded(ANY_CLUSTER, atMost);
+    Map<String, List<String>> lastEnded(int recent) {
+        return lastEnded(ANY_CLUSTER, recent);
     }
 
-    Map<String, List<String>> lastEnded(String only, int atMost) {
+    Map<String, List<String>> lastEnded(String only, int recent) {
         Map<String, List<String>> last = new HashMap<>();
         jdbc.sql(LAST_ENDED).param("only", only).param("begins", only + "%").query(row -> {
             List<String> runs = last.computeIfAbsent(row.getString(1), any -> new ArrayList<>());
-            if (runs.size() < atMost) {
+            if (runs.size() < recent || (row.getInt("alike") == 1 && row.getInt("idle") == 0)) {
                 runs.add(row.getString(2));
             }
         });

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
 import java.net.http.HttpResponse;
+import org.camunda.bpm.engine.HistoryService;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
@@ -142,6 +143,23 @@ interface FrontPageCases extends TidyUpRuns {
         }
 
         assertThat(search.lastEnded("ovs-lab", 5).get("ovs-lab")).contains(earlier);
+    }
+
+    @Test
+    default void laterRunsDoNotHideAStoppedServer() {
+        String stop = finish(start("because", "ovs-lab/ovs-m1"));
+        try {
+            // this application has no hosts, so the history is rewritten to that of a stop
+            execute("update ACT_HI_PROCINST set PROC_DEF_KEY_ = 'open-vstorage-stop-server' where ID_ = ?", stop);
+            execute("update ACT_HI_ACTINST set ACT_ID_ = 'End_ServerIsOff' where PROC_INST_ID_ = ?", stop);
+            String offerToRestart = "action=\"/runs/" + stop + "/next\"";
+            for (int later = 0; later < 23; later++) {
+                assertThat(get("olga", "/").body()).as("after %d runs", later).contains(offerToRestart);
+                finish(start("because", "ovs-lab/other-" + later));
+            }
+        } finally {
+            bean(HistoryService.class).deleteHistoricProcessInstance(stop);
+        }
     }
 
     @Test

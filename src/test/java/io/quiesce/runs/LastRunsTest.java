@@ -56,6 +56,16 @@ class LastRunsTest {
     }
 
     @Test
+    void aShutdownAgesButAStoppedServerDoesNot() {
+        RunFacts later = run("join", "n2", "End_Joined");
+
+        assertThat(decisive(later, later, later, later, later, OFF)).contains(OFF);
+        assertThat(decisive(later, later, later, later, later, BACK, OFF)).contains(later);
+        assertThat(decisive(later, later, later, later, later, run("stop", "", "End_Off")))
+                .contains(later);
+    }
+
+    @Test
     void beforeTheFirstRunNothingIsKnown() {
         assertThat(decisive()).isEmpty();
     }
