@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.runbooks.rules.Breach;
 import io.quiesce.runbooks.rules.Rule;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,6 +24,7 @@ import org.camunda.bpm.model.bpmn.instance.LinkEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.TerminateEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperty;
@@ -53,6 +55,37 @@ class SmallDiagramsTest {
                 .done();
 
         assertThat(elements(LEASE_NOT_FIRST, diagram)).isEmpty();
+    }
+
+    /** Each phase calls the next one twice, with another value of a variable that the last one reads. */
+    @Test
+    void aRunbookWithTooManyPathsToCheckIsRefused() {
+        List<BpmnModelInstance> diagrams = new ArrayList<>();
+        List<String> variables = new ArrayList<>();
+        AbstractFlowNodeBuilder<?, ?> drawing = leaseFirst();
+        for (int depth = 0; depth < 14; depth++) {
+            variables.add("v" + depth);
+            for (String value : List.of("true", "false")) {
+                var call = drawing.callActivity().calledElement("phase" + depth);
+                CamundaIn all = call.done().newInstance(CamundaIn.class);
+                all.setCamundaVariables("all");
+                CamundaIn own = call.done().newInstance(CamundaIn.class);
+                own.setCamundaTarget("v" + depth);
+                own.setCamundaSourceExpression(value);
+                drawing = call.addExtensionElement(all).addExtensionElement(own);
+            }
+            diagrams.add(drawing.endEvent().done());
+            drawing = phase("phase" + depth).startEvent();
+        }
+        for (String variable : variables) {
+            drawing = drawing.exclusiveGateway().condition("always", "${%s || true}".formatted(variable));
+        }
+        diagrams.add(drawing.endEvent().done());
+
+        assertThat(broken(diagrams.toArray(BpmnModelInstance[]::new)))
+                .filteredOn(breach -> breach.rule() == Rule.TOO_MANY_PATHS)
+                .extracting(Breach::element)
+                .containsExactly("x");
     }
 
     // ---- the lease

@@ -39,6 +39,7 @@ public enum Rule {
     STEP_WITHOUT_ITS_END(Rule::byPaths),
     DONE_UNSEEN(Rule::byPaths),
     ANSWERS_NOT_TOLD_APART(Rule::byPaths),
+    TOO_MANY_PATHS(Rule::byPaths),
     BROKEN_EXCEPTION(ReviewedException::broken),
     DECISION_NOT_LOCAL(ProcessRules::decisionNotLocal),
     MISSING_FORM(FormRules::missingForm),

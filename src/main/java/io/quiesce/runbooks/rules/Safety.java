@@ -57,7 +57,7 @@ final class Safety {
     }
 
     /**
-     * Returns no breaches if the walk reached its limit of steps.
+     * If the walk reaches its limit, returns only that breach: what an unfinished walk has found may be wrong.
      *
      * @param others the breaches of other rules, whose consequences are not reported again
      */
@@ -66,12 +66,17 @@ final class Safety {
                 .filter(breach -> MISLEADING.contains(breach.rule()))
                 .toList();
         Safety safety = new Safety(contents, broken);
-        contents.all().filter(ProcessRules::isRunbook).forEach(safety::follow);
+        for (Diagram runbook : contents.all().filter(ProcessRules::isRunbook).toList()) {
+            safety.follow(runbook);
+            if (!safety.walk.followedEveryPath()) {
+                return List.of(SafetySentences.tooManyPaths(runbook));
+            }
+        }
         safety.checkOrder();
         safety.checkConfirmations();
         safety.walk.standstills().forEach(safety::reportStandstill);
         safety.breaches.addAll(safety.answers.breaches());
-        return safety.walk.followedEveryPath() ? List.copyOf(safety.breaches) : List.of();
+        return List.copyOf(safety.breaches);
     }
 
     private void follow(Diagram runbook) {

@@ -48,6 +48,14 @@ final class SafetySentences {
                 "Draw Clean up into the event sub-process that waits for the abort.");
     }
 
+    static Breach tooManyPaths(Diagram runbook) {
+        return runbook.breach(
+                Rule.TOO_MANY_PATHS,
+                runbook.process(),
+                "There are too many paths to follow, so the order of its steps was not checked to the end.",
+                "Deploy it without other runbooks, let its gateways read fewer variables, or split it.");
+    }
+
     static Breach allAtOnce(Diagram diagram, FlowNode node) {
         return diagram.breach(
                 Rule.STEP_TOO_EARLY,

@@ -41,7 +41,7 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
  */
 final class Walk {
 
-    /** Beyond this limit the walk gives up and reports nothing. Only the acts' own checks then protect a run. */
+    /** Beyond this limit the walk gives up, and {@link Safety} refuses the runbook. */
     private static final int MOST_STEPS = 200_000;
 
     private final Contents contents;
