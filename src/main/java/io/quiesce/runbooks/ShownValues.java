@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.camunda.bpm.engine.delegate.VariableScope;
+import org.camunda.bpm.engine.variable.Variables;
 import org.camunda.bpm.engine.variable.value.PrimitiveValue;
 import org.camunda.bpm.engine.variable.value.TypedValue;
 import org.camunda.spin.json.SpinJsonNode;
@@ -43,12 +44,25 @@ final class ShownValues {
 
     private static final Set<String> RECORDED_ELSEWHERE = Set.of("decision", "comment", "cluster", TABLES);
 
+    private static final String BEFORE_ANSWER = " before the answer";
+
     private ShownValues() {}
+
+    /** Copies the evidence that fields of an answer are about to overwrite. The copies end with the transaction. */
+    static void saveEvidence(VariableScope task, Set<String> answeredFields) {
+        for (String name : OF_STEPS) {
+            if (answeredFields.contains(name)) {
+                String evidence = variable(task, name).toString();
+                task.setVariableLocal(name + BEFORE_ANSWER, Variables.stringValue(evidence, /* isTransient= */ true));
+            }
+        }
+    }
 
     static ObjectNode of(Optional<TaskForm> form, VariableScope task) {
         ObjectNode shown = Json.object();
         for (String name : OF_STEPS) {
-            if (task.getVariable(name) != null && (form.isEmpty() || form.get().mentions(name))) {
+            boolean isMentioned = form.isEmpty() || form.get().mentions(name);
+            if (isMentioned && !variable(task, name).isNull()) {
                 shown.set(name, variable(task, name));
             }
         }
@@ -57,6 +71,9 @@ final class ShownValues {
     }
 
     static JsonNode variable(VariableScope task, String name) {
+        if (task.getVariableLocal(name + BEFORE_ANSWER) instanceof String saved) {
+            return Json.readTree(name, saved);
+        }
         Object value = task.getVariable(name);
         return value instanceof SpinJsonNode json ? Json.readTree(name, json.toString()) : Json.treeOf(value);
     }

@@ -53,7 +53,7 @@ final class TaskAnswer {
         for (int tried = 1; ; tried++) {
             try {
                 return engine.execute(context -> {
-                    take(context);
+                    prepare(context);
                     return giving.get();
                 });
             } catch (NullValueException noTask) {
@@ -71,13 +71,17 @@ final class TaskAnswer {
         }
     }
 
-    /** Another person's claim must not block the run. The transcript notes from whom the task was taken. */
-    private void take(CommandContext context) {
-        String person = context.getAuthenticatedUserId();
+    private void prepare(CommandContext context) {
         TaskEntity task = context.getTaskManager().findTaskById(taskId);
-        if (person != null && task != null && !person.equals(task.getAssignee())) {
+        if (task == null) {
+            return;
+        }
+        String person = context.getAuthenticatedUserId();
+        if (person != null && !person.equals(task.getAssignee())) {
+            // another person's claim must not block the run; the transcript notes from whom the task was taken
             new TaskHandover(taskId, person, transcript).execute(context);
         }
+        ShownValues.saveEvidence(task, answer.keySet());
     }
 
     /** Throws {@link DecisionTooLate} with the reason if the task existed and has ended. */

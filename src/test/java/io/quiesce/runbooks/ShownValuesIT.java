@@ -30,6 +30,7 @@ class ShownValuesIT {
     Transcript transcript;
 
     private String run = "";
+    private String failure = "{}";
 
     @AfterEach
     void close() {
@@ -78,8 +79,30 @@ class ShownValuesIT {
         assertThat(recordedWith()).isEqualTo("{'drain':{'left':1,'rows':[]},'failure':{},'force':{}}");
     }
 
-    /** Answers a task and returns the record. Without components, the task's form is not deployed. */
+    /** An editor has added a field for "what went wrong?", and does not know that steps use its key. */
+    @Test
+    void holdTheEvidenceThoughAFieldHasItsName() {
+        Map<String, Object> answer = Map.of("decision", "wait", "failure", "a cable", "drain", "slow");
+
+        assertThat(recordedAfter(answer, "{'key': 'failure'}", "{'key': 'drain'}"))
+                .isEqualTo("{'drain':{'left':1,'rows':[]},'failure':{}}");
+        assertThat(engine.getRuntimeService().getVariable(run, "drain")).isEqualTo("slow");
+    }
+
+    @Test
+    void holdEvidenceThatIsLongerThanAColumnOfTheEngine() {
+        failure = "{'output':'%s'}".formatted("x".repeat(5000));
+
+        assertThat(recordedAfter(Map.of("decision", "wait", "failure", "a cable"), "{'key': 'failure'}"))
+                .contains(failure);
+    }
+
     private String recordedWith(String... components) {
+        return recordedAfter(Map.of("decision", "wait"), components);
+    }
+
+    /** Answers a task and returns the record. Without components, the task's form is not deployed. */
+    private String recordedAfter(Map<String, Object> answer, String... components) {
         BpmnModelInstance diagram =
                 Bpmn.readModelFromStream(getClass().getResourceAsStream("/engine/decide.bpmn20.xml"));
         UserTask task = diagram.getModelElementById("Task_Decide");
@@ -101,12 +124,12 @@ class ShownValuesIT {
                 "ticket", json("{'number': 7, 'pin': 'secret'}"),
                 "logins", json("[{'user': 'olga', 'password': 'secret'}]"),
                 "drain", json("{'left': 1, 'rows': []}"),
-                "failure", json("{}"),
+                "failure", json(failure),
                 "force", json("{}"));
         run = engine.getRuntimeService()
                 .startProcessInstanceById(process, variables)
                 .getId();
-        engine.getTaskService().complete(runs.awaitTask(run, "Task_Decide").getId(), Map.of("decision", "wait"));
+        engine.getTaskService().complete(runs.awaitTask(run, "Task_Decide").getId(), answer);
         return transcript.lastShown(run).orElseThrow().replace('"', '\'');
     }
 
