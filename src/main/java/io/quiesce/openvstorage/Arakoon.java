@@ -29,6 +29,7 @@ public final class Arakoon {
 
     private static final Duration PER_MEMBER = Duration.ofSeconds(30);
     private static final String WHAT = "arakoon --node-state";
+    static final String UNIT = "ovs-arakoon-";
 
     /** The name in the unit of the configuration store's cluster. The cluster itself may have another name. */
     static final String STORE = "config";
@@ -101,11 +102,8 @@ public final class Arakoon {
         if (era == ReleaseEra.CONFIG_FILES) {
             return CommandLine.of("/opt/OpenvStorage/config/arakoon/%s/%s.cfg".formatted(cluster, cluster));
         }
-        return cluster.equals(STORE)
-                ? ACCESS
-                : "\"arakoon://${store:-config}\""
-                        + CommandLine.quote("/ovs/arakoon/%s/config?ini=%s"
-                                .formatted(cluster, URLEncoder.encode(ACCESS, StandardCharsets.UTF_8)));
+        String path = "/ovs/arakoon/" + cluster + "/config?ini=" + URLEncoder.encode(ACCESS, StandardCharsets.UTF_8);
+        return cluster.equals(STORE) ? ACCESS : "\"arakoon://${store:-config}\"" + CommandLine.quote(path);
     }
 
     static Map<String, MemberState> members(Exited exited, List<String> clusters) {

@@ -25,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ArakoonCensus {
 
-    private static final String UNIT = "ovs-arakoon-";
-
     private final Cluster cluster;
     private final Map<Target, Reading<NodeFacts>> nodes;
     private final Map<Target, Reading<Map<String, MemberState>>> answers;
@@ -87,7 +85,8 @@ public final class ArakoonCensus {
         List<String> members = new ArrayList<>();
         for (Node node : cluster.nodes()) {
             NodeFacts answer = facts.get(node.name());
-            boolean hasUnit = answer != null && answer.service(UNIT + name).isPresent();
+            boolean hasUnit =
+                    answer != null && answer.service(Arakoon.UNIT + name).isPresent();
             boolean countsAsMaster = masters.contains(node.name()) && (isOnEveryMaster || answer == null);
             if (hasUnit || countsAsMaster) {
                 members.add(node.name());
@@ -146,7 +145,10 @@ public final class ArakoonCensus {
         }
         List<String> leaders = leaders(name, members, troubles.keySet());
         if (leaders.size() != 1) {
-            members.forEach(member -> troubles.putIfAbsent(member, troubleOfLeaders(leaders)));
+            String trouble = leaders.isEmpty()
+                    ? "follows a master that is not there"
+                    : "is one of several that lead: " + String.join(", ", leaders);
+            members.forEach(member -> troubles.putIfAbsent(member, trouble));
         }
         boolean majority = new Quorum(members.size(), members.size() - troubles.size()).holds();
         List<ArakoonMember> judged = members.stream()
@@ -173,12 +175,6 @@ public final class ArakoonCensus {
         return Stream.concat(named, silent).limit(1).toList();
     }
 
-    private static String troubleOfLeaders(List<String> leaders) {
-        return leaders.isEmpty()
-                ? "follows a master that is not there"
-                : "is one of several that lead: " + String.join(", ", leaders);
-    }
-
     private Optional<String> troubleOfUnit(String name, String member) {
         if (cluster.node(member).isEmpty()) {
             return Optional.of("is on no node of the inventory, so nobody asked it");
@@ -187,13 +183,11 @@ public final class ArakoonCensus {
         if (answer == null) {
             return Optional.of("does not answer: " + failure(nodes.get(target(member))));
         }
-        Optional<ServiceUnit> unit = answer.service(UNIT + name);
+        Optional<ServiceUnit> unit = answer.service(Arakoon.UNIT + name);
         if (unit.isEmpty()) {
-            return Optional.of("has no unit " + UNIT + name);
+            return Optional.of("has no unit " + Arakoon.UNIT + name);
         }
-        return unit.get().running()
-                ? Optional.empty()
-                : Optional.of("its unit is " + unit.get().state());
+        return unit.filter(installed -> !installed.running()).map(stopped -> "its unit is " + stopped.state());
     }
 
     private Optional<MemberState> state(String name, String member) {

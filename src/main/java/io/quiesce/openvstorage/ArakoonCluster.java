@@ -25,20 +25,13 @@ public record ArakoonCluster(String name, Optional<String> master, List<ArakoonM
     List<String> unproved() {
         return members.stream()
                 .filter(ArakoonMember::healthy)
-                .filter(member ->
-                        member.state().filter(state -> !state.proved()).isPresent())
+                .filter(member -> !member.state().map(MemberState::proved).orElse(true))
                 .map(ArakoonMember::node)
                 .toList();
     }
 
     Stream<ArakoonMember> unhealthyMembers() {
         return members.stream().filter(member -> !member.healthy());
-    }
-
-    /** How many of all members are healthy now. */
-    public Quorum quorum() {
-        return new Quorum(members.size(), (int)
-                members.stream().filter(ArakoonMember::healthy).count());
     }
 
     /** Returns the quorum that remains when this node is gone. The node need not be a member. */

@@ -5,7 +5,6 @@ import java.util.Optional;
 /**
  * One member of an Arakoon cluster, and its health.
  *
- * @param node the name of its node
  * @param trouble why it is not healthy, as the end of a sentence; empty when it is healthy
  * @param state the state that the member reported; empty if it gave no answer
  */

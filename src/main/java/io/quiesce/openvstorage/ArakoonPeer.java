@@ -1,11 +1,6 @@
 package io.quiesce.openvstorage;
 
-/**
- * A member of an Arakoon cluster, as the configuration lists it.
- *
- * @param id its name; the framework gives it the id of its machine
- * @param address where the others reach it
- */
+/** A member of an Arakoon cluster, as the configuration lists it. The framework uses the machine id as its id. */
 public record ArakoonPeer(String id, String address) {
 
     /** Whether this member's name is the node's machine id or host name. */

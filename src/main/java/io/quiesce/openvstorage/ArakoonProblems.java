@@ -30,7 +30,7 @@ final class ArakoonProblems {
 
     /** {@link ServiceProblems} reports stopped units. */
     private static boolean unitRuns(ClusterAnswers answers, ArakoonCluster arakoon, ArakoonMember member) {
-        return answers.nodesWhere(facts -> facts.runs("ovs-arakoon-" + arakoon.name())).stream()
+        return answers.nodesWhere(facts -> facts.runs(Arakoon.UNIT + arakoon.name())).stream()
                 .anyMatch(target -> target.node().equals(member.node()));
     }
 

@@ -13,7 +13,6 @@ import java.util.Optional;
 /**
  * The result of one probe of RabbitMQ on one master.
  *
- * @param node the master
  * @param state the state of RabbitMQ, or why it is not known
  * @param up how long ago the master booted; empty if the uptime could not be read
  */
@@ -31,10 +30,6 @@ public record Broker(Target node, Reading<RabbitState> state, Optional<Duration>
     /** The process is up but its broker is not. The broker is booting, waits for others, or was stopped by hand. */
     boolean isWithoutBroker() {
         return is(BrokerStopped.class);
-    }
-
-    boolean refusesToTell() {
-        return is(NotAllowed.class);
     }
 
     boolean isUnread() {
@@ -69,5 +64,15 @@ public record Broker(Target node, Reading<RabbitState> state, Optional<Duration>
         int members = answering.nodes().size();
         int running = members - answering.down().size();
         return "runs, and sees %d of %d members running".formatted(running, members);
+    }
+
+    /** Tells the operator why a person must decide about this broker, which is not known to run. */
+    String obstacle(long starts) {
+        if (isUnread()) {
+            return node.node() + " does not say whether its broker runs.";
+        }
+        return is(NotAllowed.class)
+                ? node.node() + " lets only others ask for its broker."
+                : "The broker of %s was started %d times and does not run.".formatted(node.node(), starts);
     }
 }

@@ -1,7 +1,6 @@
 package io.quiesce.openvstorage;
 
 import io.quiesce.command.Command;
-import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Sections;
@@ -35,10 +34,7 @@ public final class BrokerLook {
 
     private Reading<Optional<Duration>> uptime(Target node) {
         String script = Sections.PRELUDE + "section up cat /proc/uptime\n" + Sections.END;
-        CommandResult result = runner.run(node, Command.read("uptime", script, DEADLINE));
-        return Reading.of(
-                result,
-                exited -> new Reading.Read<>(
-                        NodeLook.uptime(Sections.read(WHAT, exited).get(WHAT, "up"))));
+        return Reading.of(runner.run(node, Command.read("uptime", script, DEADLINE)), Reading.Read::new)
+                .map(exited -> NodeLook.uptime(Sections.read(WHAT, exited).get(WHAT, "up")));
     }
 }

@@ -2,9 +2,9 @@ package io.quiesce.openvstorage;
 
 import io.quiesce.command.Target;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Decides how to get RabbitMQ running on all masters once they are up. Pure.
@@ -35,7 +35,6 @@ public final class BrokerStart {
 
     /** The caller's next action. */
     public sealed interface BrokerAction {
-        /** There is nothing to do. */
         record AllRun() implements BrokerAction {}
 
         /** Run these repairs, all at the same time. The list is never empty. */
@@ -52,11 +51,7 @@ public final class BrokerStart {
             }
         }
 
-        /**
-         * No automatic repair can help, so a person must decide.
-         *
-         * @param why one sentence for each master whose broker is not known to run
-         */
+        /** No repair can help. {@code why} has one sentence for each master whose broker is not known to run. */
         record AskAboutBrokers(String why) implements BrokerAction {}
     }
 
@@ -150,17 +145,9 @@ public final class BrokerStart {
     }
 
     private String obstacles() {
-        List<String> sentences = new ArrayList<>();
-        for (Broker broker : brokers) {
-            String node = broker.node().node();
-            if (broker.isUnread()) {
-                sentences.add(node + " does not say whether its broker runs.");
-            } else if (broker.refusesToTell()) {
-                sentences.add(node + " lets only others ask for its broker.");
-            } else if (!broker.runs()) {
-                sentences.add("The broker of %s was started %d times and does not run.".formatted(node, tries(broker)));
-            }
-        }
-        return String.join(" ", sentences);
+        return brokers.stream()
+                .filter(broker -> !broker.runs())
+                .map(broker -> broker.obstacle(tries(broker)))
+                .collect(Collectors.joining(" "));
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A report of unresolved problems for an issue tracker: a Markdown text, and log files to attach. Each part of the
@@ -13,8 +14,7 @@ import java.util.stream.Collectors;
  *
  * @param title one line
  * @param summary what happened, in a sentence or two
- * @param origin the run and the cluster that the report comes from; empty to withhold them
- * @param nodes the environment, node by node
+ * @param origin the run and the cluster that the report comes from; null to withhold them
  * @param decisions the decisions, oldest first
  * @param commands the commands with their output, oldest first
  * @param logs the texts of the attached files, by the path of the file in the archive
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 public record BugReport(
         String title,
         String summary,
-        String origin,
+        @Nullable String origin,
         List<BugReportHost> nodes,
         List<Problem> problems,
         List<BugReportDecision> decisions,
@@ -50,7 +50,7 @@ public record BugReport(
         return new BugReport(
                 mask.apply(title),
                 mask.apply(summary),
-                "",
+                null,
                 nodes.stream().map(host -> host.masked(mask)).toList(),
                 problems.stream().map(problem -> problem.masked(mask)).toList(),
                 decisions.stream().map(decision -> decision.masked(mask)).toList(),

@@ -47,20 +47,16 @@ public record BugReportCommand(Instant at, String node, String line, String ende
 
     private static String excerpt(List<String> lines, Set<String> terms) {
         List<String> excerpt = new ArrayList<>();
-        int lastTaken = -1;
+        boolean inGap = false;
         for (int i = 0; i < lines.size(); i++) {
             List<String> withNeighbours = lines.subList(Math.max(0, i - 1), Math.min(i + 2, lines.size()));
             boolean near = mentions(terms, String.join("\n", withNeighbours));
-            if (near && lastTaken < i - 1) {
-                excerpt.add("…");
-            }
             if (near) {
                 excerpt.add(lines.get(i));
-                lastTaken = i;
+            } else if (!inGap) {
+                excerpt.add("…");
             }
-        }
-        if (lastTaken < lines.size() - 1) {
-            excerpt.add("…");
+            inGap = !near;
         }
         return String.join("\n", excerpt);
     }

@@ -1,10 +1,6 @@
 package io.quiesce.openvstorage;
 
-/**
- * One node of the environment.
- *
- * @param installed the node's system, kernel and packages; each is empty if it is not known
- */
+/** One node of the environment. */
 public record BugReportHost(String name, String role, String release, String init, InstalledSoftware installed) {
 
     BugReportHost masked(Mask mask) {

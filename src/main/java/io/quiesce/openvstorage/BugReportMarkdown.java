@@ -25,7 +25,7 @@ final class BugReportMarkdown {
 
     String write(BugReport report) {
         text.heading(1, plain(report.title())).paragraph(plain(report.summary()));
-        if (!report.origin().isBlank()) {
+        if (report.origin() != null) {
             text.paragraph(plain(report.origin()));
         }
         addEnvironment(report.nodes());
@@ -79,11 +79,10 @@ final class BugReportMarkdown {
         versions.forEach((name, byVersion) -> byVersion.forEach(
                 (version, hosts) -> rows.add(List.of(name, version, Naming.firstFew(hosts, NAMED_NODES)))));
         text.heading(2, "Versions").table(List.of("package", "version", "nodes"), rows);
-        List<String> unknown = nodes.stream()
-                .filter(host -> host.installed().fault().isPresent())
-                .map(host -> code(host.name()) + ": "
-                        + code(Markdown.abridge(host.installed().fault().orElse(""), LINE_CHARACTERS / 2)))
-                .toList();
+        List<String> unknown = new ArrayList<>();
+        for (BugReportHost host : nodes) {
+            host.installed().fault().ifPresent(why -> unknown.add(code(host.name()) + ": " + reason(why)));
+        }
         if (!unknown.isEmpty()) {
             text.paragraph("The packages of these nodes are not known:").list(unknown);
         }
@@ -95,8 +94,8 @@ final class BugReportMarkdown {
             text.sayNone();
         }
         int longest = text.length() + COMMANDS_CHARACTERS;
-        int written = 0;
-        for (BugReportCommand command : commands) {
+        for (int written = 0; written < commands.size(); written++) {
+            BugReportCommand command = commands.get(written);
             if (text.length() > longest) {
                 text.paragraph("… and " + (commands.size() - written) + " more.");
                 return;
@@ -107,7 +106,6 @@ final class BugReportMarkdown {
             if (!command.output().isBlank()) {
                 text.verbatim(Markdown.abridge(command.output(), OUTPUT_CHARACTERS));
             }
-            written++;
         }
     }
 
@@ -119,9 +117,12 @@ final class BugReportMarkdown {
             new TreeMap<>(missing).forEach((path, why) -> byReason.computeIfAbsent(why, any -> new ArrayList<>())
                     .add(path));
             List<String> lines = new ArrayList<>();
-            byReason.forEach((why, paths) -> lines.add(code(Markdown.abridge(why, LINE_CHARACTERS / 2)) + ": "
-                    + code(Naming.firstFew(paths, NAMED_NODES))));
+            byReason.forEach((why, paths) -> lines.add(reason(why) + ": " + code(Naming.firstFew(paths, NAMED_NODES))));
             text.paragraph("Not attached:").list(lines);
         }
+    }
+
+    private static String reason(String why) {
+        return code(Markdown.abridge(why, LINE_CHARACTERS / 2));
     }
 }

@@ -5,16 +5,15 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.VPool;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The answers of a cluster's nodes in one health check.
@@ -43,23 +42,15 @@ public record ClusterAnswers(
 
     /** The first sample of the queues as all masters saw it; empty when no master could list them. */
     public Optional<QueueSample> queues() {
-        List<QueueSample> samples = new ArrayList<>();
-        Map<Target, Reading<QueueSample>> listings = byNode(NodeAnswers::queues);
-        targets().forEach(target -> NodeReadings.answerOf(target, listings).ifPresent(samples::add));
+        Collection<QueueSample> samples =
+                NodeReadings.answers(byNode(NodeAnswers::queues)).values();
         return samples.isEmpty() ? Optional.empty() : Optional.of(Queues.merge(samples));
-    }
-
-    /** In the order of the inventory. */
-    List<Target> targets() {
-        return cluster.nodes().stream()
-                .map(node -> new Target(cluster.name(), node.name()))
-                .toList();
     }
 
     /** The nodes that answered, in the order of the inventory. */
     Map<Target, NodeFacts> facts() {
         Map<Target, NodeFacts> facts = new LinkedHashMap<>();
-        targets().forEach(target -> facts(target).ifPresent(answer -> facts.put(target, answer)));
+        OpenVStorage.targets(cluster).forEach(target -> facts(target).ifPresent(answer -> facts.put(target, answer)));
         return facts;
     }
 
@@ -69,9 +60,7 @@ public record ClusterAnswers(
 
     /** Returns the facts of each node, or why they were not read. A node that was not checked has no entry. */
     Map<Target, Reading<NodeFacts>> readings() {
-        Map<Target, Reading<NodeFacts>> readings = new TreeMap<>();
-        nodes.forEach((target, ofNode) -> readings.put(target, ofNode.basics().map(NodeBasics::facts)));
-        return readings;
+        return byNode(node -> Optional.of(node.basics().map(NodeBasics::facts)));
     }
 
     /** Returns one part of the check by node. Nodes to which the part does not apply are left out. */
@@ -87,7 +76,7 @@ public record ClusterAnswers(
 
     /** Selects among the nodes that answered, in the order of the inventory. */
     List<Target> nodesWhere(Predicate<NodeFacts> condition) {
-        return targets().stream()
+        return OpenVStorage.targets(cluster).stream()
                 .filter(target -> facts(target).filter(condition).isPresent())
                 .toList();
     }
@@ -98,21 +87,18 @@ public record ClusterAnswers(
 
     /** Whether the node's uptime is below {@code age}; false if the uptime is not known. */
     boolean isYoung(Target target, Duration age) {
-        return facts(target)
-                .flatMap(NodeFacts::up)
-                .filter(up -> up.compareTo(age) < 0)
-                .isPresent();
+        Optional<Duration> up = facts(target).flatMap(NodeFacts::up);
+        return up.isPresent() && up.get().compareTo(age) < 0;
     }
 
     /** Whether a host's name, with or without its domain, is that of this node. */
     boolean isCalled(Target target, String host) {
-        Set<String> names = new TreeSet<>(Set.of(target.node()));
-        facts(target).map(NodeFacts::hostname).filter(name -> !name.isEmpty()).ifPresent(names::add);
-        return names.stream().anyMatch(name -> withoutDomain(name).equalsIgnoreCase(withoutDomain(host)));
+        Optional<String> hostname = facts(target).map(NodeFacts::hostname).filter(name -> !name.isEmpty());
+        return Stream.concat(Stream.of(target.node()), hostname.stream())
+                .anyMatch(name -> withoutDomain(name).equalsIgnoreCase(withoutDomain(host)));
     }
 
     private static String withoutDomain(String host) {
-        int dot = host.indexOf('.');
-        return dot < 0 ? host : host.substring(0, dot);
+        return host.replaceFirst("\\..*", "");
     }
 }

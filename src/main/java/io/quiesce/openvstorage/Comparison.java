@@ -5,7 +5,6 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Role;
-import io.quiesce.plan.Naming;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +23,6 @@ import java.util.TreeSet;
  */
 public final class Comparison {
 
-    private static final int NAMED = 5;
     private static final String RUNNING = "running";
     private static final String NOT_RUNNING = "not running";
 
@@ -47,28 +45,14 @@ public final class Comparison {
      *
      * @param where the node
      * @param subject {@code node}, {@code role}, a unit's name, {@code virtual machine …} or {@code virtual machines}
-     * @param before the earlier state
      * @param now the current state, as the host reports it if possible
      * @param isMore whether the subject newly runs, or runs on another node; such a difference needs no action
      */
-    public record Difference(String where, String subject, String before, String now, boolean isMore)
-            implements Comparable<Difference> {
-
-        public Difference(String where, String subject, String before, String now) {
-            this(where, subject, before, now, false);
-        }
-
-        private static final Comparator<Difference> ORDER =
-                Comparator.comparing(Difference::where).thenComparing(Difference::subject);
+    public record Difference(String where, String subject, String before, String now, boolean isMore) {
 
         /** One line for people. */
         public String sentence() {
             return "%s, %s: %s before, now %s".formatted(where, subject, before, now);
-        }
-
-        @Override
-        public int compareTo(Difference other) {
-            return ORDER.compare(this, other);
         }
     }
 
@@ -87,21 +71,24 @@ public final class Comparison {
         before.services().keySet().forEach(node -> all.add(new Target(before.cluster(), node)));
         before.machines().forEach(machine -> all.add(new Target(before.cluster(), machine.node())));
         all.forEach(comparison::compareNode);
-        return comparison.differences.stream().sorted().toList();
+        return comparison.differences.stream()
+                .sorted(Comparator.comparing(Difference::where).thenComparing(Difference::subject))
+                .toList();
     }
 
     private void compareNode(Target target) {
         String node = target.node();
         Reading<NodeFacts> reading = nodes.get(target);
+        boolean wasUp = before.services().containsKey(node);
         if (before.leftAlone().contains(node)) {
-            if (reading != null && reading.asOptional().isPresent()) {
+            if (reading instanceof Reading.Read) {
                 addHarmless(node, "node", "not up", "up");
             }
         } else if (reading == null) {
             add(node, "node", "up", "not known: it was not looked at");
         } else if (reading instanceof NotRead<NodeFacts> silent) {
-            addUnlessKnown(node, "node", wasUp(node) ? "up" : "not in the record", silence(silent));
-        } else if (wasUp(node)) {
+            addUnlessKnown(node, "node", wasUp ? "up" : "not in the record", silence(silent));
+        } else if (wasUp) {
             NodeFacts facts = reading.orElseThrow();
             compareRole(node, facts);
             compareServices(node, facts);
@@ -109,10 +96,6 @@ public final class Comparison {
         } else {
             addHarmless(node, "node", "not in the record", "up");
         }
-    }
-
-    private boolean wasUp(String node) {
-        return before.services().containsKey(node);
     }
 
     private static String silence(NotRead<?> silent) {
@@ -161,7 +144,7 @@ public final class Comparison {
     }
 
     private static String runningText(List<String> ran) {
-        return ran.isEmpty() ? "none running" : Naming.firstFew(ran, NAMED) + " running";
+        return ran.isEmpty() ? "none running" : SurveySentences.firstFew(ran) + " running";
     }
 
     private void compareMachines(String node, List<String> ran, MachineListing listed) {
@@ -213,6 +196,6 @@ public final class Comparison {
     }
 
     private void add(String node, String subject, String was, String is) {
-        differences.add(new Difference(node, subject, was, is));
+        differences.add(new Difference(node, subject, was, is, false));
     }
 }

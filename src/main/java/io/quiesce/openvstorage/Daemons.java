@@ -27,9 +27,7 @@ final class Daemons {
     /** One section each; the command is the same for upstart, System V and systemd. */
     static String script() {
         StringBuilder script = new StringBuilder("SYSTEMD_PAGER=cat; export SYSTEMD_PAGER\n");
-        for (String name : NAMES) {
-            script.append("section daemon ").append(statusCommand(name)).append('\n');
-        }
+        NAMES.forEach(name -> script.append("section daemon " + statusCommand(name) + "\n"));
         return script.toString();
     }
 

@@ -4,11 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The problems that a health check found. Pure.
- *
- * @param problems the most severe first, without duplicates
- */
+/** The problems that a health check found, the most severe first and without duplicates. Pure. */
 public record Diagnosis(List<Problem> problems) {
 
     public Diagnosis {
@@ -31,11 +27,11 @@ public record Diagnosis(List<Problem> problems) {
         return new Diagnosis(problems).excusing(known);
     }
 
-    /** Excuses a problem if it is known, or all its services are. It still blocks the repair of dependent services. */
+    /** Makes a notice of a problem that is known, or whose services all are. Dependent services still get no repair. */
     Diagnosis excusing(Set<String> known) {
         return new Diagnosis(problems.stream()
                 .map(problem -> known.contains(problem.key()) || known.containsAll(problem.keys())
-                        ? problem.excused()
+                        ? Problem.notice(problem.where(), problem.subject(), problem.state(), problem.expected())
                         : problem)
                 .toList());
     }

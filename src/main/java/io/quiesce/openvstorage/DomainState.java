@@ -2,27 +2,22 @@ package io.quiesce.openvstorage;
 
 import io.quiesce.command.Unreadable;
 import java.util.Arrays;
+import java.util.Locale;
 
 /** libvirt's words for a domain's state. */
 public enum DomainState {
-    RUNNING("running"),
-    PAUSED("paused"),
-    IN_SHUTDOWN("in shutdown"),
-    SHUT_OFF("shut off"),
-    CRASHED("crashed"),
-    PMSUSPENDED("pmsuspended"),
-    IDLE("idle"),
-    NO_STATE("no state");
-
-    private final String word;
-
-    DomainState(String word) {
-        this.word = word;
-    }
+    RUNNING,
+    PAUSED,
+    IN_SHUTDOWN,
+    SHUT_OFF,
+    CRASHED,
+    PMSUSPENDED,
+    IDLE,
+    NO_STATE;
 
     /** The word {@code virsh} prints. */
     public String word() {
-        return word;
+        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     /** Whether the guest is running. In libvirt, {@code idle} is a running domain that waits for something. */
@@ -32,7 +27,7 @@ public enum DomainState {
 
     static DomainState of(String word) {
         return Arrays.stream(values())
-                .filter(state -> state.word.equals(word))
+                .filter(state -> state.word().equals(word))
                 .findFirst()
                 .orElseThrow(() -> new Unreadable("the state of a domain", word, "a state of libvirt"));
     }

@@ -27,17 +27,9 @@ public final class ExpectedServices {
 
     private static final Set<String> ON_MASTERS =
             Set.of("ovs-scheduled-tasks", "ovs-webapp-api", "ovs-volumerouter-consumer");
-    private static final Set<String> FRAMEWORK = Set.of(
-            "ovs-workers",
-            "ovs-volumerouter-consumer",
-            "ovs-support-agent",
-            "ovs-scheduled-tasks",
-            "ovs-webapp-api",
-            "ovs-snmp");
     private static final Pattern OF_BACKEND =
             Pattern.compile("ovs-arakoon-(.+)-(?:abm|nsm_\\d+)|ovs-alba-(?:maintenance|rebalancer)_(.+)");
     private static final String PROXY = "ovs-albaproxy_";
-    private static final String ARAKOON = "ovs-arakoon-";
 
     private ExpectedServices() {}
 
@@ -45,7 +37,6 @@ public final class ExpectedServices {
      * Returns the services that a node must run, in repair order. They follow from its role and the vPools it serves.
      * Every installed unit of an Arakoon cluster, a watcher, a vPool, ALBA or the framework counts too.
      *
-     * @param vpools the names of the cluster's vPools
      * @param backends the names of the cluster's ALBA backends, see {@link #backends}
      * @param framework the configuration, merged from all masters
      */
@@ -65,7 +56,9 @@ public final class ExpectedServices {
     }
 
     private static boolean mustRunIfInstalled(String service) {
-        return Layer.of(service) != Layer.DEPENDANT || FRAMEWORK.contains(service);
+        return Layer.of(service) != Layer.DEPENDANT
+                || Layer.BEHIND_FRAMEWORK.contains(service)
+                || service.equals("ovs-support-agent");
     }
 
     private static Set<String> ofRole(NodeFacts facts, Role role, Set<String> backends, Framework framework) {
@@ -95,17 +88,18 @@ public final class ExpectedServices {
     private static List<String> members(NodeFacts facts, Framework framework) {
         return framework.clusters().entrySet().stream()
                 .filter(cluster -> cluster.getValue().stream().anyMatch(peer -> peer.is(facts)))
-                .map(cluster -> ARAKOON + cluster.getKey())
+                .map(cluster -> Arakoon.UNIT + cluster.getKey())
                 .toList();
     }
 
     /** Returns a master's usual Arakoon units. This is the fallback if no node could read the configuration. */
     private static List<String> usualMembers(boolean hasStore, Set<String> backends) {
-        List<String> members = new ArrayList<>(List.of(ARAKOON + "ovsdb", ARAKOON + "voldrv"));
+        List<String> members = new ArrayList<>(List.of(Arakoon.UNIT + "ovsdb", Arakoon.UNIT + "voldrv"));
         if (hasStore) {
-            members.add(ARAKOON + Arakoon.STORE);
+            members.add(Arakoon.UNIT + Arakoon.STORE);
         }
-        backends.forEach(backend -> members.addAll(List.of(ARAKOON + backend + "-abm", ARAKOON + backend + "-nsm_0")));
+        backends.forEach(
+                backend -> members.addAll(List.of(Arakoon.UNIT + backend + "-abm", Arakoon.UNIT + backend + "-nsm_0")));
         return members;
     }
 

@@ -12,8 +12,6 @@ import java.util.stream.Collectors;
  */
 public final class FirstStage {
 
-    private static final String ARAKOON = "ovs-arakoon-";
-
     private FirstStage() {}
 
     /**
@@ -33,7 +31,7 @@ public final class FirstStage {
     /** Returns why a master is not ready, or empty. One running Arakoon process is enough, even without a leader. */
     public static Optional<String> obstacleOfMaster(NodeBasics basics) {
         List<ServiceUnit> arakoon = basics.facts().services().stream()
-                .filter(service -> service.name().startsWith(ARAKOON))
+                .filter(service -> service.name().startsWith(Arakoon.UNIT))
                 .toList();
         if (arakoon.isEmpty() || arakoon.stream().anyMatch(ServiceUnit::running)) {
             return Optional.empty();

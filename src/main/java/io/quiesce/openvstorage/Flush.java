@@ -3,7 +3,6 @@ package io.quiesce.openvstorage;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.VPool;
-import io.quiesce.openvstorage.Volumes.PoolFault;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

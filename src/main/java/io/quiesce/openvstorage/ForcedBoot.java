@@ -39,11 +39,7 @@ public final class ForcedBoot {
         /** The broker was already running, so nothing was forced. */
         record BrokerRanAlready() implements BootOutcome {}
 
-        /**
-         * The broker was marked for a forced boot and then started.
-         *
-         * @param start the outcome of the start; its effect may be delayed or unknown
-         */
+        /** The broker was marked for a forced boot and started. The effect of the start may be delayed or unknown. */
         record BootForced(Reading<RepairOutcome> start) implements BootOutcome {}
 
         /** RabbitMQ refused, and the broker was not started. */

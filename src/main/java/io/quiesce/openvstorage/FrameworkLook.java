@@ -87,7 +87,7 @@ final class FrameworkLook {
         Command command = Command.read("framework-look", script(node), DEADLINE);
         Reading<Framework> reading = Reading.readable(() -> Reading.of(
                 runner.run(target, command), exited -> new Reading.Read<>(read(Sections.read(WHAT, exited)))));
-        return node.withConfiguration(reading.asOptional().orElse(Framework.UNKNOWN));
+        return node.with(node.vpools(), reading.asOptional().orElse(Framework.UNKNOWN));
     }
 
     static String script(NodeFacts node) {

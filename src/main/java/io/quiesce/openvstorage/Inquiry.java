@@ -138,7 +138,6 @@ public final class Inquiry {
     /**
      * Asks a node.
      *
-     * @param vpools the names of the cluster's vPools
      * @param kibPerLog how much of the end of each log is wanted, in KiB; see {@link #kibPerLog}
      */
     public NodeDossier ask(Target target, Collection<String> vpools, WantedLogs wanted, int kibPerLog) {

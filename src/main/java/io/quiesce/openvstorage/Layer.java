@@ -29,7 +29,7 @@ public enum Layer {
         if (Daemons.NAMES.contains(service)) {
             return FOUNDATION;
         }
-        if (service.startsWith("ovs-arakoon-") || service.equals("ovs-etcd-config")) {
+        if (service.startsWith(Arakoon.UNIT) || service.equals("ovs-etcd-config")) {
             return ARAKOON;
         }
         if (service.startsWith("ovs-watcher-")) {
@@ -56,7 +56,7 @@ public enum Layer {
         if (service.startsWith("ovs-volumedriver_") || service.startsWith("ovs-dtl_")) {
             return Optional.of("ovs-watcher-volumedriver");
         }
-        boolean needsStore = service.startsWith("ovs-arakoon-") && !service.equals("ovs-arakoon-config");
+        boolean needsStore = service.startsWith(Arakoon.UNIT) && !service.equals("ovs-arakoon-config");
         if (needsStore || service.equals("ovs-watcher-framework") || service.equals("ovs-watcher-volumedriver")) {
             return Optional.of("ovs-watcher-config");
         }

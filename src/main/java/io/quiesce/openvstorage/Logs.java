@@ -85,7 +85,6 @@ public final class Logs {
      * Collects the logs of the given services, and always those of volumedrivers, DTLs and volumerouter consumer. The
      * Open vStorage procedure asks for those three.
      *
-     * @param vpools the names of the cluster's vPools
      * @param services services in trouble; may be empty
      * @param kibPerLog the KiB to read from the end of each log; reduced if there are many logs
      */
@@ -103,35 +102,24 @@ public final class Logs {
             return new Read<>(new Collected(Map.of(), Map.of()));
         }
         int bytes = Math.min(kibPerLog * 1024, NODE_BYTES / all.size());
-        StringBuilder script = new StringBuilder(Sections.PRELUDE).append(JOURNAL);
-        all.forEach(source -> script.append(lastBytes(source, bytes)));
-        Command command = Command.read("logs", script + Sections.END, deadline(all.size()));
-        return Reading.readable(
-                () -> Reading.of(runner.run(target, command), exited -> new Read<>(collected(exited, all, bytes))));
+        List<String> probes =
+                all.stream().map(source -> lastBytes(source, bytes)).toList();
+        return run(target, "logs", Sections.PRELUDE + JOURNAL, probes).map(answers -> collected(answers, all, bytes));
     }
 
-    /**
-     * The last lines of these services' logs, for a person who has to decide about them.
-     *
-     * @return the lines by service, or why there are none
-     */
+    /** Returns by service the last lines of its logs, or why there are none, for a person who has to decide. */
     public Reading<Map<String, String>> lastLines(
             Target target, NodeFacts facts, Collection<String> services, int lines) {
         if (services.isEmpty()) {
             return new Read<>(Map.of());
         }
-        List<Source> sources = new ArrayList<>();
-        Map<String, Integer> counts = new LinkedHashMap<>();
-        for (String service : new LinkedHashSet<>(services)) {
-            List<Source> own = of(facts, service);
-            sources.addAll(own);
-            counts.put(service, own.size());
-        }
-        StringBuilder script = new StringBuilder(Sections.PRELUDE);
-        sources.forEach(source -> script.append(lastLines(source, lines)));
-        Command command = Command.read("last-lines", script + Sections.END, deadline(sources.size()));
-        return Reading.readable(
-                () -> Reading.of(runner.run(target, command), exited -> new Read<>(byService(exited, counts))));
+        Map<String, List<Source>> sources = new LinkedHashMap<>();
+        services.forEach(service -> sources.put(service, of(facts, service)));
+        List<String> probes = sources.values().stream()
+                .flatMap(List::stream)
+                .map(source -> lastLines(source, lines))
+                .toList();
+        return run(target, "last-lines", Sections.PRELUDE, probes).map(answers -> byService(answers, sources));
     }
 
     /**
@@ -140,38 +128,38 @@ public final class Logs {
      */
     static List<Source> of(NodeFacts facts, String service) {
         List<Source> sources = new ArrayList<>();
+        String vpool = service.substring(service.indexOf('_') + 1);
         boolean isEarlyRelease = facts.era() == ReleaseEra.CONFIG_FILES;
         if (isEarlyRelease && service.startsWith("ovs-volumedriver_")) {
-            sources.add(Source.file("/var/log/ovs/volumedriver/" + vpoolOf(service) + ".log"));
+            sources.add(Source.file("/var/log/ovs/volumedriver/" + vpool + ".log"));
         }
         if (isEarlyRelease && service.startsWith("ovs-dtl_")) {
-            sources.add(Source.file("/var/log/ovs/volumedriver/dtl_" + vpoolOf(service) + ".log"));
+            sources.add(Source.file("/var/log/ovs/volumedriver/dtl_" + vpool + ".log"));
         }
         if (isEarlyRelease && service.equals("ovs-workers")) {
             sources.add(Source.file("/var/log/ovs/celery.log"));
             sources.add(Source.file("/var/log/ovs/lib.log"));
         }
-        if (facts.init() == Init.SYSTEMD) {
-            sources.add(Source.journal(service));
-            return sources;
-        }
-        switch (service) {
-            case "nginx" -> sources.add(Source.file("/var/log/nginx/error.log"));
-            case "memcached" -> sources.add(Source.file("/var/log/memcached.log"));
-            case "rabbitmq-server" ->
-                sources.add(Source.file(
-                        "/var/log/rabbitmq/rabbit@" + facts.hostname().replaceFirst("\\..*", "") + ".log"));
-            default -> sources.add(Source.file("/var/log/upstart/" + service + ".log"));
-        }
+        sources.add(facts.init() == Init.SYSTEMD ? Source.journal(service) : Source.file(upstartLog(facts, service)));
         return sources;
     }
 
-    private static String vpoolOf(String service) {
-        return service.substring(service.indexOf('_') + 1);
+    private static String upstartLog(NodeFacts facts, String service) {
+        return switch (service) {
+            case "nginx" -> "/var/log/nginx/error.log";
+            case "memcached" -> "/var/log/memcached.log";
+            case "rabbitmq-server" ->
+                "/var/log/rabbitmq/rabbit@" + facts.hostname().replaceFirst("\\..*", "") + ".log";
+            default -> "/var/log/upstart/" + service + ".log";
+        };
     }
 
-    private static Duration deadline(int logs) {
-        return Duration.ofSeconds(15L + (long) logs * SECONDS);
+    /** Sends the probes as one command, and returns one answer for each. */
+    private Reading<List<Section>> run(Target target, String id, String prelude, List<String> probes) {
+        Duration deadline = Duration.ofSeconds(15L + (long) probes.size() * SECONDS);
+        Command command = Command.read(id, prelude + String.join("", probes) + Sections.END, deadline);
+        return Reading.readable(
+                () -> Reading.of(runner.run(target, command), exited -> answers(exited, probes.size())));
     }
 
     private static String lastBytes(Source source, int bytes) {
@@ -193,8 +181,7 @@ public final class Logs {
         return "section log timeout -s KILL " + SECONDS + " " + CommandLine.of(program, arguments) + "\n";
     }
 
-    private static Collected collected(Exited exited, List<Source> sources, int bytes) {
-        List<Section> answers = answers(exited, sources.size());
+    private static Collected collected(List<Section> answers, List<Source> sources, int bytes) {
         Map<String, String> texts = new LinkedHashMap<>();
         Map<String, String> missing = new LinkedHashMap<>();
         for (int i = 0; i < sources.size(); i++) {
@@ -214,27 +201,25 @@ public final class Logs {
         return cut ? text.substring(text.indexOf('\n') + 1) : text;
     }
 
-    private static Map<String, String> byService(Exited exited, Map<String, Integer> counts) {
-        List<Section> answers = answers(
-                exited, counts.values().stream().mapToInt(Integer::intValue).sum());
+    private static Map<String, String> byService(List<Section> answers, Map<String, List<Source>> sources) {
         Map<String, String> lines = new LinkedHashMap<>();
-        int at = 0;
-        for (Map.Entry<String, Integer> service : counts.entrySet()) {
-            List<Section> own = answers.subList(at, at + service.getValue());
-            at += service.getValue();
+        List<Section> unread = new ArrayList<>(answers);
+        sources.forEach((service, logs) -> {
+            List<Section> own = unread.subList(0, logs.size());
             List<String> texts =
                     own.stream().filter(Section::ok).map(Section::text).toList();
-            lines.put(service.getKey(), texts.isEmpty() ? failure(own.get(0)) : String.join("\n", texts));
-        }
+            lines.put(service, texts.isEmpty() ? failure(own.get(0)) : String.join("\n", texts));
+            own.clear(); // takes them out of the unread answers
+        });
         return lines;
     }
 
-    private static List<Section> answers(Exited exited, int count) {
+    private static Reading<List<Section>> answers(Exited exited, int count) {
         List<Section> answers = Sections.read(WHAT, exited).every("log");
         if (answers.size() != count) {
             throw new Unreadable(WHAT, answers.size() + " answers", count + " answers");
         }
-        return answers;
+        return new Read<>(answers);
     }
 
     private static String failure(Section answer) {

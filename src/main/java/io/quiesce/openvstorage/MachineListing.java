@@ -1,7 +1,6 @@
 package io.quiesce.openvstorage;
 
 import io.quiesce.command.Reading;
-import io.quiesce.command.Reading.Read;
 import java.util.List;
 import java.util.Set;
 
@@ -14,9 +13,5 @@ import java.util.Set;
 public record MachineListing(boolean libvirt, List<VirtualMachine> machines, Reading<Set<String>> nfsClients) {
     public MachineListing {
         machines = List.copyOf(machines);
-    }
-
-    public MachineListing(boolean libvirt, List<VirtualMachine> machines) {
-        this(libvirt, machines, new Read<>(Set.of()));
     }
 }

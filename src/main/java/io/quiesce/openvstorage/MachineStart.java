@@ -21,11 +21,7 @@ public sealed interface MachineStart {
     /** There is no machine of that name; nothing was done. */
     record MachineGone() implements MachineStart {}
 
-    /**
-     * libvirt refused to start the machine.
-     *
-     * @param said libvirt's error message, on one line
-     */
+    /** libvirt refused to start the machine; {@code said} is its error message, on one line. */
     record LibvirtRefused(String said) implements MachineStart {}
 
     /** libvirt said that it was started, and a moment later it did not run. */

@@ -23,6 +23,7 @@ final class MachineStartScript {
     static final Duration DEADLINE = PATIENCE.plusMinutes(2);
 
     private static final int KILLED = 137;
+    private static final String WHAT = "the start of a virtual machine";
 
     /** After a start, prints the exit code of virsh, the machine's new state and the output of virsh. */
     static final String SCRIPT =
@@ -50,8 +51,7 @@ final class MachineStartScript {
                         ? new Read<>(new MachineStart.MachineGone())
                         : new NotRead<>("libvirt did not answer: " + onOneLine(rest.lines()), exited);
             case "lost" -> new NotRead<>("libvirt did not answer after the start: " + onOneLine(rest.lines()), exited);
-            default ->
-                throw new Unreadable("the start of a virtual machine", Reading.endingText(exited), "one known word");
+            default -> throw new Unreadable(WHAT, Reading.endingText(exited), "one known word");
         };
     }
 
@@ -62,8 +62,7 @@ final class MachineStartScript {
     /** Parses the exit code of the start, the machine's new state and the output of virsh, in this order. */
     private static Reading<MachineStart> afterStart(Exited exited, List<String> lines) {
         if (lines.size() < 2 || !lines.get(0).matches("\\d{1,3}")) {
-            throw new Unreadable(
-                    "the start of a virtual machine", Reading.endingText(exited), "an exit code and a state");
+            throw new Unreadable(WHAT, Reading.endingText(exited), "an exit code and a state");
         }
         int code = Integer.parseInt(lines.get(0));
         DomainState state = DomainState.of(lines.get(1));
@@ -73,10 +72,8 @@ final class MachineStartScript {
             return new Read<>(startedByUs ? new MachineStart.MachineStarted() : new MachineStart.AlreadyRunning());
         }
         if (code == KILLED) {
-            return new NotRead<>(
-                    "libvirt did not finish the start within %d s; the machine is %s"
-                            .formatted(PATIENCE.toSeconds(), state.word()),
-                    exited);
+            String why = "libvirt did not finish the start within " + PATIENCE.toSeconds() + " s";
+            return new NotRead<>(why + "; the machine is " + state.word(), exited);
         }
         if (code == 0) {
             return new Read<>(new MachineStart.Fell(state));

@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -109,13 +110,10 @@ final class Markdown {
     }
 
     private static int longestRunOfBackticks(String content) {
-        int longest = 0;
-        int run = 0;
-        for (int i = 0; i < content.length(); i++) {
-            run = content.charAt(i) == '`' ? run + 1 : 0;
-            longest = Math.max(longest, run);
-        }
-        return longest;
+        return Arrays.stream(content.split("[^`]+"))
+                .mapToInt(String::length)
+                .max()
+                .orElse(0);
     }
 
     private static String oneLine(String content) {

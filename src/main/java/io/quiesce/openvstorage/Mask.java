@@ -57,10 +57,6 @@ public final class Mask {
             this.regex = regex;
             this.mask = mask;
         }
-
-        private String group(String before) {
-            return "(?<" + name() + ">" + before + regex + ")";
-        }
     }
 
     private final MaskedNames names;
@@ -70,8 +66,8 @@ public final class Mask {
     /** A mask for a cluster; nodes are numbered in the order of the inventory. */
     public Mask(Cluster cluster, Map<Target, NodeFacts> facts, KnownNames known) {
         this.names = new MaskedNames(cluster, facts, known, this::address);
-        Stream<String> forms = Arrays.stream(MaskedForm.values())
-                .map(form -> form.group(form == MaskedForm.SILENT ? names.beforeAnId() : ""));
+        Stream<String> forms = Arrays.stream(MaskedForm.values()).map(form -> "(?<%s>%s%s)"
+                .formatted(form, form == MaskedForm.SILENT ? names.beforeAnId() : "", form.regex));
         this.pattern = Pattern.compile(
                 Stream.concat(names.patterns().stream(), forms).collect(Collectors.joining("|")),
                 Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);

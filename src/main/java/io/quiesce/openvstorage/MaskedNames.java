@@ -92,8 +92,8 @@ final class MaskedNames {
         }
         if (answer != null) {
             addHost(answer.hostname(), mask);
-            addId(answer.machineId(), "machine-" + number);
-            addId(answer.osId(), "system-" + number);
+            answer.machineId().ifPresent(id -> addId(id, "machine-" + number));
+            answer.osId().ifPresent(id -> addId(id, "system-" + number));
         }
     }
 
@@ -143,13 +143,11 @@ final class MaskedNames {
     }
 
     /** Registers an id. A long id is also replaced inside other words, such as the id of a storagedriver. */
-    private void addId(Optional<String> id, String mask) {
-        id.ifPresent(text -> {
-            addAlways(text, mask);
-            if (text.length() >= SHORTEST_ID) {
-                ids.add(lower(text));
-            }
-        });
+    private void addId(String id, String mask) {
+        addAlways(id, mask);
+        if (id.length() >= SHORTEST_ID) {
+            ids.add(lower(id));
+        }
     }
 
     private void addPerson(PersonToMask person) {
@@ -209,21 +207,14 @@ final class MaskedNames {
     /** Builds an alternation that tests common prefixes once. Logs are long, and there may be a thousand names. */
     static String oneOf(Collection<String> names) {
         String beginning = names.stream().reduce(MaskedNames::commonPrefix).orElse("");
-        boolean isWhole = false;
-        Map<Integer, List<String>> ends = new TreeMap<>();
-        for (String name : names) {
-            String end = name.substring(beginning.length());
-            if (end.isEmpty()) {
-                isWhole = true;
-            } else {
-                ends.computeIfAbsent(end.codePointAt(0), first -> new ArrayList<>())
-                        .add(end);
-            }
-        }
-        String rest = ends.isEmpty()
-                ? ""
-                : ends.values().stream().map(MaskedNames::oneOf).collect(Collectors.joining("|", "(?:", ")"));
-        return (beginning.isEmpty() ? "" : Pattern.quote(beginning)) + rest + (isWhole && !ends.isEmpty() ? "?" : "");
+        Map<Integer, List<String>> ends = names.stream()
+                .map(name -> name.substring(beginning.length()))
+                .filter(end -> !end.isEmpty())
+                .collect(Collectors.groupingBy(end -> end.codePointAt(0), TreeMap::new, Collectors.toList()));
+        String quoted = beginning.isEmpty() ? "" : Pattern.quote(beginning);
+        String rest = ends.values().stream().map(MaskedNames::oneOf).collect(Collectors.joining("|", "(?:", ")"));
+        String optional = names.contains(beginning) ? "?" : "";
+        return ends.isEmpty() ? quoted : quoted + rest + optional;
     }
 
     private static String commonPrefix(String one, String other) {

@@ -6,7 +6,6 @@ import java.util.Map;
 /**
  * The results of the quick probes of a node.
  *
- * @param facts the node's identity and state
  * @param daemons memcached, nginx and rabbitmq-server, whatever the node's role
  * @param disks the disks of ALBA by the name of their directory, and whether each is mounted
  */

@@ -124,7 +124,8 @@ public final class NodeExaminer {
                 return new Reading.NotRead<>(Reading.endingText(result), result);
             }
         }
-        return new Read<>(new NodeBasics(basics.facts().withMounts(mounts), basics.daemons(), basics.disks()));
+        NodeFacts facts = basics.facts();
+        return new Read<>(new NodeBasics(facts.with(mounts, facts.framework()), basics.daemons(), basics.disks()));
     }
 
     static String script() {

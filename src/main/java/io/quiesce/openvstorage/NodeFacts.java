@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param machineId {@code /etc/openvstorage_id}, or else {@code /etc/machine-id}; empty if neither could be read
  * @param osId {@code /etc/machine-id}, if there is one
  * @param hostname the output of {@code hostname}; empty if that command failed
- * @param era where this release keeps its configuration
  * @param role its role, read from its configuration or its units, never from its place in a list
  * @param roleSource tells the operator where the role was read
  * @param services the units of Open vStorage and ALBA, without those of Open vSwitch
@@ -52,15 +51,7 @@ public record NodeFacts(
         SYSTEMD
     }
 
-    NodeFacts withMounts(Map<String, MountStatus> mounts) {
-        return with(mounts, framework);
-    }
-
-    NodeFacts withConfiguration(Framework configuration) {
-        return with(vpools, configuration);
-    }
-
-    private NodeFacts with(Map<String, MountStatus> mounts, Framework configuration) {
+    NodeFacts with(Map<String, MountStatus> mounts, Framework configuration) {
         return new NodeFacts(
                 machineId,
                 osId,
@@ -115,7 +106,7 @@ public record NodeFacts(
 
     /** The Arakoon clusters that have a member here, by name: {@code ovsdb}, {@code voldrv}, {@code <backend>-abm} … */
     public List<String> arakoonClusters() {
-        return withPrefix("ovs-arakoon-");
+        return withPrefix(Arakoon.UNIT);
     }
 
     private List<String> withPrefix(String prefix) {

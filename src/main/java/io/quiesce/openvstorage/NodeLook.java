@@ -14,7 +14,6 @@ import io.quiesce.command.Unreadable;
 import io.quiesce.inventory.Role;
 import io.quiesce.json.Json;
 import io.quiesce.openvstorage.NodeFacts.Init;
-import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -235,10 +234,7 @@ public final class NodeLook {
         if (!section.ok() || !date.matches()) {
             throw new Unreadable("date +%s.%N", section.text(), "seconds and nanoseconds");
         }
-        BigDecimal seconds = new BigDecimal(date.group(1));
-        Instant theirs = Instant.ofEpochSecond(
-                seconds.longValue(),
-                seconds.remainder(BigDecimal.ONE).movePointRight(9).longValue());
+        Instant theirs = Instant.EPOCH.plus(Duration.parse("PT" + date.group(1) + "S"));
         if (theirs.isBefore(before)) {
             return Duration.between(theirs, before);
         }

@@ -29,7 +29,7 @@ final class NodeProblems {
 
     static List<Problem> of(ClusterAnswers answers) {
         List<Problem> problems = new ArrayList<>();
-        for (Target target : answers.targets()) {
+        for (Target target : OpenVStorage.targets(answers.cluster())) {
             NodeAnswers ofNode = answers.nodes().get(target);
             if (ofNode == null) {
                 problems.add(unknown(target.node(), Subject.NODE, "not looked at", "an answer"));

@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage;
 
+import io.quiesce.command.Target;
+import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Role;
 import io.quiesce.inventory.Stack;
 import java.util.List;
@@ -23,4 +25,11 @@ public final class OpenVStorage {
             Set.of("vpools"));
 
     private OpenVStorage() {}
+
+    /** Returns one target for each node, in the order of the inventory. */
+    static List<Target> targets(Cluster cluster) {
+        return cluster.nodes().stream()
+                .map(node -> new Target(cluster.name(), node.name()))
+                .toList();
+    }
 }

@@ -3,6 +3,7 @@ package io.quiesce.openvstorage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The recorded state that a restart restores. The record comes from a shutdown, a stop of single servers, or a run that
@@ -20,7 +21,7 @@ import java.util.Map;
 public record PastShutdown(
         String run,
         Instant at,
-        String person,
+        Optional<String> person,
         Map<String, String> roles,
         List<String> stopped,
         List<MachineToStart> machines,

@@ -10,10 +10,8 @@ import java.util.TreeSet;
  *
  * @param severity decides whether the cluster still counts as healthy
  * @param where the name of the node, or of the cluster if the problem belongs to no single node
- * @param subject the affected component
  * @param state the current state, as the host reports it if possible
  * @param mayPass whether the problem may go away by itself; the run then waits before it repairs
- * @param repairs the automatic repairs; empty if there are none
  */
 public record Problem(
         ProblemSeverity severity,
@@ -57,11 +55,6 @@ public record Problem(
 
     Problem withRepairs(List<Repair> others) {
         return new Problem(severity, where, subject, state, expected, mayPass, others);
-    }
-
-    /** Returns a copy as a notice without repairs, for a problem that already existed earlier. */
-    Problem excused() {
-        return notice(where, subject, state, expected);
     }
 
     Problem withoutSecrets() {

@@ -85,7 +85,8 @@ final class QueueProblems {
         String service = queue.equals("volumerouter") ? CONSUMER : WORKERS;
         List<Target> consumers = nodesRunning(answers, service);
         List<Target> owners = new ArrayList<>(consumers);
-        owners.retainAll(answers.nodesWhere(facts -> ownsQueue(facts, queue)));
+        owners.retainAll(answers.nodesWhere(facts ->
+                facts.machineId().filter(id -> queue.equals("ovs_" + id)).isPresent()));
         String where =
                 owners.isEmpty() ? answers.cluster().name() : owners.get(0).node();
         String state = "growing from %d to %d messages"
@@ -93,10 +94,6 @@ final class QueueProblems {
         return fault(where, new Subject(SubjectKind.QUEUE, queue), state, "worked off")
                 .withRepairs(restarts(owners.isEmpty() ? consumers : owners, service))
                 .withMayPass(answers.apart().compareTo(GROWS_FOR) < 0);
-    }
-
-    private static boolean ownsQueue(NodeFacts facts, String queue) {
-        return facts.machineId().filter(id -> queue.equals("ovs_" + id)).isPresent();
     }
 
     private static List<Repair> restarts(List<Target> nodes, String service) {

@@ -70,15 +70,12 @@ public final class Queues {
         Set<String> growing = new TreeSet<>();
         after.messages().forEach((name, count) -> {
             long earlier = before.messages().getOrDefault(name, 0L);
-            if (isOfFramework(name) && earlier > 0 && count > earlier) {
+            boolean isOfFramework = name.startsWith("ovs_") || name.equals("volumerouter");
+            if (isOfFramework && earlier > 0 && count > earlier) {
                 growing.add(name);
             }
         });
         return growing;
-    }
-
-    private static boolean isOfFramework(String name) {
-        return name.startsWith("ovs_") || name.equals("volumerouter");
     }
 
     static Reading<QueueSample> read(Exited exited) {

@@ -5,7 +5,6 @@ package io.quiesce.openvstorage;
  * doc/getting_started.rst of Arakoon.
  *
  * @param members the number of members, up or down; at least 1
- * @param healthy how many of them work
  */
 public record Quorum(int members, int healthy) {
 

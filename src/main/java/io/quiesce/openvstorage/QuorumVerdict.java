@@ -1,30 +1,24 @@
 package io.quiesce.openvstorage;
 
-import io.quiesce.openvstorage.QuorumGuard.MemberCount;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
-/** Whether Arakoon can do without a server, and the numbers behind that. */
+/** Whether Arakoon can do without a server. */
 public sealed interface QuorumVerdict {
-    /** Returns one count for each Arakoon cluster, sorted by name. */
-    List<MemberCount> numbers();
 
     /**
      * The server may be stopped.
      *
+     * @param remaining the quorum without the server, by the name of the Arakoon cluster
      * @param unproved nodes whose members count as healthy, though their Arakoon is too old to say so
      */
-    record Allowed(List<MemberCount> numbers, Set<String> unproved) implements QuorumVerdict {
+    record Allowed(Map<String, Quorum> remaining, Set<String> unproved) implements QuorumVerdict {
         public Allowed {
-            numbers = List.copyOf(numbers);
+            remaining = Map.copyOf(remaining);
             unproved = Set.copyOf(unproved);
         }
     }
 
     /** The server must stay on; {@code why} tells the operator the reason in full sentences. */
-    record MustStayOn(List<MemberCount> numbers, String why) implements QuorumVerdict {
-        public MustStayOn {
-            numbers = List.copyOf(numbers);
-        }
-    }
+    record MustStayOn(String why) implements QuorumVerdict {}
 }

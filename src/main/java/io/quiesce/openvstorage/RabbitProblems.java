@@ -13,7 +13,6 @@ import io.quiesce.openvstorage.RabbitState.NotAllowed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +40,7 @@ final class RabbitProblems {
 
     private final ClusterAnswers answers;
     private final Map<Target, Answering> views = new LinkedHashMap<>();
+    private final Map<String, Target> answeringMembers = new TreeMap<>();
     private final List<Problem> problems = new ArrayList<>();
 
     private RabbitProblems(ClusterAnswers answers) {
@@ -76,22 +76,22 @@ final class RabbitProblems {
         String node = target.node();
         if (state instanceof Answering answering) {
             views.put(target, answering);
-            answering
-                    .alarms()
-                    .forEach(alarm -> problems.add(fault(node, Subject.RABBITMQ, "alarmed: " + alarm, "no alarm")));
+            answering.nodes().stream()
+                    .filter(member -> target(member).equals(Optional.of(target)))
+                    .forEach(member -> answeringMembers.put(member, target));
+            for (String alarm : answering.alarms()) {
+                problems.add(fault(node, Subject.RABBITMQ, "alarmed: " + alarm, "no alarm"));
+            }
         } else if (state instanceof Down down) {
             problems.add(fault(node, DAEMON, "down: " + down.why(), "running", Repair.start(target, SERVICE))
                     .withMayPass(answers.isYoung(target, ServiceProblems.BOOT)));
         } else if (state instanceof BrokerStopped stopped) {
-            problems.add(fault(node, DAEMON, "up without its broker: " + stopped.why(), "running", restart(target))
+            String text = "up without its broker: " + stopped.why();
+            problems.add(fault(node, DAEMON, text, "running", Repair.restart(target, SERVICE))
                     .withMayPass(answers.isYoung(target, BROKER_BOOT)));
         } else if (state instanceof NotAllowed notAllowed) {
             problems.add(unknown(node, Subject.RABBITMQ, "not known: " + notAllowed.why(), "an answer"));
         }
-    }
-
-    private static Repair restart(Target target) {
-        return Repair.restart(target, SERVICE);
     }
 
     /** Reports masters outside the common cluster. */
@@ -135,7 +135,7 @@ final class RabbitProblems {
 
     private Optional<Target> target(String member) {
         String host = member.substring(member.indexOf('@') + 1);
-        return answers.targets().stream()
+        return OpenVStorage.targets(answers.cluster()).stream()
                 .filter(target -> answers.isCalled(target, host))
                 .findFirst();
     }
@@ -149,16 +149,12 @@ final class RabbitProblems {
      * one side has more than half of all members; that side is then trusted.
      */
     private void checkPartitions() {
-        Map<String, Target> answering = new TreeMap<>();
-        views.forEach((target, view) -> view.nodes().stream()
-                .filter(member -> target(member).equals(Optional.of(target)))
-                .forEach(member -> answering.put(member, target)));
-        List<Set<String>> sides = sides(answering);
+        List<Set<String>> sides = sides();
         if (views.values().stream().noneMatch(Answering::partitioned)) {
-            checkViewsAgree(answering);
+            checkViewsAgree();
         } else if (sides.size() > 1) {
             String listing = sides.stream().map(side -> String.join(", ", side)).collect(Collectors.joining(" | "));
-            problems.add(splitCluster("partitioned: " + listing).withRepairs(remedy(sides, answering)));
+            problems.add(splitCluster("partitioned: " + listing).withRepairs(remedy(sides)));
         } else {
             Map<String, Set<String>> partitions = new TreeMap<>();
             views.values().forEach(view -> partitions.putAll(view.partitions()));
@@ -170,7 +166,7 @@ final class RabbitProblems {
         return fault(answers.cluster().name(), Subject.RABBITMQ, state, "one cluster in which all see all");
     }
 
-    private List<Repair> remedy(List<Set<String>> sides, Map<String, Target> answering) {
+    private List<Repair> remedy(List<Set<String>> sides) {
         Set<String> members = new TreeSet<>();
         views.values().forEach(view -> members.addAll(view.nodes()));
         Optional<Set<String>> trusted = sides.stream()
@@ -179,52 +175,48 @@ final class RabbitProblems {
         if (trusted.isEmpty()) {
             return List.of();
         }
-        return answering.entrySet().stream()
+        return answeringMembers.entrySet().stream()
                 .filter(member -> !trusted.get().contains(member.getKey()))
-                .map(member -> restart(member.getValue()))
+                .map(member -> Repair.restart(member.getValue(), SERVICE))
                 .toList();
     }
 
     /** Reports differing views as temporary. Without a partition, they differ because they were read moments apart. */
-    private void checkViewsAgree(Map<String, Target> answering) {
+    private void checkViewsAgree() {
         List<String> doubts = new ArrayList<>();
-        for (String member : answering.keySet()) {
-            for (String other : answering.keySet()) {
-                if (!seesRunning(answering, member, other)) {
+        for (String member : answeringMembers.keySet()) {
+            for (String other : answeringMembers.keySet()) {
+                if (!seesRunning(member, other)) {
                     doubts.add(member + " misses " + other);
                 }
             }
         }
         if (!doubts.isEmpty()) {
-            problems.add(
-                    splitCluster("of two minds: " + String.join(", ", doubts)).withMayPass(true));
+            String state = "of two minds: " + String.join(", ", doubts);
+            problems.add(splitCluster(state).withMayPass(true));
         }
     }
 
     /** Groups the members that answered. Two members are on the same side if each lists the other as running. */
-    private List<Set<String>> sides(Map<String, Target> answering) {
+    private List<Set<String>> sides() {
         List<Set<String>> sides = new ArrayList<>();
-        Set<String> unplaced = new LinkedHashSet<>(answering.keySet());
+        List<String> unplaced = new ArrayList<>(answeringMembers.keySet());
         while (!unplaced.isEmpty()) {
-            Set<String> side = new TreeSet<>();
-            List<String> next = new ArrayList<>(List.of(unplaced.iterator().next()));
-            while (!next.isEmpty()) {
-                String member = next.remove(0);
-                if (unplaced.remove(member)) {
-                    side.add(member);
-                    unplaced.stream()
-                            .filter(other ->
-                                    seesRunning(answering, member, other) && seesRunning(answering, other, member))
-                            .forEach(next::add);
-                }
+            List<String> side = new ArrayList<>(List.of(unplaced.remove(0)));
+            for (int i = 0; i < side.size(); i++) { // the side grows while its members bring in others
+                String member = side.get(i);
+                unplaced.stream()
+                        .filter(other -> seesRunning(member, other) && seesRunning(other, member))
+                        .forEach(side::add);
+                unplaced.removeAll(side);
             }
-            sides.add(side);
+            sides.add(new TreeSet<>(side));
         }
         return sides;
     }
 
-    private boolean seesRunning(Map<String, Target> answering, String member, String other) {
-        Answering view = views.get(answering.get(member));
+    private boolean seesRunning(String member, String other) {
+        Answering view = views.get(answeringMembers.get(member));
         return view != null && view.running().contains(other);
     }
 }

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the Erlang term that {@code rabbitmqctl cluster_status} prints from 3.2 to 3.7. */
 final class RabbitTermDialect {
@@ -52,11 +53,8 @@ final class RabbitTermDialect {
     }
 
     private static Set<String> nodeNames(String text) {
-        return RabbitMq.NODE
-                .matcher(text)
-                .results()
-                .map(MatchResult::group)
-                .collect(Collectors.toCollection(TreeSet::new));
+        Stream<MatchResult> names = RabbitMq.NODE.matcher(text).results();
+        return names.map(MatchResult::group).collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static String requiredValue(String term, String key, String asPrinted) {
@@ -93,7 +91,7 @@ final class RabbitTermDialect {
             String value = inBrackets(text, comma + 1);
             pairs.put(text.substring(at + 1, comma), value);
             at = comma + ",[".length() + value.length() + "]}".length();
-            if (at < text.length() && text.charAt(at) == ',') {
+            if (text.startsWith(",", at)) {
                 at++;
             }
         }

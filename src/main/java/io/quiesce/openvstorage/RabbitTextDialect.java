@@ -46,13 +46,10 @@ final class RabbitTextDialect {
             partitions.put(
                     matcher.group(1), new TreeSet<>(List.of(matcher.group(2).split(",\\s*", -1))));
         }
-        Set<String> silent = new TreeSet<>();
-        if (sections.containsKey("Listeners")) {
-            List<String> listeners = sections.getOrDefault("Listeners", List.of());
-            running.stream()
-                    .filter(node -> listeners.stream().noneMatch(line -> line.startsWith("Node: " + node + ",")))
-                    .forEach(silent::add);
-        }
+        List<String> listeners = sections.get("Listeners");
+        Set<String> silent = new TreeSet<>(running);
+        silent.removeIf(node ->
+                listeners == null || listeners.stream().anyMatch(line -> line.startsWith("Node: " + node + ",")));
         return RabbitMq.checkedView(nodes, running, silent, partitions, sections.getOrDefault("Alarms", List.of()));
     }
 

@@ -58,11 +58,8 @@ public final class RepairOrder {
 
     /** A start and a restart of one service count together. */
     private static int tries(Repair repair, Map<Repair, Integer> tried) {
-        return tried.entrySet().stream()
-                .filter(attempt -> attempt.getKey().target().equals(repair.target())
-                        && attempt.getKey().service().equals(repair.service()))
-                .mapToInt(Map.Entry::getValue)
-                .sum();
+        return tried.getOrDefault(Repair.start(repair.target(), repair.service()), 0)
+                + tried.getOrDefault(Repair.restart(repair.target(), repair.service()), 0);
     }
 
     /** Whether the service's gate has a problem too. A service must never be started before its gate. */
@@ -79,9 +76,7 @@ public final class RepairOrder {
                 .filter(Problem::mayPass)
                 .filter(problem -> problem.where().equals(repair.target().node())
                         || problem.where().equals(repair.target().cluster()))
-                .anyMatch(problem -> problem.subject()
-                        .layer()
-                        .filter(layer -> layer.compareTo(repair.layer()) < 0)
-                        .isPresent());
+                .flatMap(problem -> problem.subject().layer().stream())
+                .anyMatch(layer -> layer.compareTo(repair.layer()) < 0);
     }
 }

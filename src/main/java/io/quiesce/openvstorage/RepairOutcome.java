@@ -11,11 +11,7 @@ public sealed interface RepairOutcome {
     /** The service is starting and waits for a precondition, as a watcher does. Another start would not help. */
     record ServiceWaits(String said) implements RepairOutcome {}
 
-    /**
-     * The service still does not run.
-     *
-     * @param start the output of the start command; may be empty
-     */
+    /** The service still does not run; {@code start} is the output of the start command, if it printed any. */
     record StillDown(String said, String start) implements RepairOutcome {}
 
     /** There is no such service on the node; nothing was done. */

@@ -30,7 +30,6 @@ public final class RestartFindings {
      *
      * @param before the record that the plan was made from; empty if there is none
      * @param usedBy a description of the run that already restored that record; empty if none did
-     * @param states the observed state of each node
      */
     public static List<Finding> of(
             Cluster cluster,
@@ -39,18 +38,14 @@ public final class RestartFindings {
             Optional<String> usedBy,
             Map<String, PresenceBeforeRestart> states) {
         RestartFindings rules = new RestartFindings(cluster, plan);
-        rules.checkThatAMasterExists();
+        if (plan.masters().isEmpty()) {
+            rules.findings.add(blocks(cluster.name(), RestartPlanSentences.NO_MASTER));
+        }
         before.ifPresentOrElse(
                 shutdown -> rules.checkRecord(shutdown, usedBy, states),
                 () -> rules.findings.add(needsConsent(cluster.name(), RestartPlanSentences.NO_RECORD)));
         states.forEach(rules::checkPresence);
         return rules.findings.stream().sorted().distinct().toList();
-    }
-
-    private void checkThatAMasterExists() {
-        if (plan.masters().isEmpty()) {
-            findings.add(blocks(cluster.name(), RestartPlanSentences.NO_MASTER));
-        }
     }
 
     private void checkRecord(

@@ -1,6 +1,5 @@
 package io.quiesce.openvstorage;
 
-import io.quiesce.basics.Sha256;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
@@ -65,11 +64,13 @@ public record RestartPlan(
         Set<String> known = new TreeSet<>(before.map(PastShutdown::known).orElse(List.of()));
         leftAlone.forEach(node -> known.addAll(Problem.keysOfMissing(node)));
         List<String> stopped = before.map(PastShutdown::stopped).orElse(List.of());
+        List<String> masters = new ArrayList<>(nodesToStart(cluster, OpenVStorage.MASTER, before));
+        masters.sort(Comparator.comparing(node -> stopped.contains(node) ? stopped.size() - stopped.indexOf(node) : 0));
         return new RestartPlan(
                 cluster.name(),
                 before.map(PastShutdown::run).orElse(""),
                 nodesToStart(cluster, OpenVStorage.BACKEND, before),
-                lastStoppedFirst(nodesToStart(cluster, OpenVStorage.MASTER, before), stopped),
+                masters,
                 nodesToStart(cluster, OpenVStorage.EXTRA, before),
                 leftAlone,
                 before.map(PastShutdown::machines).orElse(List.of()).stream()
@@ -89,13 +90,6 @@ public record RestartPlan(
         return before.isPresent()
                 && before.get().foundDown(node.name())
                 && !role(node, before).equals(OpenVStorage.BACKEND);
-    }
-
-    private static List<String> lastStoppedFirst(List<String> masters, List<String> stopped) {
-        return masters.stream()
-                .sorted(Comparator.comparingInt(
-                        node -> stopped.contains(node) ? stopped.size() - stopped.indexOf(node) : 0))
-                .toList();
     }
 
     /** Returns the role that the node reported before the shutdown, or else its role in the inventory. */
@@ -138,6 +132,6 @@ public record RestartPlan(
                 .add("machines")
                 .add(String.valueOf(machines.size()));
         machines.forEach(machine -> text.add(machine.node()).add(machine.name()));
-        return Sha256.of(text.toString());
+        return text.sha256();
     }
 }

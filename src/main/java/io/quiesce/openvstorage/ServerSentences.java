@@ -7,13 +7,17 @@ import io.quiesce.plan.Naming;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** The texts of {@link ServerFindings}. */
 final class ServerSentences {
 
     static final String BACKEND_NODE = "This is a backend node: whether its backend can do without it"
             + " is not looked at, so it is not stopped from here.";
+    static final String NO_ARAKOON = "No Arakoon cluster was found, so whether one keeps its majority is not known.";
 
     private ServerSentences() {}
 
@@ -28,6 +32,24 @@ final class ServerSentences {
     static String otherNodeUnread(String why) {
         return SurveySentences.nodeUnread(why)
                 + " If it is off, nothing on it needs the server; if it runs, its volumes may.";
+    }
+
+    static String majoritiesStay(Map<String, Quorum> remaining, String node) {
+        StringJoiner counts = new StringJoiner(", ");
+        new TreeMap<>(remaining)
+                .forEach((name, quorum) ->
+                        counts.add("%s %d of %d".formatted(name, quorum.healthy(), quorum.members())));
+        return "Without %s, more than half stay healthy in every Arakoon cluster: %s.".formatted(node, counts);
+    }
+
+    static String majorityLost(ArakoonCluster cluster, Quorum left, String node) {
+        String troubles = cluster.unhealthyMembers()
+                .filter(member -> !member.node().equals(node))
+                .map(ArakoonMember::troubleSentence)
+                .collect(Collectors.joining("; "));
+        String details = troubles.isEmpty() ? "" : " (" + troubles + ")";
+        return "Without %s, %d of %d members of the Arakoon cluster %s would be healthy, and at least %d must be%s."
+                .formatted(node, left.healthy(), left.members(), cluster.name(), left.members() / 2 + 1, details);
     }
 
     static String arakoonTooOld(Set<String> nodes) {

@@ -40,7 +40,7 @@ final class ServiceProblems {
         Set<String> backends = ExpectedServices.backends(answers.facts().values());
         Framework framework = Framework.merge(answers.facts().values());
         List<Problem> problems = new ArrayList<>();
-        for (Target target : answers.targets()) {
+        for (Target target : OpenVStorage.targets(answers.cluster())) {
             NodeAnswers ofNode = answers.nodes().get(target);
             if (ofNode != null && ofNode.basics() instanceof Read<NodeBasics> basics) {
                 problems.addAll(new ServiceProblems(answers, target, basics.value()).problems(backends, framework));
@@ -82,10 +82,8 @@ final class ServiceProblems {
         if (service.waiting()) {
             return Optional.of(problem.withMayPass(true));
         }
-        boolean gateWaits = Layer.gateOf(name)
-                .flatMap(basics.facts()::service)
-                .filter(ServiceUnit::waiting)
-                .isPresent();
+        Optional<ServiceUnit> gate = Layer.gateOf(name).flatMap(basics.facts()::service);
+        boolean gateWaits = gate.isPresent() && gate.get().waiting();
         boolean boots = !service.state().equals("failed")
                 && answers.isYoung(target, Layer.of(name) == Layer.VPOOL ? VPOOL_BOOT : BOOT);
         return Optional.of(
@@ -117,12 +115,10 @@ final class ServiceProblems {
     }
 
     private static String description(ServiceStatus status) {
-        String word =
-                switch (status.state()) {
-                    case STARTING -> "starting";
-                    case FAILED, RESTARTS_LATER -> "dead";
-                    default -> "stopped";
-                };
-        return word + ": " + status.statusLine();
+        return switch (status.state()) {
+            case STARTING -> "starting: " + status.statusLine();
+            case FAILED, RESTARTS_LATER -> "dead: " + status.statusLine();
+            default -> "stopped: " + status.statusLine();
+        };
     }
 }

@@ -63,9 +63,8 @@ public final class ServiceStarter {
 
     private Reading<RepairOutcome> act(Repair repair) {
         String id = Label.of(repair.verb() == Verb.START ? "start" : "restart", repair.service());
-        Duration deadline = Duration.ofSeconds(timeoutSeconds(repair.service()))
-                .multipliedBy(repair.verb() == Verb.START ? 1 : 2)
-                .plus(MARGIN);
+        long commands = repair.verb() == Verb.START ? 1 : 2;
+        Duration deadline = MARGIN.plusSeconds(commands * timeoutSeconds(repair.service()));
         CommandResult result = runner.run(repair.target(), Command.act(id, script(repair), deadline));
         if (result instanceof NotStarted) {
             return new NotRead<>(Reading.endingText(result), result);
@@ -114,9 +113,8 @@ public final class ServiceStarter {
     }
 
     private static String command(int seconds, String program, String first, String second) {
-        return "  "
-                + CommandLine.leavingDaemon("timeout", "-s", "KILL", Integer.toString(seconds), program, first, second)
-                + "\n";
+        String limit = Integer.toString(seconds);
+        return "  " + CommandLine.leavingDaemon("timeout", "-s", "KILL", limit, program, first, second) + "\n";
     }
 
     /** RabbitMQ needs 30 s or more for its peers, a volumedriver restarts its volumes. A watcher would only block. */

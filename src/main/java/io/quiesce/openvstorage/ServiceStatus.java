@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  *
  * @param statusLine the line of the host's output that shows the state
  */
-public record ServiceStatus(String service, ServiceState state, String statusLine) {
+public record ServiceStatus(ServiceState state, String statusLine) {
 
     public enum ServiceState {
         RUNNING,
@@ -61,45 +61,38 @@ public record ServiceStatus(String service, ServiceState state, String statusLin
      * @throws Unreadable if the text is in none of them
      */
     static ServiceStatus read(String service, int code, String text) {
-        List<String> lines = ANSI.matcher(text)
-                .replaceAll("")
-                .lines()
-                .map(String::strip)
-                .filter(line -> !line.isEmpty())
-                .toList();
-        return notInstalled(service, lines)
-                .or(() -> ofSystemd(service, lines))
-                .or(() -> ofUpstart(service, lines))
-                .or(() -> ofRabbitMq(service, lines))
-                .or(() -> ofInitScript(service, code, lines))
+        String plain = ANSI.matcher(text).replaceAll("");
+        List<String> lines =
+                plain.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+        return firstLine(lines, NO_SUCH_SERVICE.asMatchPredicate())
+                .map(line -> new ServiceStatus(ServiceState.NOT_INSTALLED, line))
+                .or(() -> ofSystemd(lines))
+                .or(() -> ofUpstart(lines))
+                .or(() -> ofRabbitMq(lines))
+                .or(() -> ofInitScript(code, lines))
                 .orElseThrow(() -> new Unreadable(
                         "service " + service + " status",
                         lines.isEmpty() ? "exit code " + code : lines.get(0),
                         "the status of a service in a known form"));
     }
 
-    private static Optional<ServiceStatus> notInstalled(String service, List<String> lines) {
-        return firstLine(lines, line -> NO_SUCH_SERVICE.matcher(line).matches())
-                .map(line -> new ServiceStatus(service, ServiceState.NOT_INSTALLED, line));
-    }
-
-    private static Optional<ServiceStatus> ofSystemd(String service, List<String> lines) {
+    private static Optional<ServiceStatus> ofSystemd(List<String> lines) {
         for (String line : lines) {
             Matcher active = ACTIVE.matcher(line);
             Matcher property = PROPERTY.matcher(line);
             if (active.matches() && "auto-restart".equals(active.group(2))) {
-                return Optional.of(new ServiceStatus(service, ServiceState.RESTARTS_LATER, line));
+                return Optional.of(new ServiceStatus(ServiceState.RESTARTS_LATER, line));
             }
             if (active.matches()) {
                 return systemdState(active.group(1))
-                        .map(state -> new ServiceStatus(service, state, withMaskedLine(lines, line)));
+                        .map(state -> new ServiceStatus(state, withMaskedLine(lines, line)));
             }
             if (property.matches()) {
-                return systemdState(property.group(1)).map(state -> new ServiceStatus(service, state, line));
+                return systemdState(property.group(1)).map(state -> new ServiceStatus(state, line));
             }
         }
         return lines.size() == 1
-                ? systemdState(lines.get(0)).map(state -> new ServiceStatus(service, state, lines.get(0)))
+                ? systemdState(lines.get(0)).map(state -> new ServiceStatus(state, lines.get(0)))
                 : Optional.empty();
     }
 
@@ -123,48 +116,44 @@ public record ServiceStatus(String service, ServiceState state, String statusLin
     }
 
     /** {@code goal/state}: a job whose goal is start runs only in some states. */
-    private static Optional<ServiceStatus> ofUpstart(String service, List<String> lines) {
+    private static Optional<ServiceStatus> ofUpstart(List<String> lines) {
         for (String line : lines) {
             Matcher job = JOB.matcher(line);
             if (job.matches()) {
                 ServiceState up = UP.contains(job.group(2)) ? ServiceState.RUNNING : ServiceState.STARTING;
-                return Optional.of(
-                        new ServiceStatus(service, job.group(1).equals("start") ? up : ServiceState.STOPPED, line));
+                return Optional.of(new ServiceStatus(job.group(1).equals("start") ? up : ServiceState.STOPPED, line));
             }
         }
         return Optional.empty();
     }
 
     /** The init script of rabbitmq-server passes on rabbitmqctl's output: an Erlang term until 3.7, then text. */
-    private static Optional<ServiceStatus> ofRabbitMq(String service, List<String> lines) {
+    private static Optional<ServiceStatus> ofRabbitMq(List<String> lines) {
         String term = String.join("", lines).replaceAll("\\s", "");
         Optional<String> down = firstLine(lines, line -> BROKER_DOWN.stream().anyMatch(line::contains));
         if (down.isPresent()) {
-            return Optional.of(new ServiceStatus(service, ServiceState.STOPPED, down.get()));
+            return Optional.of(new ServiceStatus(ServiceState.STOPPED, down.get()));
         }
         if (PROCESS.matcher(term).find()) {
             boolean broker = term.contains("{rabbit,");
             return Optional.of(new ServiceStatus(
-                    service,
                     broker ? ServiceState.RUNNING : ServiceState.STOPPED,
                     broker ? "the broker runs" : "the Erlang node runs without the broker"));
         }
-        return firstLine(
-                        lines,
-                        line -> line.startsWith("RabbitMQ version:") || line.endsWith(" is fully booted and running"))
-                .map(line -> new ServiceStatus(service, ServiceState.RUNNING, line));
+        Predicate<String> saysRunning =
+                line -> line.startsWith("RabbitMQ version:") || line.endsWith(" is fully booted and running");
+        return firstLine(lines, saysRunning).map(line -> new ServiceStatus(ServiceState.RUNNING, line));
     }
 
     /** Scripts of System V and their {@code status_of_proc}. */
-    private static Optional<ServiceStatus> ofInitScript(String service, int code, List<String> lines) {
+    private static Optional<ServiceStatus> ofInitScript(int code, List<String> lines) {
         Optional<String> notRunning = firstLine(lines, line -> line.contains(" is not running"));
         if (notRunning.isPresent()) {
             boolean dead = code == 1 || code == 2 || notRunning.get().contains("pid file exists");
-            return Optional.of(
-                    new ServiceStatus(service, dead ? ServiceState.FAILED : ServiceState.STOPPED, notRunning.get()));
+            return Optional.of(new ServiceStatus(dead ? ServiceState.FAILED : ServiceState.STOPPED, notRunning.get()));
         }
         return firstLine(lines, line -> line.endsWith(" is running") || line.endsWith(" is running."))
-                .map(line -> new ServiceStatus(service, ServiceState.RUNNING, line));
+                .map(line -> new ServiceStatus(ServiceState.RUNNING, line));
     }
 
     private static Optional<String> firstLine(List<String> lines, Predicate<String> which) {

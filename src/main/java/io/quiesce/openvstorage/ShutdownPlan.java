@@ -1,6 +1,5 @@
 package io.quiesce.openvstorage;
 
-import io.quiesce.basics.Sha256;
 import io.quiesce.command.Target;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.PlannedAct;
@@ -57,21 +56,6 @@ public record ShutdownPlan(
         leftOut = leftOut == null ? List.of() : List.copyOf(leftOut);
     }
 
-    /** A plan that leaves nothing out. */
-    public ShutdownPlan(
-            String cluster,
-            String server,
-            List<MachineToStop> machines,
-            List<PoolToFlush> pools,
-            List<Unflushed> notFlushed,
-            List<NodeToPowerOff> extras,
-            List<NodeToPowerOff> masters,
-            List<NodeToPowerOff> backends,
-            List<String> unknown,
-            Map<String, String> disks) {
-        this(cluster, server, machines, pools, notFlushed, extras, masters, backends, unknown, disks, List.of());
-    }
-
     /** A volume, as {@code vpool/id}, and its state. */
     public record Unflushed(String volume, String state) {
 
@@ -88,6 +72,8 @@ public record ShutdownPlan(
      */
     public static ShutdownPlan of(Survey survey, boolean powerOffBackend) {
         VolumeSample sample = survey.volumeSample();
+        List<Target> masters = new ArrayList<>(survey.withRole(OpenVStorage.MASTER));
+        masters.sort(Comparator.comparing(survey::ledClusters));
         return new ShutdownPlan(
                 survey.cluster().name(),
                 "",
@@ -95,10 +81,11 @@ public record ShutdownPlan(
                 pools(survey, sample),
                 unflushed(sample),
                 entries(survey, survey.withRole(OpenVStorage.EXTRA)),
-                entries(survey, masters(survey)),
+                entries(survey, masters),
                 powerOffBackend ? entries(survey, survey.withRole(OpenVStorage.BACKEND)) : List.of(),
                 unidentifiedNodes(survey),
-                survey.diskNames());
+                survey.diskNames(),
+                List.of());
     }
 
     /**
@@ -112,14 +99,15 @@ public record ShutdownPlan(
         return new ShutdownPlan(
                 whole.cluster(),
                 node,
-                whole.machines().stream().filter(vm -> vm.node().equals(node)).toList(),
-                whole.pools().stream().filter(pool -> pool.node().equals(node)).toList(),
+                only(whole.machines(), vm -> vm.node().equals(node)),
+                only(whole.pools(), pool -> pool.node().equals(node)),
                 unflushed(own),
-                only(whole.extras(), node),
-                only(whole.masters(), node),
+                only(whole.extras(), entry -> entry.node().equals(node)),
+                only(whole.masters(), entry -> entry.node().equals(node)),
                 List.of(),
-                whole.unknown().stream().filter(node::equals).toList(),
-                whole.disks());
+                only(whole.unknown(), node::equals),
+                whole.disks(),
+                List.of());
     }
 
     /**
@@ -134,27 +122,21 @@ public record ShutdownPlan(
         }
         Predicate<PoolToFlush> isExcluded = pool -> names.contains(pool.node()) || names.contains(pool.vpool());
         Set<String> excluded = new TreeSet<>(names);
-        for (PoolToFlush pool : pools.stream().filter(isExcluded).toList()) {
+        for (PoolToFlush pool : only(pools, isExcluded)) {
             pool.volumes().forEach(volume -> excluded.add(pool.vpool() + "/" + volume));
         }
         return new ShutdownPlan(
                 cluster,
                 server,
-                machines.stream().filter(one -> !names.contains(one.node())).toList(),
-                pools.stream().filter(isExcluded.negate()).toList(),
-                notFlushed.stream()
-                        .filter(one -> !excluded.contains(one.volume()) && !names.contains(one.vpool()))
-                        .toList(),
-                except(extras, names),
-                except(masters, names),
-                except(backends, names),
-                unknown.stream().filter(node -> !names.contains(node)).toList(),
+                only(machines, one -> !names.contains(one.node())),
+                only(pools, isExcluded.negate()),
+                only(notFlushed, one -> !excluded.contains(one.volume()) && !names.contains(one.vpool())),
+                only(extras, one -> !names.contains(one.node())),
+                only(masters, one -> !names.contains(one.node())),
+                only(backends, one -> !names.contains(one.node())),
+                only(unknown, node -> !names.contains(node)),
                 disks,
                 List.copyOf(excluded));
-    }
-
-    private static List<NodeToPowerOff> except(List<NodeToPowerOff> entries, Set<String> names) {
-        return entries.stream().filter(entry -> !names.contains(entry.node())).toList();
     }
 
     /** Returns the display names of the volumes that a person excluded at the start. */
@@ -170,10 +152,6 @@ public record ShutdownPlan(
         return !server.isEmpty();
     }
 
-    private static List<NodeToPowerOff> only(List<NodeToPowerOff> entries, String node) {
-        return entries.stream().filter(entry -> entry.node().equals(node)).toList();
-    }
-
     private static List<Unflushed> unflushed(VolumeSample sample) {
         return sample.stuck(Set.of()).stream()
                 .map(volume -> new Unflushed(volume.key(), volume.state().word()))
@@ -182,7 +160,7 @@ public record ShutdownPlan(
 
     private static List<MachineToStop> machines(Survey survey) {
         List<MachineToStop> machines = new ArrayList<>();
-        for (Target target : survey.targets()) {
+        for (Target target : OpenVStorage.targets(survey.cluster())) {
             survey.machinesToStop(target).stream()
                     .sorted(Comparator.comparing(VirtualMachine::name))
                     .map(vm -> new MachineToStop(
@@ -197,7 +175,7 @@ public record ShutdownPlan(
         List<PoolToFlush> pools = new ArrayList<>();
         Map<Target, List<VPoolAccess>> accesses =
                 Flush.accessesByNode(survey.facts(), survey.cluster().vpools());
-        for (Target target : survey.targets()) {
+        for (Target target : OpenVStorage.targets(survey.cluster())) {
             for (VPoolAccess access : accesses.getOrDefault(target, List.of())) {
                 List<String> ids = owned.getOrDefault(target, List.of()).stream()
                         .filter(volume -> volume.vpool().equals(access.vpool()))
@@ -210,12 +188,6 @@ public record ShutdownPlan(
         return pools;
     }
 
-    private static List<Target> masters(Survey survey) {
-        return survey.withRole(OpenVStorage.MASTER).stream()
-                .sorted(Comparator.comparing(survey::ledClusters))
-                .toList();
-    }
-
     private static List<NodeToPowerOff> entries(Survey survey, List<Target> targets) {
         List<NodeToPowerOff> entries = new ArrayList<>();
         for (Target target : targets) {
@@ -225,11 +197,10 @@ public record ShutdownPlan(
     }
 
     private static List<String> unidentifiedNodes(Survey survey) {
-        return survey.targets().stream()
+        return OpenVStorage.targets(survey.cluster()).stream()
                 .filter(target -> !survey.off().contains(target))
-                .filter(target ->
-                        survey.factsOf(target).flatMap(NodeFacts::role).isEmpty()
-                                || survey.machineId(target).isEmpty())
+                .filter(target -> survey.machineId(target).isEmpty()
+                        || survey.factsOf(target).flatMap(NodeFacts::role).isEmpty())
                 .map(Target::node)
                 .toList();
     }
@@ -257,11 +228,8 @@ public record ShutdownPlan(
     /** SHA-256 over the plan except {@code disks}, in lower-case hexadecimal. Plans with equal hashes do the same. */
     @Override
     public String hash() {
-        Canonical text = new Canonical("quiesce open-vstorage shutdown plan 2")
-                .add(cluster)
-                .add(server)
-                .add("machines")
-                .add(String.valueOf(machines.size()));
+        Canonical text = new Canonical("quiesce open-vstorage shutdown plan 2");
+        text.add(cluster).add(server).add("machines").add(String.valueOf(machines.size()));
         machines.forEach(
                 vm -> text.add(vm.node()).add(vm.name()).add(vm.state()).add(String.valueOf(vm.autostart())));
         text.add("pools").add(String.valueOf(pools.size()));
@@ -277,11 +245,15 @@ public record ShutdownPlan(
         if (!leftOut.isEmpty()) {
             text.list("left out", leftOut);
         }
-        return Sha256.of(text.toString());
+        return text.sha256();
     }
 
     private static void addNodes(Canonical text, String kind, List<NodeToPowerOff> nodes) {
         text.add(kind).add(String.valueOf(nodes.size()));
         nodes.forEach(entry -> text.add(entry.node()).add(entry.machineId()));
+    }
+
+    private static <T> List<T> only(List<T> entries, Predicate<T> condition) {
+        return entries.stream().filter(condition).toList();
     }
 }

@@ -12,23 +12,19 @@ import java.util.Optional;
  */
 public record Subject(SubjectKind kind, String name) {
 
-    static final Subject NODE = unnamed(SubjectKind.NODE);
-    static final Subject CLOCK = unnamed(SubjectKind.CLOCK);
-    static final Subject ROOT_DISK = unnamed(SubjectKind.ROOT_DISK);
-    static final Subject RABBITMQ = unnamed(SubjectKind.RABBITMQ);
-    static final Subject QUEUES = unnamed(SubjectKind.QUEUES);
-    static final Subject WORKER = unnamed(SubjectKind.WORKER);
-    static final Subject VOLUMES = unnamed(SubjectKind.VOLUMES);
+    static final Subject NODE = new Subject(SubjectKind.NODE, "");
+    static final Subject CLOCK = new Subject(SubjectKind.CLOCK, "");
+    static final Subject ROOT_DISK = new Subject(SubjectKind.ROOT_DISK, "");
+    static final Subject RABBITMQ = new Subject(SubjectKind.RABBITMQ, "");
+    static final Subject QUEUES = new Subject(SubjectKind.QUEUES, "");
+    static final Subject WORKER = new Subject(SubjectKind.WORKER, "");
+    static final Subject VOLUMES = new Subject(SubjectKind.VOLUMES, "");
 
     public Subject {
         if (name.isBlank() == kind.needsName()) {
             throw new IllegalArgumentException("the subject '%s' is called '%s', expected %s"
                     .formatted(kind.text, name, kind.needsName() ? "a name" : "none"));
         }
-    }
-
-    private static Subject unnamed(SubjectKind kind) {
-        return new Subject(kind, "");
     }
 
     static Subject service(String name) {
@@ -49,7 +45,7 @@ public record Subject(SubjectKind kind, String name) {
     Optional<String> service() {
         return switch (kind) {
             case SERVICE -> Optional.of(name);
-            case ARAKOON -> Optional.of("ovs-arakoon-" + name);
+            case ARAKOON -> Optional.of(Arakoon.UNIT + name);
             case VPOOL, VOLUMES_OF -> Optional.of("ovs-volumedriver_" + name);
             case RABBITMQ -> Optional.of(RabbitProblems.SERVICE);
             default -> Optional.empty();

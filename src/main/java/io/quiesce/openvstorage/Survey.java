@@ -5,7 +5,6 @@ import io.quiesce.command.Reading.Read;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Role;
-import io.quiesce.openvstorage.Volumes.Client;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,19 +48,10 @@ public record Survey(
         off = Set.copyOf(off);
     }
 
-    /** Returns one target for each node, in the order of the inventory. */
-    public List<Target> targets() {
-        return cluster.nodes().stream()
-                .map(node -> new Target(cluster.name(), node.name()))
-                .toList();
-    }
-
     /** The nodes that answered, in the order of the inventory. */
     public Map<Target, NodeFacts> facts() {
         Map<Target, NodeFacts> facts = new LinkedHashMap<>();
-        for (Target target : targets()) {
-            factsOf(target).ifPresent(answer -> facts.put(target, answer));
-        }
+        OpenVStorage.targets(cluster).forEach(node -> factsOf(node).ifPresent(answer -> facts.put(node, answer)));
         return facts;
     }
 
@@ -77,9 +67,9 @@ public record Survey(
 
     /** How many Arakoon clusters are led from this node. */
     long ledClusters(Target target) {
-        Map<String, MemberState> members =
-                NodeReadings.answerOf(target, arakoon).orElse(Map.of());
-        return members.values().stream().filter(MemberState::leads).count();
+        return NodeReadings.answerOf(target, arakoon).orElse(Map.of()).values().stream()
+                .filter(MemberState::leads)
+                .count();
     }
 
     Optional<MachineListing> machinesOn(Target target) {
@@ -95,7 +85,7 @@ public record Survey(
         return NodeReadings.answerOf(target, volumes);
     }
 
-    List<Client> edgeClients(Target target) {
+    List<EdgeClient> edgeClients(Target target) {
         return volumesOn(target).map(VolumeReport::clients).orElse(List.of());
     }
 

@@ -45,7 +45,7 @@ public final class SurveyFindings {
      */
     public static List<Finding> of(Survey survey, Set<String> engineHostIds) {
         SurveyFindings rules = new SurveyFindings(survey);
-        rules.checkNodes(survey.targets(), survey.volumeSample(), engineHostIds);
+        rules.checkNodes(OpenVStorage.targets(survey.cluster()), survey.volumeSample(), engineHostIds);
         rules.checkThatAMasterExists();
         rules.checkArakoon();
         rules.checkRabbitMq();
@@ -183,8 +183,7 @@ public final class SurveyFindings {
 
     private void countRunningMachines(List<Target> leaving) {
         int running = leaving.stream()
-                .map(survey::machinesToStop)
-                .mapToInt(List::size)
+                .mapToInt(node -> survey.machinesToStop(node).size())
                 .sum();
         if (running > 0) {
             findings.add(informs(survey.cluster().name(), SurveySentences.machinesRun(running)));

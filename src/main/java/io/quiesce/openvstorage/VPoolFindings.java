@@ -8,8 +8,6 @@ import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Reading.Read;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Address;
-import io.quiesce.openvstorage.Volumes.Client;
-import io.quiesce.openvstorage.Volumes.PoolFault;
 import io.quiesce.plan.Finding;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +31,7 @@ final class VPoolFindings {
         VPoolFindings rules = new VPoolFindings(survey);
         sample.notRead().forEach(rules::reportUnlistedNode);
         sample.faults().forEach(rules::reportPoolFaults);
-        sample.silentPools().forEach(rules::reportUnlistedPool);
+        sample.silentPools().forEach(vpool -> rules.findings.add(needsConsent(vpool, VPoolSentences.POOL_UNLISTED)));
         sample.volumesByVPool().forEach((vpool, volumes) -> {
             rules.checkStuckVolumes(vpool, volumes);
             rules.checkOldSnapshots(vpool, volumes);
@@ -54,10 +52,6 @@ final class VPoolFindings {
             findings.add(
                     needsConsent(target.node(), VPoolSentences.poolFault(fault)).ofKind("volumes of " + fault.vpool()));
         }
-    }
-
-    private void reportUnlistedPool(String vpool) {
-        findings.add(needsConsent(vpool, VPoolSentences.POOL_UNLISTED));
     }
 
     private void checkStuckVolumes(String vpool, List<Volume> volumes) {
@@ -102,11 +96,9 @@ final class VPoolFindings {
     /** Guests elsewhere reach the storage over the Edge protocol, or over NFS as those of ESXi do. */
     private void checkOutsideClients(Target target) {
         Map<String, Set<String>> usesByAddress = new TreeMap<>();
-        for (Client client : survey.edgeClients(target)) {
-            String volume = client.vpool() + "/" + client.volume();
-            usesByAddress
-                    .computeIfAbsent(client.address(), any -> new TreeSet<>())
-                    .add(volume);
+        for (EdgeClient client : survey.edgeClients(target)) {
+            Set<String> uses = usesByAddress.computeIfAbsent(client.address(), any -> new TreeSet<>());
+            uses.add(client.vpool() + "/" + client.volume());
         }
         for (String address : nfsClients(target).asOptional().orElse(Set.of())) {
             usesByAddress.computeIfAbsent(address, any -> new TreeSet<>()).add("NFS");

@@ -80,9 +80,8 @@ public final class VPoolProbe {
         Command command = Command.act(Label.of("vpool-probe", vpool.name()), script(vpool, files), deadline);
         CommandResult result = runner.run(target, command);
         if (result instanceof TimedOut timedOut) {
-            return new Read<>(new Hung(
-                    "no step ended for " + timedOut.after().toSeconds() + " s, and none could be killed",
-                    files.both()));
+            String during = "no step ended for " + timedOut.after().toSeconds() + " s, and none could be killed";
+            return new Read<>(new Hung(during, files.both()));
         }
         return Reading.of(result, exited -> new Read<>(outcome(exited, files)));
     }
@@ -100,7 +99,7 @@ public final class VPoolProbe {
                 + removal(vpool, files, patience)
                 + Sections.END;
         Command command = Command.act(Label.of("vpool-remove", vpool.name()), script, deadline);
-        return Reading.of(runner.run(target, command), exited -> removed(exited));
+        return Reading.of(runner.run(target, command), VPoolProbe::removed);
     }
 
     /** The base name and the paths of a probe's two files. */
@@ -162,7 +161,8 @@ public final class VPoolProbe {
                 .flatMap(name -> sections.find(name).stream())
                 .filter(section -> !section.ok())
                 .findFirst();
-        List<String> left = remainingFiles(sections, files);
+        Section listing = sections.get(WHAT, "left");
+        List<String> left = listing.ok() ? paths(listing) : files.both(); // if find failed, both may still exist
         if (failed.isPresent()) {
             Section step = failed.get();
             return step.killed() ? new Hung(step.name(), left) : new ProbeStepFailed(step.name(), message(step), left);
@@ -171,12 +171,6 @@ public final class VPoolProbe {
             return new ProbeStepFailed("mountpoint", "it was unmounted during the probe", left);
         }
         return left.isEmpty() ? new Works() : new LeftBehind(left, message(sections.get(WHAT, "remove")));
-    }
-
-    /** Returns the files found after the removal. If {@code find} failed, both may still exist. */
-    private static List<String> remainingFiles(Sections sections, Files files) {
-        Section listing = sections.get(WHAT, "left");
-        return listing.ok() ? paths(listing) : files.both();
     }
 
     private static Reading<List<String>> removed(Exited exited) {
@@ -196,9 +190,8 @@ public final class VPoolProbe {
         if (section.killed()) {
             return "no answer in time";
         }
-        return section.text().isBlank()
-                ? "exit code " + section.code()
-                : section.text().strip();
+        String text = section.text().strip();
+        return text.isEmpty() ? "exit code " + section.code() : text;
     }
 
     private static List<String> paths(Section listing) {

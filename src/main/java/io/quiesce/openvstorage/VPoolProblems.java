@@ -7,7 +7,6 @@ import static io.quiesce.openvstorage.Problem.unknown;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.Volumes.PoolFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +48,7 @@ final class VPoolProblems {
         if (probe instanceof NotRead<VPoolProbeOutcome> failed) {
             problems.add(unknown(target.node(), subject(vpool), "not tried: " + failed.why(), "working"));
         } else if (probe != null) {
-            probe.asOptional().ifPresent(outcome -> checkProbe(target.node(), vpool, outcome));
+            checkProbe(target.node(), vpool, probe.orElseThrow());
         } else {
             checkMount(target.node(), facts, vpool);
         }

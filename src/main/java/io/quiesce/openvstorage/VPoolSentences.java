@@ -2,7 +2,6 @@ package io.quiesce.openvstorage;
 
 import static io.quiesce.openvstorage.SurveySentences.firstFew;
 
-import io.quiesce.openvstorage.Volumes.PoolFault;
 import io.quiesce.plan.Naming;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage;
 
+import java.util.Optional;
+
 /**
  * A virtual machine on one node, as libvirt sees it.
  *
@@ -8,7 +10,8 @@ package io.quiesce.openvstorage;
  * @param autostart whether libvirt starts it when the node boots
  * @param managedSave whether its memory was saved to disk; the machine is then off, but its guest did not shut down
  */
-public record VirtualMachine(String name, String uuid, DomainState state, boolean autostart, boolean managedSave) {
+public record VirtualMachine(
+        String name, Optional<String> uuid, DomainState state, boolean autostart, boolean managedSave) {
 
     /**
      * Whether the machine is shut off. Paused, in shutdown, suspended and unknown states do not count as stopped. Nor

@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -230,10 +231,9 @@ public final class VirtualMachines {
         String name = domain.lines().get(0);
         Map<String, String> facts = new HashMap<>();
         for (String line : domain.lines().subList(1, domain.lines().size())) {
-            int colon = line.indexOf(':');
-            if (colon > 0) {
-                facts.putIfAbsent(
-                        line.substring(0, colon), line.substring(colon + 1).strip());
+            String[] keyAndValue = line.split(":", 2);
+            if (keyAndValue.length == 2) {
+                facts.putIfAbsent(keyAndValue[0], keyAndValue[1].strip());
             }
         }
         if (!name.strip().equals(facts.get("Name"))) {
@@ -241,7 +241,7 @@ public final class VirtualMachines {
         }
         return new VirtualMachine(
                 name,
-                facts.getOrDefault("UUID", ""),
+                Optional.ofNullable(facts.get("UUID")).filter(uuid -> !uuid.isEmpty()),
                 DomainState.of(facts.getOrDefault("State", "")),
                 autostart(facts.getOrDefault("Autostart", "")),
                 facts.getOrDefault("Managed save", "no").equals("yes"));

@@ -7,12 +7,9 @@ import java.util.OptionalLong;
 /**
  * A volume as one node sees it.
  *
- * @param vpool the name of its vPool
- * @param id its volume id
  * @param owner the storagedriver id ({@code <vpool><machine id>}) of its owner; empty if not known
  * @param state its state as this node reports it
  * @param dtl the state of its distributed transaction log, such as {@code OK_SYNC}; empty when unknown
- * @param sizeBytes its size, where known
  * @param waitingBytes the size of the snapshot being written to the backend: an upper bound of the unflushed data
  * @param snapshots its snapshots with the prefix that was asked for
  * @param why the volumedriver's error message, if there was one

@@ -1,7 +1,5 @@
 package io.quiesce.openvstorage;
 
-import io.quiesce.openvstorage.Volumes.Client;
-import io.quiesce.openvstorage.Volumes.PoolFault;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +16,7 @@ public record VolumeReport(
         Set<String> listed,
         List<Volume> volumes,
         List<PoolFault> faults,
-        List<Client> clients,
+        List<EdgeClient> clients,
         Set<String> tooOld,
         Map<String, String> disks) {
     public VolumeReport {

@@ -3,8 +3,6 @@ package io.quiesce.openvstorage;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.command.Unreadable;
 import io.quiesce.json.Json;
-import io.quiesce.openvstorage.Volumes.Client;
-import io.quiesce.openvstorage.Volumes.PoolFault;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +20,7 @@ final class VolumeReportParser {
     private final Set<String> listed = new TreeSet<>();
     private final List<Volume> volumes = new ArrayList<>();
     private final List<PoolFault> faults = new ArrayList<>();
-    private final List<Client> clients = new ArrayList<>();
+    private final List<EdgeClient> clients = new ArrayList<>();
     private final Set<String> tooOld = new TreeSet<>();
     private final Map<String, String> disks = new HashMap<>();
 
@@ -72,8 +70,8 @@ final class VolumeReportParser {
             tooOld.add(vpool);
         }
         for (JsonNode client : json.path("clients")) {
-            clients.add(
-                    new Client(vpool, client.path(0).asText(), client.path(1).asText()));
+            String address = client.path(0).asText();
+            clients.add(new EdgeClient(vpool, address, client.path(1).asText()));
         }
     }
 
@@ -100,10 +98,8 @@ final class VolumeReportParser {
     }
 
     private static Optional<String> error(JsonNode json) {
-        return json.hasNonNull("exc")
-                ? Optional.of(
-                        (json.path("exc").asText() + ": " + json.path("msg").asText()).strip())
-                : Optional.empty();
+        String error = json.path("exc").asText() + ": " + json.path("msg").asText();
+        return json.hasNonNull("exc") ? Optional.of(error.strip()) : Optional.empty();
     }
 
     private static Unreadable unreadable(String line) {

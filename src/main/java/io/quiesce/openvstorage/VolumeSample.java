@@ -1,7 +1,6 @@
 package io.quiesce.openvstorage;
 
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.Volumes.PoolFault;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -73,16 +73,6 @@ public final class Volumes {
         this.domains = domains;
     }
 
-    /** A vPool whose volumes this node could not even list. */
-    public record PoolFault(String vpool, VolumeState state, String why) {}
-
-    /**
-     * A network client of the volumedriver, such as a guest on a machine without Open vStorage.
-     *
-     * @param volume the volume that the client has opened; empty if there is none
-     */
-    public record Client(String vpool, String address, String volume) {}
-
     /** Lists all volumes that the node sees. Its own volumes come with their details and Quiesce's snapshots. */
     public Reading<VolumeReport> list(Target target, List<VPoolAccess> pools) {
         return look(target, "list", pools, Map.of("prefix", PREFIX));
@@ -103,12 +93,7 @@ public final class Volumes {
         return act(target, "begin", pools, Map.of("snapshot", checked(snapshot, NAME)));
     }
 
-    /** Checks whether the snapshots have reached the backend. */
-    public Reading<VolumeReport> poll(Target target, List<VPoolAccess> pools, String snapshot) {
-        return look(target, "poll", pools, Map.of("snapshot", checked(snapshot, NAME)));
-    }
-
-    /** As {@link #poll}, and makes those snapshots that could not be made before; an act that may be repeated. */
+    /** Checks whether the snapshots have reached the backend, and makes missing ones; an act that may be repeated. */
     public Reading<VolumeReport> pollAndBegin(Target target, List<VPoolAccess> pools, String snapshot) {
         return act(target, "poll", pools, Map.of("snapshot", checked(snapshot, NAME), "begin", true));
     }

@@ -74,7 +74,7 @@ class ArakoonCensusTest {
         assertThat(clusters()).extracting(ArakoonCluster::name).containsExactly("ovsdb", "voldrv");
         assertThat(cluster("ovsdb").master()).contains("m1");
         assertThat(cluster("voldrv").master()).contains("m2");
-        assertThat(cluster("ovsdb").quorum()).isEqualTo(new Quorum(3, 3));
+        assertThat(quorumOf("ovsdb")).isEqualTo(new Quorum(3, 3));
     }
 
     @Test
@@ -98,7 +98,7 @@ class ArakoonCensusTest {
         nodes.remove("m3");
 
         assertThat(trouble("m3")).contains("was not asked");
-        assertThat(cluster("ovsdb").quorum()).isEqualTo(new Quorum(3, 2));
+        assertThat(quorumOf("ovsdb")).isEqualTo(new Quorum(3, 2));
     }
 
     @Test
@@ -150,7 +150,7 @@ class ArakoonCensusTest {
         configured("ovsdb", "m1", "m2", "x3");
 
         assertThat(trouble("x3")).isEqualTo("is on no node of the inventory, so nobody asked it");
-        assertThat(cluster("ovsdb").quorum()).isEqualTo(new Quorum(3, 2));
+        assertThat(quorumOf("ovsdb")).isEqualTo(new Quorum(3, 2));
     }
 
     @Test
@@ -174,7 +174,7 @@ class ArakoonCensusTest {
         reportsState("m3", Fixtures.CATCHES_UP);
 
         assertThat(trouble("m3")).isEqualTo("still catches up with the master (Slave_discovered_other_master)");
-        assertThat(cluster("ovsdb").quorum()).isEqualTo(new Quorum(3, 2));
+        assertThat(quorumOf("ovsdb")).isEqualTo(new Quorum(3, 2));
         assertThat(cluster("ovsdb").quorumWithout("m2").holds()).isFalse();
     }
 
@@ -183,9 +183,9 @@ class ArakoonCensusTest {
         stopOvsdb("m1");
 
         assertThat(cluster("ovsdb").master()).isEmpty();
-        assertThat(cluster("ovsdb").quorum()).isEqualTo(new Quorum(3, 0));
+        assertThat(quorumOf("ovsdb")).isEqualTo(new Quorum(3, 0));
         assertThat(trouble("m2")).isEqualTo("follows a master that is not there");
-        assertThat(cluster("voldrv").quorum()).isEqualTo(new Quorum(3, 3));
+        assertThat(quorumOf("voldrv")).isEqualTo(new Quorum(3, 3));
     }
 
     @Test
@@ -193,7 +193,7 @@ class ArakoonCensusTest {
         readings.put(at("m1"), unreachable());
 
         assertThat(cluster("ovsdb").master()).contains("m1");
-        assertThat(cluster("ovsdb").quorum()).isEqualTo(new Quorum(3, 2));
+        assertThat(quorumOf("ovsdb")).isEqualTo(new Quorum(3, 2));
         assertThat(cluster("ovsdb").quorumWithout("m2").holds()).isFalse();
     }
 
@@ -211,7 +211,7 @@ class ArakoonCensusTest {
         readings.put(at("m3"), unreachable());
 
         assertThat(cluster("ovsdb").master()).isEmpty();
-        assertThat(cluster("ovsdb").quorum()).isEqualTo(new Quorum(3, 1));
+        assertThat(quorumOf("ovsdb")).isEqualTo(new Quorum(3, 1));
         assertThat(trouble("m2")).isEqualTo("seeks a master (Wait_for_promises)");
     }
 
@@ -249,7 +249,7 @@ class ArakoonCensusTest {
         }
 
         assertThat(cluster("ovsdb").master()).contains("pilot");
-        assertThat(cluster("ovsdb").quorum()).isEqualTo(new Quorum(3, 3));
+        assertThat(quorumOf("ovsdb")).isEqualTo(new Quorum(3, 3));
     }
 
     @Test
@@ -279,5 +279,9 @@ class ArakoonCensusTest {
         });
 
         assertThat(clusters()).isEmpty();
+    }
+
+    private Quorum quorumOf(String arakoon) {
+        return cluster(arakoon).quorumWithout("no-member");
     }
 }

@@ -41,7 +41,7 @@ class BugReportTest {
     }
 
     private static BugReport empty(String summary) {
-        return new BugReport("t", summary, "", List.of(), List.of(), List.of(), List.of(), Map.of(), Map.of());
+        return new BugReport("t", summary, null, List.of(), List.of(), List.of(), List.of(), Map.of(), Map.of());
     }
 
     private static Problem fault(String where, String subject, String state, String expected) {
@@ -126,7 +126,7 @@ class BugReportTest {
         BugReport report = new BugReport(
                 "t",
                 "s",
-                "",
+                null,
                 List.of(),
                 List.of(),
                 List.of(new BugReportDecision(NOON, "olga", "accept", "the new password: t1ger")),
@@ -264,7 +264,7 @@ class BugReportTest {
         String said = "refused: password=hunter2";
         List<Problem> problems = report(said, "").problems();
         BugReport report =
-                new BugReport("t", "s", "", List.of(), problems, List.of(), List.of(), Map.of(), Map.of("log", said));
+                new BugReport("t", "s", null, List.of(), problems, List.of(), List.of(), Map.of(), Map.of("log", said));
 
         assertThat(report.markdown()).contains("refused").doesNotContain("hunter2");
     }

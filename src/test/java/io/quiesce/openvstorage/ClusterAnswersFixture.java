@@ -103,7 +103,7 @@ final class ClusterAnswersFixture {
     }
 
     ClusterAnswersFixture daemon(String node, String name, ServiceState state) {
-        daemons.get(node).put(name, read(new ServiceStatus(name, state, "said so")));
+        daemons.get(node).put(name, read(new ServiceStatus(state, "said so")));
         return this;
     }
 

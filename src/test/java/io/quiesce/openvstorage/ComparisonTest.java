@@ -35,7 +35,7 @@ class ComparisonTest {
 
     private final Map<Target, Reading<NodeFacts>> readings = new HashMap<>();
     private final Map<Target, Reading<MachineListing>> machines = new HashMap<>(Map.of(
-            at("m1"), read(new MachineListing(true, List.of())),
+            at("m1"), read(new MachineListing(true, List.of(), new Reading.Read<>(Set.of()))),
             at("e1"), listed(machine("web01", DomainState.RUNNING), machine("test01", DomainState.SHUT_OFF))));
 
     private final Map<String, String> roles = new HashMap<>(Map.of("m1", "master", "e1", "extra", "b1", "backend"));
@@ -48,7 +48,7 @@ class ComparisonTest {
     private final Set<String> known = new HashSet<>();
 
     private static Reading<MachineListing> listed(VirtualMachine... all) {
-        return read(new MachineListing(true, List.of(all)));
+        return read(new MachineListing(true, List.of(all), new Reading.Read<>(Set.of())));
     }
 
     private List<Difference> differences() {
@@ -59,7 +59,7 @@ class ComparisonTest {
     }
 
     private void differs(String where, String subject, String before, String is) {
-        assertThat(differences()).containsExactly(new Difference(where, subject, before, is));
+        assertThat(differences()).containsExactly(new Difference(where, subject, before, is, false));
     }
 
     /** Asserts a single difference that is reported but needs no action. */
@@ -286,9 +286,17 @@ class ComparisonTest {
         assertThat(differences())
                 .containsExactly(
                         new Difference(
-                                "e1", "virtual machines", "web01 running", "not known: nothing was sent: no route"),
+                                "e1",
+                                "virtual machines",
+                                "web01 running",
+                                "not known: nothing was sent: no route",
+                                false),
                         new Difference(
-                                "m1", "virtual machines", "none running", "not known: nothing was sent: no route"));
+                                "m1",
+                                "virtual machines",
+                                "none running",
+                                "not known: nothing was sent: no route",
+                                false));
     }
 
     @Test
@@ -302,7 +310,7 @@ class ComparisonTest {
 
     @Test
     void aNodeThatLostItsLibvirtLostItsMachines() {
-        machines.put(at("e1"), read(new MachineListing(false, List.of())));
+        machines.put(at("e1"), read(new MachineListing(false, List.of(), new Reading.Read<>(Set.of()))));
 
         differs("e1", "virtual machine web01", "running", "not there, nor is libvirt");
     }
@@ -331,7 +339,7 @@ class ComparisonTest {
 
     @Test
     void readsAsASentence() {
-        assertThat(new Difference("m1", "ovs-workers", "running", "stop/waiting").sentence())
+        assertThat(new Difference("m1", "ovs-workers", "running", "stop/waiting", false).sentence())
                 .isEqualTo("m1, ovs-workers: running before, now stop/waiting");
     }
 }

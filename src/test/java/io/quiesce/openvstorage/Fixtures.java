@@ -14,7 +14,6 @@ import io.quiesce.inventory.SshAccess;
 import io.quiesce.inventory.VPool;
 import io.quiesce.openvstorage.MemberState.PaxosStanding;
 import io.quiesce.openvstorage.NodeFacts.Init;
-import io.quiesce.openvstorage.Volumes.PoolFault;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +70,7 @@ final class Fixtures {
     }
 
     static VirtualMachine machine(String name, DomainState state) {
-        return new VirtualMachine(name, "", state, true, false);
+        return new VirtualMachine(name, Optional.empty(), state, true, false);
     }
 
     /** The host m1, a master of release 2.6 under upstart. The test adds its units. */
@@ -166,7 +165,7 @@ final class Fixtures {
                 NodeBuilder node = node("id-" + name).services("ovs-volumedriver_vp1", "ovs-volumedriver_vp2");
                 nodes.put(name, node.role(name.startsWith("m") ? OpenVStorage.MASTER : OpenVStorage.EXTRA));
                 volumes.put(at(name), read(seen()));
-                machines.put(at(name), read(new MachineListing(true, List.of())));
+                machines.put(at(name), read(new MachineListing(true, List.of(), new Reading.Read<>(Set.of()))));
             }
             for (String name : List.of("m1", "m2", "m3")) {
                 nodes.get(name).services("ovs-arakoon-ovsdb", "ovs-arakoon-voldrv");
@@ -179,7 +178,7 @@ final class Fixtures {
         }
 
         SurveyBuilder machines(String node, VirtualMachine... all) {
-            machines.put(at(node), read(new MachineListing(true, List.of(all))));
+            machines.put(at(node), read(new MachineListing(true, List.of(all), new Reading.Read<>(Set.of()))));
             return this;
         }
 

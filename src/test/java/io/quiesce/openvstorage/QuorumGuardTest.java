@@ -3,9 +3,9 @@ package io.quiesce.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.openvstorage.QuorumGuard.MemberCount;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -144,24 +144,24 @@ class QuorumGuardTest {
 
     @Test
     void oneClusterThatWouldLoseItsMajorityIsEnoughToRefuse() {
-        QuorumVerdict verdict = QuorumGuard.decide(
-                List.of(arakoon("ovsdb", 3, 0b111), arakoon("voldrv", 3, 0b011), arakoon("config", 3, 0b111)), "n0");
+        List<ArakoonCluster> clusters =
+                List.of(arakoon("ovsdb", 3, 0b111), arakoon("voldrv", 3, 0b011), arakoon("config", 3, 0b111));
+
+        QuorumVerdict verdict = QuorumGuard.decide(clusters, "n0");
 
         assertThat(verdict).isInstanceOf(QuorumVerdict.MustStayOn.class);
         assertThat(((QuorumVerdict.MustStayOn) verdict).why())
                 .isEqualTo("Without n0, 1 of 3 members of the Arakoon cluster voldrv would be healthy, and at least 2"
                         + " must be (n2 is down).");
-        assertThat(verdict.numbers())
-                .containsExactly(
-                        new MemberCount("ovsdb", 3, 3, 2, 2),
-                        new MemberCount("voldrv", 3, 2, 1, 2),
-                        new MemberCount("config", 3, 3, 2, 2));
+        assertThat(clusters)
+                .map(cluster -> cluster.quorumWithout("n0"))
+                .containsExactly(new Quorum(3, 2), new Quorum(3, 1), new Quorum(3, 2));
     }
 
     @Test
     void saysTheNumbersWhenItAllows() {
         assertThat(QuorumGuard.decide(List.of(arakoon("ovsdb", 5, 0b11111)), "n4"))
-                .isEqualTo(new QuorumVerdict.Allowed(List.of(new MemberCount("ovsdb", 5, 5, 4, 3)), Set.of()));
+                .isEqualTo(new QuorumVerdict.Allowed(Map.of("ovsdb", new Quorum(5, 4)), Set.of()));
     }
 
     @Test

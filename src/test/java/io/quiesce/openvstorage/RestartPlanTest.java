@@ -28,7 +28,7 @@ class RestartPlanTest {
         return new PastShutdown(
                 "run-1",
                 Instant.parse("2026-03-01T02:00:00Z"),
-                "olga",
+                Optional.of("olga"),
                 roles,
                 stopped,
                 List.of(machines),

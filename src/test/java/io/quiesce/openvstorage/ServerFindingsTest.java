@@ -8,7 +8,6 @@ import static io.quiesce.openvstorage.Fixtures.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.openvstorage.Fixtures.SurveyBuilder;
-import io.quiesce.openvstorage.QuorumGuard.MemberCount;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
 import java.util.List;
@@ -18,8 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class ServerFindingsTest {
 
-    private static final QuorumVerdict ALLOWED =
-            new QuorumVerdict.Allowed(List.of(new MemberCount("ovsdb", 3, 3, 2, 2)), Set.of());
+    private static final QuorumVerdict ALLOWED = new QuorumVerdict.Allowed(Map.of("ovsdb", new Quorum(3, 2)), Set.of());
 
     private final SurveyBuilder survey = new SurveyBuilder();
     private boolean stopMachines = true;
@@ -48,8 +46,7 @@ class ServerFindingsTest {
 
     @Test
     void keepsAMasterOnlineWithTheNumbersWhenTheQuorumNeedsIt() {
-        quorum = new QuorumVerdict.MustStayOn(
-                List.of(new MemberCount("ovsdb", 3, 2, 1, 2)), "Without m1, 1 of 3 would be healthy.");
+        quorum = new QuorumVerdict.MustStayOn("Without m1, 1 of 3 would be healthy.");
 
         assertThat(blocking("m1")).containsExactly("m1: Without m1, 1 of 3 would be healthy.");
     }
@@ -176,7 +173,7 @@ class ServerFindingsTest {
     @Test
     void saysThatAnotherNodeMayTakeOverWhatIsUsedOverTheNetwork() {
         List<Volume> volumes = List.of(withLog("v1", "vp1id-m1", "OK_SYNC"), withLog("v2", "vp1id-m1", "OK_SYNC"));
-        List<Volumes.Client> clients = List.of(new Volumes.Client("vp1", "10.0.0.9", "v1"));
+        List<EdgeClient> clients = List.of(new EdgeClient("vp1", "10.0.0.9", "v1"));
         VolumeReport report = new VolumeReport(Set.of("vp1", "vp2"), volumes, List.of(), clients, Set.of(), Map.of());
         survey.volumes.put(at("m1"), read(report));
 
@@ -193,7 +190,7 @@ class ServerFindingsTest {
 
     @Test
     void membersThatCannotSayWhetherTheyCatchUpNeedConsent() {
-        quorum = new QuorumVerdict.Allowed(List.of(new MemberCount("ovsdb", 3, 3, 2, 2)), Set.of("m2", "m1"));
+        quorum = new QuorumVerdict.Allowed(Map.of("ovsdb", new Quorum(3, 2)), Set.of("m2", "m1"));
 
         assertThat(findings("m3"))
                 .filteredOn(finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT)

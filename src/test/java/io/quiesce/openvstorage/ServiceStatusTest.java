@@ -187,7 +187,7 @@ class ServiceStatusTest {
         assertThat(parse(0, withoutBroker).state()).isEqualTo(ServiceState.STOPPED);
         assertThat(parse(3, down))
                 .isEqualTo(new ServiceStatus(
-                        "x", ServiceState.STOPPED, "Error: unable to connect to node 'rabbit@ctl01': nodedown"));
+                        ServiceState.STOPPED, "Error: unable to connect to node 'rabbit@ctl01': nodedown"));
     }
 
     @Test

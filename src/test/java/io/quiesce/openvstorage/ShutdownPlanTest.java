@@ -78,7 +78,7 @@ class ShutdownPlanTest {
                 machine("web", DomainState.RUNNING),
                 machine("off", DomainState.SHUT_OFF),
                 machine("db", DomainState.PAUSED));
-        survey.machines("m1", new VirtualMachine("a", "", DomainState.RUNNING, false, false));
+        survey.machines("m1", new VirtualMachine("a", Optional.empty(), DomainState.RUNNING, false, false));
 
         assertThat(plan().machines())
                 .containsExactly(
@@ -155,7 +155,17 @@ class ShutdownPlanTest {
 
     private static ShutdownPlan withExtras(NodeToPowerOff entry) {
         return new ShutdownPlan(
-                "ovs", "", List.of(), List.of(), List.of(), List.of(entry), List.of(), List.of(), List.of(), Map.of());
+                "ovs",
+                "",
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(entry),
+                List.of(),
+                List.of(),
+                List.of(),
+                Map.of(),
+                List.of());
     }
 
     @Test

@@ -9,6 +9,7 @@ import static io.quiesce.openvstorage.Fixtures.volume;
 import static io.quiesce.plan.Finding.needsConsent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
@@ -162,7 +163,7 @@ class SurveyFindingsTest {
 
     @Test
     void aMachineThatWasSavedToDiskNeedsConsent() {
-        survey.machines("e1", new VirtualMachine("db", "", DomainState.SHUT_OFF, true, true));
+        survey.machines("e1", new VirtualMachine("db", Optional.empty(), DomainState.SHUT_OFF, true, true));
 
         says(FindingSeverity.NEEDS_CONSENT, "e1", "saved to disk");
     }
@@ -175,7 +176,7 @@ class SurveyFindingsTest {
 
     @Test
     void aMissingLibvirtInforms() {
-        survey.machines.put(at("e1"), read(new MachineListing(false, List.of())));
+        survey.machines.put(at("e1"), read(new MachineListing(false, List.of(), new Reading.Read<>(Set.of()))));
         says(FindingSeverity.INFORMS, "e1", "no virsh");
     }
 
@@ -244,8 +245,8 @@ class SurveyFindingsTest {
     @Test
     void whoUsesTheStorageFromElsewhereNeedsConsent() {
         // 127.0.0.1 is a guest on the node itself
-        List<Volumes.Client> clients =
-                List.of(new Volumes.Client("vp1", "10.0.0.7", "a"), new Volumes.Client("vp1", "127.0.0.1", "b"));
+        List<EdgeClient> clients =
+                List.of(new EdgeClient("vp1", "10.0.0.7", "a"), new EdgeClient("vp1", "127.0.0.1", "b"));
         VolumeReport used = new VolumeReport(Set.of("vp1"), List.of(), List.of(), clients, Set.of(), Map.of());
         survey.volumes.put(at("e1"), read(used));
         survey.machines.put(at("e2"), read(new MachineListing(true, List.of(), read(Set.of("10.0.0.9")))));

@@ -40,7 +40,7 @@ class SurveyTest {
     }
 
     private static Reading<ServiceStatus> running(String daemon) {
-        return read(new ServiceStatus(daemon, ServiceStatus.ServiceState.RUNNING, "is running"));
+        return read(new ServiceStatus(ServiceStatus.ServiceState.RUNNING, "is running"));
     }
 
     private Set<String> known() {
@@ -72,7 +72,7 @@ class SurveyTest {
 
     @Test
     void aDaemonThatIsDownIsKnownOnAMaster() {
-        ServiceStatus stopped = new ServiceStatus("nginx", ServiceStatus.ServiceState.STOPPED, "is not running");
+        ServiceStatus stopped = new ServiceStatus(ServiceStatus.ServiceState.STOPPED, "is not running");
         survey.daemons.put(at("m1"), Map.of("memcached", running("memcached"), "nginx", read(stopped)));
 
         assertThat(known()).containsExactly("m1/nginx");

@@ -20,6 +20,7 @@ import io.quiesce.openvstorage.VirtualMachines.MachineStopOutcome;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,16 +95,16 @@ class VirtualMachinesTest {
 
         assertThat(list().machines())
                 .containsExactlyInAnyOrder(
-                        new VirtualMachine("web01", "", DomainState.RUNNING, true, false),
-                        new VirtualMachine("it's $(id) \"odd\"", "", DomainState.SHUT_OFF, false, true),
-                        new VirtualMachine("-x *", "", DomainState.PAUSED, false, false));
+                        new VirtualMachine("web01", Optional.empty(), DomainState.RUNNING, true, false),
+                        new VirtualMachine("it's $(id) \"odd\"", Optional.empty(), DomainState.SHUT_OFF, false, true),
+                        new VirtualMachine("-x *", Optional.empty(), DomainState.PAUSED, false, false));
     }
 
     @Test
     void anEmptyListIsAFact() {
         host.without("/vms/web01").program("virsh", "echo");
 
-        assertThat(list()).isEqualTo(new MachineListing(true, List.of()));
+        assertThat(list()).isEqualTo(new MachineListing(true, List.of(), new Reading.Read<>(Set.of())));
     }
 
     /** Redirects /proc to the pretended host, or the probe would read the test machine's connections. */
@@ -145,7 +146,7 @@ class VirtualMachinesTest {
     void aNodeWithoutVirshSaysSo() {
         host.without("/bin/virsh");
 
-        assertThat(list()).isEqualTo(new MachineListing(false, List.of()));
+        assertThat(list()).isEqualTo(new MachineListing(false, List.of(), new Reading.Read<>(Set.of())));
     }
 
     @Test
@@ -191,7 +192,11 @@ class VirtualMachinesTest {
 
         assertThat(reading.orElseThrow().machines())
                 .containsExactly(new VirtualMachine(
-                        "web01", "e41e3fe3-08ea-4360-aeb0-511315a5bb8e", DomainState.RUNNING, false, false));
+                        "web01",
+                        Optional.of("e41e3fe3-08ea-4360-aeb0-511315a5bb8e"),
+                        DomainState.RUNNING,
+                        false,
+                        false));
     }
 
     @Test
@@ -201,7 +206,7 @@ class VirtualMachinesTest {
         assertThat(VirtualMachines.parseListing(
                                 exited(0, "@nfs 0\n@list 0\n|gone\n@domain 1\n" + gone + "@end 0\n", ""))
                         .asOptional())
-                .contains(new MachineListing(true, List.of()));
+                .contains(new MachineListing(true, List.of(), new Reading.Read<>(Set.of())));
     }
 
     @Test
@@ -445,7 +450,7 @@ class VirtualMachinesTest {
     @Test
     void onlyShutOffIsStopped() {
         List<VirtualMachine> all = Arrays.stream(DomainState.values())
-                .map(s -> new VirtualMachine(s.name(), "", s, false, false))
+                .map(s -> new VirtualMachine(s.name(), Optional.empty(), s, false, false))
                 .toList();
 
         assertThat(VirtualMachines.notStopped(all))

@@ -17,8 +17,6 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
 import io.quiesce.inventory.VPool;
-import io.quiesce.openvstorage.Volumes.Client;
-import io.quiesce.openvstorage.Volumes.PoolFault;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -104,7 +102,7 @@ class VolumesTest {
         ScriptedRunner runner = answering(exited(137, "", ""), exited(137, "", ""));
 
         assertThat(new Volumes(runner).end(N1, List.of(VP1), SNAPSHOT)).isInstanceOf(Reading.NotRead.class);
-        new Volumes(runner).poll(N1, List.of(VP1), SNAPSHOT);
+        new Volumes(runner).list(N1, List.of(VP1));
 
         assertThat(runner.forgotten).containsExactly("volumes-end");
     }
@@ -214,12 +212,12 @@ class VolumesTest {
         assertThat(states(volumes.begin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.BEGUN);
         assertThat(stored().path("a").path("snapshots")).hasSize(2);
 
-        VolumeReport pending = answerOf(volumes.poll(N1, List.of(VP1), SNAPSHOT));
+        VolumeReport pending = answerOf(volumes.pollAndBegin(N1, List.of(VP1), SNAPSHOT));
         assertThat(pending.volumes().get(0).state()).isEqualTo(VolumeState.PENDING);
         assertThat(pending.volumes().get(0).waitingBytes()).hasValue(4096);
 
         host.file("/volumes.json", host.read("/volumes.json").replace("false", "true"));
-        assertThat(states(volumes.poll(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.FLUSHED);
+        assertThat(states(volumes.pollAndBegin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.FLUSHED);
         assertThat(states(volumes.end(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.CLEANED);
         assertThat(states(volumes.end(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.CLEANED);
         assertThat(stored().path("a").path("snapshots")).hasSize(1);
@@ -230,7 +228,6 @@ class VolumesTest {
         vp1("'a': {'owner': 'vp1M1', 'snapshots': [{'name': 'hourly', 'in_backend': false}]}");
 
         assertThat(states(volumes.begin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.RETRY);
-        assertThat(states(volumes.poll(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.MISSING);
         assertThat(states(volumes.pollAndBegin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.RETRY);
 
         host.file("/volumes.json", host.read("/volumes.json").replace("false", "true"));
@@ -355,7 +352,7 @@ class VolumesTest {
         assertThat(states(volumes.begin(N1, List.of(VP1), SNAPSHOT)))
                 .containsEntry("a", VolumeState.HALTED)
                 .containsEntry("t", VolumeState.TEMPLATE);
-        assertThat(states(volumes.poll(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.HALTED);
+        assertThat(states(volumes.pollAndBegin(N1, List.of(VP1), SNAPSHOT))).containsEntry("a", VolumeState.HALTED);
     }
 
     @Test
@@ -433,7 +430,7 @@ class VolumesTest {
         VolumeReport known = answerOf(volumes.list(N1, List.of(VP1)));
         assertThat(known.tooOld()).isEmpty();
         assertThat(known.clients())
-                .containsExactly(new Client("vp1", "10.0.0.7", "a"), new Client("vp1", "10.0.0.8", ""));
+                .containsExactly(new EdgeClient("vp1", "10.0.0.7", "a"), new EdgeClient("vp1", "10.0.0.8", ""));
     }
 
     @Test
@@ -504,7 +501,8 @@ class VolumesTest {
     void aHangingVolumedriverIsNotRead() {
         Volumes scripted = new Volumes(answering(exited(137, "", "")));
 
-        assertThat(whyNotRead(scripted.poll(N1, List.of(VP1), SNAPSHOT))).contains("within 1800 s");
+        assertThat(whyNotRead(scripted.pollAndBegin(N1, List.of(VP1), SNAPSHOT)))
+                .contains("within 1800 s");
     }
 
     @Test
@@ -517,7 +515,7 @@ class VolumesTest {
                 exited(127, "", ""));
 
         new Volumes(all).list(N1, List.of(VP1));
-        new Volumes(all).poll(N1, List.of(VP1), SNAPSHOT);
+        new Volumes(all).leftovers(N1, List.of(VP1), SNAPSHOT, Set.of());
         new Volumes(all).pollAndBegin(N1, List.of(VP1), SNAPSHOT);
         new Volumes(all).begin(N1, List.of(VP1), SNAPSHOT);
         new Volumes(all).end(N1, List.of(VP1), SNAPSHOT);
