@@ -6,8 +6,6 @@ package io.quiesce.inventory;
  *
  * @param name unique in the cluster
  * @param running a command line that exits with 0 if the application runs on the node, and with 1 if not
- * @param halt a command line that halts the application
- * @param start a command line that starts the application
  */
 public record Application(String name, String running, String halt, String start) {
 

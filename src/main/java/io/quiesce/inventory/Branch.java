@@ -12,7 +12,6 @@ import java.util.function.Predicate;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
-import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
@@ -24,6 +23,8 @@ import org.yaml.snakeyaml.nodes.Tag;
  * so {@code 52:54:00:12:34:56} does not become a number, nor {@code no} a boolean.
  */
 record Branch(String path, Node node, List<FaultInInventory> faults) {
+
+    static final String ROOT = "the file";
 
     private static final int SHOWN_CHARACTERS = 80;
 
@@ -41,13 +42,11 @@ record Branch(String path, Node node, List<FaultInInventory> faults) {
 
     /** Reads a map and records a fault for each unknown key. Any other value gives a fault and no fields. */
     Fields fields(String... knownKeys) {
-        List<NodeTuple> tuples = List.of();
         if (node instanceof MappingNode mapping) {
-            tuples = mapping.getValue();
-        } else {
-            wrong("a map with the keys " + String.join(", ", knownKeys));
+            return new Fields(this, mapping.getValue(), List.of(knownKeys));
         }
-        return Fields.of(this, tuples, List.of(knownKeys));
+        wrong("a map with the keys " + String.join(", ", knownKeys));
+        return new Fields(this, List.of(), List.of());
     }
 
     /** Reads a map with arbitrary keys. Any other value gives a fault and an empty map. */
@@ -57,7 +56,7 @@ record Branch(String path, Node node, List<FaultInInventory> faults) {
             return Map.of();
         }
         List<String> keys = Fields.keys(mapping);
-        Fields fields = Fields.of(this, mapping.getValue(), keys);
+        Fields fields = new Fields(this, mapping.getValue(), keys);
         Map<String, Branch> entries = new LinkedHashMap<>();
         keys.forEach(key -> fields.require(key, expected).ifPresent(value -> entries.put(key, value)));
         return entries;
@@ -104,12 +103,10 @@ record Branch(String path, Node node, List<FaultInInventory> faults) {
 
     /** Reads a whole number; both bounds are inclusive. */
     Optional<Integer> number(int least, int most) {
-        return read("a whole number from " + least + " to " + most, text -> {
-            if (!text.matches("[0-9]{1,9}")) {
-                return Optional.empty();
-            }
-            return Optional.of(Integer.parseInt(text)).filter(number -> number >= least && number <= most);
-        });
+        return read("a whole number from " + least + " to " + most, text -> Optional.of(text)
+                .filter(digits -> digits.matches("[0-9]{1,9}"))
+                .map(Integer::parseInt)
+                .filter(number -> number >= least && number <= most));
     }
 
     Optional<Boolean> flag() {

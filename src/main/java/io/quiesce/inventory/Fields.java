@@ -20,15 +20,10 @@ final class Fields {
     private final Branch owner;
     private final Map<String, Branch> byKey = new LinkedHashMap<>();
 
-    private Fields(Branch owner) {
+    Fields(Branch owner, List<NodeTuple> tuples, List<String> knownKeys) {
         this.owner = owner;
-    }
-
-    static Fields of(Branch owner, List<NodeTuple> tuples, List<String> knownKeys) {
-        Fields fields = new Fields(owner);
-        fields.addOwn(tuples, knownKeys);
-        fields.addMerged(tuples, knownKeys, new IdentityHashMap<>());
-        return fields;
+        addOwn(tuples, knownKeys);
+        addMerged(tuples, knownKeys, new IdentityHashMap<>());
     }
 
     /** Every key of a map, those that are merged in included. */
@@ -72,6 +67,11 @@ final class Fields {
 
     <T> Optional<T> readRequired(String key, String expected, Function<String, Optional<T>> grammar) {
         return require(key, expected).flatMap(value -> value.read(expected, grammar));
+    }
+
+    /** Reads the map under a key. An absent map has no fields. */
+    Fields under(String key, String... knownKeys) {
+        return get(key).map(at -> at.fields(knownKeys)).orElseGet(() -> new Fields(owner, List.of(), List.of()));
     }
 
     /** Records a fault at the value of this key, if the key has one. */
@@ -143,7 +143,8 @@ final class Fields {
     }
 
     private Branch child(String key, Node node) {
-        return new Branch(owner.path() + "." + key, node, owner.faults());
+        String path = owner.path().equals(Branch.ROOT) ? key : owner.path() + "." + key;
+        return new Branch(path, node, owner.faults());
     }
 
     private static boolean isMerge(NodeTuple tuple) {

@@ -23,6 +23,7 @@ record Grammar(Path folder, Path home) {
     static final String IPV4 = "an IPv4 address such as 10.0.0.255";
     static final String USER = "a login name";
     static final String HOP = "user@host or user@host:port";
+    static final int SSH_PORT = 22;
 
     private static final Pattern HOST_AND_PORT =
             Pattern.compile("(?:\\[(?<ipv6>[^\\[\\]]*:[^\\[\\]]*)]|(?<host>[^:\\[\\]]+))(?::(?<port>[0-9]{1,5}))?");
@@ -68,14 +69,13 @@ record Grammar(Path folder, Path home) {
         return Optional.of(text).filter(it -> LOGIN.matcher(it).matches());
     }
 
-    /** Parses a jump host; the port defaults to 22. */
     static Optional<JumpHost> hop(String text) {
         Matcher written = JUMP_HOST.matcher(text);
         if (!written.matches() || written.group("user") == null) {
             return Optional.empty();
         }
         String host = written.group("host").replaceAll("[\\[\\]]", "");
-        int port = written.group("port") == null ? 22 : Integer.parseInt(written.group("port"));
+        int port = written.group("port") == null ? SSH_PORT : Integer.parseInt(written.group("port"));
         boolean isValid =
                 user(written.group("user")).isPresent() && address(host).isPresent() && isPort(port);
         return isValid ? Optional.of(new JumpHost(written.group("user"), host, port)) : Optional.empty();

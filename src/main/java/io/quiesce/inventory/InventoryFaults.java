@@ -9,12 +9,10 @@ import java.util.stream.Collectors;
 @SuppressWarnings("serial") // thrown at the start of the application and printed; never serialised
 public final class InventoryFaults extends RuntimeException {
 
-    private final Path file;
     private final List<FaultInInventory> faults;
 
     private InventoryFaults(Path file, List<FaultInInventory> faults) {
         super(report(file, faults));
-        this.file = file;
         this.faults = faults;
     }
 
@@ -22,10 +20,6 @@ public final class InventoryFaults extends RuntimeException {
         Comparator<FaultInInventory> byLine =
                 Comparator.comparingInt(fault -> fault.line().orElse(Integer.MAX_VALUE));
         return new InventoryFaults(file, faults.stream().sorted(byLine).toList());
-    }
-
-    public Path file() {
-        return file;
     }
 
     public List<FaultInInventory> faults() {

@@ -54,16 +54,14 @@ public final class InventoryFile {
         List<FaultInInventory> faults = new ArrayList<>();
         Path absolute = file.toAbsolutePath();
         Grammar grammar = new Grammar(Optional.ofNullable(absolute.getParent()).orElse(absolute), home);
-        Inventory inventory = tree(file, faults)
-                .flatMap(tree -> new Branch("", tree, faults).fields("quiesce").require("quiesce", "ssh and clusters"))
-                .map(root ->
-                        new InventoryReader(grammar, builtInStacks).read(new Branch("quiesce", root.node(), faults)))
-                .orElseGet(() -> new Inventory(List.of()));
+        Optional<Inventory> inventory = tree(file, faults)
+                .map(tree -> new Branch(Branch.ROOT, tree, faults).fields("quiesce"))
+                .flatMap(top -> top.require("quiesce", "ssh and clusters"))
+                .map(new InventoryReader(grammar, builtInStacks)::read);
         if (!faults.isEmpty()) {
-            throw InventoryFaults.of(
-                    file, faults.stream().map(InventoryFile::withTidyPath).toList());
+            throw InventoryFaults.of(file, faults);
         }
-        return inventory;
+        return inventory.orElseThrow();
     }
 
     private static Optional<Node> tree(Path file, List<FaultInInventory> faults) {
@@ -111,7 +109,7 @@ public final class InventoryFile {
     }
 
     private static FaultInInventory faultOfFile(String value, String expected) {
-        return new FaultInInventory("the file", OptionalInt.empty(), value, expected);
+        return new FaultInInventory(Branch.ROOT, OptionalInt.empty(), value, expected);
     }
 
     /** Text copied from a web page may contain Unicode spaces. They look like blanks, but are letters to YAML. */
@@ -120,12 +118,10 @@ public final class InventoryFile {
         for (int line = 0; line < lines.size(); line++) {
             Matcher blank = ODD_BLANK.matcher(lines.get(line));
             if (blank.find()) {
-                return Optional.of(new FaultInInventory(
-                        "the file",
-                        OptionalInt.of(line + 1),
-                        "the blank U+%04X at column %d"
-                                .formatted((int) blank.group().charAt(0), blank.start() + 1),
-                        "ordinary blanks"));
+                int character = blank.group().charAt(0);
+                String value = "the blank U+%04X at column %d".formatted(character, blank.start() + 1);
+                return Optional.of(
+                        new FaultInInventory(Branch.ROOT, OptionalInt.of(line + 1), value, "ordinary blanks"));
             }
         }
         return Optional.empty();
@@ -137,12 +133,6 @@ public final class InventoryFile {
             return faultOfFile("no YAML: " + broken.getProblem(), "a YAML file");
         }
         String value = "no YAML at column " + (mark.getColumn() + 1) + ": " + broken.getProblem();
-        return new FaultInInventory("the file", OptionalInt.of(mark.getLine() + 1), value, "a YAML file");
-    }
-
-    /** Tidies the path of a fault: the root becomes "the file", and top-level keys lose their leading dot. */
-    private static FaultInInventory withTidyPath(FaultInInventory fault) {
-        String path = fault.path().isEmpty() ? "the file" : fault.path().replaceFirst("^\\.", "");
-        return new FaultInInventory(path, fault.line(), fault.column(), fault.value(), fault.expected());
+        return new FaultInInventory(Branch.ROOT, OptionalInt.of(mark.getLine() + 1), value, "a YAML file");
     }
 }

@@ -65,13 +65,9 @@ final class InventoryReader {
                 .map(it -> node(it, stack, ssh, defaults, nodeNames))
                 .toList();
         stack.flatMap(Stack::neededRole).ifPresent(role -> requireRole(fields, role, nodes));
+        List<VPool> vpools = vpools(fields, stack);
         return new Cluster(
-                name,
-                stack.orElse(Stack.called(UNREAD)),
-                nodes,
-                vpools(fields, stack),
-                applications(fields),
-                facts(fields));
+                name, stack.orElse(Stack.called(UNREAD)), nodes, vpools, applications(fields), facts(fields));
     }
 
     /** Accepts any stack name, except a misspelt known one or one whose runbook ids could match another stack. */
@@ -126,17 +122,13 @@ final class InventoryReader {
         if (inAddress.isPresent()) {
             fields.wrong("port", "written here and behind the address", "one of the two");
         }
-        return inAddress.orElseGet(ssh::portOrDefault);
+        return inAddress.or(ssh::port).orElse(Grammar.SSH_PORT);
     }
 
     /** Merges a node's own SSH keys with its {@code ssh} map. A key in both places is a fault. */
     private SshLevel nodeSsh(Fields fields) {
         SshLevel direct = SshLevel.read(fields, grammar);
-        Optional<Branch> at = fields.get("ssh");
-        if (at.isEmpty()) {
-            return direct;
-        }
-        Fields underSsh = at.get().fields(SshLevel.KEYS);
+        Fields underSsh = fields.under("ssh", SshLevel.KEYS);
         for (String key : List.of("user", "port", "identity", "sudo")) {
             if (underSsh.get(key).isPresent()) {
                 fields.wrong(key, "written here and under ssh", "one of the two");
@@ -222,31 +214,23 @@ final class InventoryReader {
         Fields fields = at.fields("name", "running", "halt", "start");
         return new Application(
                 name(fields, "application", names),
-                commandLine(fields, "running"),
-                commandLine(fields, "halt"),
-                commandLine(fields, "start"));
-    }
-
-    private static String commandLine(Fields fields, String key) {
-        return text(fields, key, Application.EXPECTED_LINE, Application::isLine);
+                text(fields, "running", Application.EXPECTED_LINE, Application::isLine),
+                text(fields, "halt", Application.EXPECTED_LINE, Application::isLine),
+                text(fields, "start", Application.EXPECTED_LINE, Application::isLine));
     }
 
     private static VPool vpool(Branch at, Map<String, String> names) {
         Fields fields = at.fields("name", "mount", "config");
         String name = name(fields, "vPool", names);
         String mount = text(fields, "mount", "an absolute path", it -> it.startsWith("/"));
-        String config = text(
-                fields,
-                "config",
-                "an absolute path or a configuration URL such as arakoon://…",
-                it -> it.startsWith("/") || it.matches("[a-z][a-z0-9+.-]*://.+"));
+        Predicate<String> isPathOrUrl = it -> it.startsWith("/") || it.matches("[a-z][a-z0-9+.-]*://.+");
+        String config =
+                text(fields, "config", "an absolute path or a configuration URL such as arakoon://…", isPathOrUrl);
         return new VPool(name, mount, config);
     }
 
     private SshLevel ssh(Fields fields) {
-        return fields.get("ssh")
-                .map(at -> SshLevel.read(at.fields(SshLevel.KEYS), grammar))
-                .orElse(SshLevel.UNSET);
+        return SshLevel.read(fields.under("ssh", SshLevel.KEYS), grammar);
     }
 
     private void requireOwnAddress(Fields fields, String host, int port) {

@@ -1,8 +1,6 @@
 package io.quiesce.inventory;
 
 import java.util.Locale;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The privilege level that an IPMI login requests. The controller rejects too high a level like a wrong password. */
 public enum IpmiPrivilege {
@@ -13,9 +11,5 @@ public enum IpmiPrivilege {
     /** The word the inventory uses. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
-    }
-
-    static Optional<IpmiPrivilege> of(String word) {
-        return Stream.of(values()).filter(it -> it.word().equals(word)).findFirst();
     }
 }

@@ -30,12 +30,12 @@ public record Node(
 
     /** Whether Quiesce can switch the node on; otherwise a person presses the button. */
     public boolean canBeSwitchedOn() {
-        return power.filter(PowerControl::switchesOn).isPresent();
+        return power.isPresent() && !(power.get() instanceof PowerControl.PowerButton);
     }
 
     /** Whether Quiesce can cut the power if the node does not shut down; otherwise a person does it. */
     public boolean canBeCutOff() {
-        return power.filter(PowerControl::switchesOff).isPresent();
+        return power.flatMap(PowerControl::controller).isPresent();
     }
 
     /** Returns the address of the node's management controller; empty if the node has none. */
@@ -45,6 +45,6 @@ public record Node(
 
     /** Whether Quiesce can read the power state; otherwise it relies on a person or on the node's reachability. */
     public boolean canShowItsPower() {
-        return power.filter(PowerControl::isReadable).isPresent();
+        return power.flatMap(PowerControl::controller).isPresent();
     }
 }

@@ -68,26 +68,20 @@ public final class NodeSelector {
      * a diagram before its cluster and node are known, so {@code node} matches nothing here.
      */
     public static Optional<String> refusal(String text, Collection<Cluster> clusters) {
-        List<String> refusals = new ArrayList<>();
+        Set<String> refusals = new LinkedHashSet<>();
         for (Cluster cluster : clusters) {
             if (!(select(text, cluster, Optional.empty()) instanceof NodeSelection.BadSelector refused)) {
                 return Optional.empty();
             }
             refusals.add(refused.why());
         }
-        return Optional.of(
-                refusals.isEmpty()
-                        ? "There is no cluster."
-                        : refusals.stream().distinct().collect(Collectors.joining(" ")));
+        return Optional.of(refusals.isEmpty() ? "There is no cluster." : String.join(" ", refusals));
     }
 
     /** Explains why the text does not match this cluster; empty if it does, or is one role or one keyword. */
     public static Optional<String> unknownNodes(String text, Cluster cluster) {
         String word = text.strip();
-        return !isKeywordOrRole(word, cluster)
-                        && select(word, cluster, Optional.empty()) instanceof NodeSelection.BadSelector refused
-                ? Optional.of(refused.why())
-                : Optional.empty();
+        return isKeywordOrRole(word, cluster) ? Optional.empty() : refusal(word, List.of(cluster));
     }
 
     private static boolean isKeywordOrRole(String word, Cluster cluster) {

@@ -4,22 +4,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The means to switch a node on, shut it down or cut its power. A person performs any unsupported action. */
+/** The means to switch a node on. Only a management controller can also read and cut its power. */
 public sealed interface PowerControl {
-
-    default boolean switchesOn() {
-        return true;
-    }
-
-    /** Whether this control can request a shutdown and cut the power. */
-    default boolean switchesOff() {
-        return true;
-    }
-
-    /** Whether this control can report the power state. */
-    default boolean isReadable() {
-        return true;
-    }
 
     /** Returns the controller's address for display; empty if there is none. Equal values mean the same controller. */
     default Optional<String> controller() {
@@ -41,12 +27,6 @@ public sealed interface PowerControl {
             Optional<Path> certificate,
             RedfishLogin login)
             implements PowerControl {
-
-        /** Uses basic authentication. */
-        public Redfish(
-                URI url, String user, SecretSource password, Optional<String> system, Optional<Path> certificate) {
-            this(url, user, password, system, certificate, RedfishLogin.BASIC);
-        }
 
         @Override
         public Optional<String> controller() {
@@ -70,11 +50,6 @@ public sealed interface PowerControl {
             Optional<JumpHost> through)
             implements PowerControl {
 
-        /** Requests administrator privilege. */
-        public Ipmi(String address, String user, SecretSource password, int cipherSuite, Optional<JumpHost> through) {
-            this(address, user, password, cipherSuite, IpmiPrivilege.ADMINISTRATOR, through);
-        }
-
         @Override
         public Optional<String> controller() {
             return Optional.of(
@@ -96,34 +71,8 @@ public sealed interface PowerControl {
 
         /** The port of the discard service. No listener is needed, and the network card ignores the port. */
         static final int DISCARD = 9;
-
-        @Override
-        public boolean switchesOff() {
-            return false;
-        }
-
-        @Override
-        public boolean isReadable() {
-            return false;
-        }
     }
 
     /** A person goes and presses the button. */
-    record PowerButton() implements PowerControl {
-
-        @Override
-        public boolean switchesOn() {
-            return false;
-        }
-
-        @Override
-        public boolean switchesOff() {
-            return false;
-        }
-
-        @Override
-        public boolean isReadable() {
-            return false;
-        }
-    }
+    record PowerButton() implements PowerControl {}
 }

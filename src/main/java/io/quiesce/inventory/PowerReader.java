@@ -4,13 +4,14 @@ import io.quiesce.inventory.PowerControl.WakeOnLan;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
 
 /** Reads how one node is switched on and off. */
@@ -20,10 +21,6 @@ final class PowerReader {
     private static final String ONE_KIND = "exactly one of " + String.join(", ", KINDS);
     private static final String URL =
             "https://host or https://host:port without user and password (http only for the own machine)";
-    private static final String LOGINS =
-            "one of " + Stream.of(RedfishLogin.values()).map(RedfishLogin::word).collect(Collectors.joining(", "));
-    private static final String PRIVILEGES = "one of "
-            + Stream.of(IpmiPrivilege.values()).map(IpmiPrivilege::word).collect(Collectors.joining(", "));
     private static final String VARIABLE = "the name of an environment variable";
     private static final Pattern VARIABLE_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
@@ -43,7 +40,7 @@ final class PowerReader {
         Fields kinds = at.fields(KINDS);
         List<String> given = Stream.of(KINDS).filter(kinds::has).toList();
         if (given.size() != 1) {
-            if (!given.isEmpty() || at.node() instanceof MappingNode) {
+            if (at.node() instanceof MappingNode) {
                 at.wrong(given.isEmpty() ? "none" : String.join(" and ", given), ONE_KIND);
             }
             return Optional.empty();
@@ -74,8 +71,7 @@ final class PowerReader {
         Optional<SecretSource> password = password(fields);
         Optional<String> system = fields.get("system").flatMap(it -> it.text("the id of a system"));
         Optional<Path> certificate = fields.get("certificate").map(it -> SshLevel.file(it, grammar));
-        RedfishLogin login =
-                fields.readOptional("auth", LOGINS, RedfishLogin::of).orElse(RedfishLogin.BASIC);
+        RedfishLogin login = choice(fields, "auth", RedfishLogin.BASIC);
         if (url.isEmpty() || user.isEmpty() || password.isEmpty()) {
             return Optional.empty(); // the missing value is already reported
         }
@@ -90,8 +86,7 @@ final class PowerReader {
         Optional<SecretSource> password = password(fields);
         int cipherSuite =
                 fields.get("cipher-suite").flatMap(it -> it.number(0, 17)).orElse(DEFAULT_CIPHER_SUITE);
-        IpmiPrivilege privilege =
-                fields.readOptional("privilege", PRIVILEGES, IpmiPrivilege::of).orElse(IpmiPrivilege.ADMINISTRATOR);
+        IpmiPrivilege privilege = choice(fields, "privilege", IpmiPrivilege.ADMINISTRATOR);
         Optional<JumpHost> through = fields.readOptional("through", Grammar.HOP, Grammar::hop);
         if (address.isEmpty() || user.isEmpty() || password.isEmpty()) {
             return Optional.empty(); // the missing value is already reported
@@ -107,6 +102,16 @@ final class PowerReader {
                 fields.readOptional("broadcast", Grammar.IPV4, Grammar::ipv4).orElse(WakeOnLan.EVERYBODY);
         int port = fields.get("port").flatMap(it -> it.number(1, 65_535)).orElse(WakeOnLan.DISCARD);
         return fields.readRequired("mac", expected, Grammar::mac).map(mac -> new WakeOnLan(mac, broadcast, port));
+    }
+
+    /** Reads a constant of an enum, which the inventory writes in lower case. */
+    private static <E extends Enum<E>> E choice(Fields fields, String key, E usual) {
+        Map<String, E> byWord = new LinkedHashMap<>();
+        EnumSet.allOf(usual.getDeclaringClass())
+                .forEach(it -> byWord.put(it.name().toLowerCase(Locale.ROOT), it));
+        String expected = "one of " + String.join(", ", byWord.keySet());
+        return fields.readOptional(key, expected, word -> Optional.ofNullable(byWord.get(word)))
+                .orElse(usual);
     }
 
     private static Optional<String> user(Fields fields) {
@@ -145,10 +150,9 @@ final class PowerReader {
     private static Optional<URI> parsed(String text) {
         try {
             URI url = new URI(text);
-            String scheme = url.getScheme() == null ? "" : url.getScheme().toLowerCase(Locale.ROOT);
-            boolean isLocalHttp = scheme.equals("http") && isOwnMachine(url.getHost());
-            boolean isValid = (scheme.equals("https") || isLocalHttp)
-                    && url.getHost() != null
+            boolean isHttp = "http".equalsIgnoreCase(url.getScheme());
+            boolean isValid = url.getHost() != null
+                    && (isHttp ? isOwnMachine(url.getHost()) : "https".equalsIgnoreCase(url.getScheme()))
                     && url.getRawUserInfo() == null
                     && url.getRawQuery() == null
                     && url.getRawFragment() == null;
@@ -158,10 +162,7 @@ final class PowerReader {
         }
     }
 
-    private static boolean isOwnMachine(@Nullable String host) {
-        return host != null
-                && (host.equals("localhost")
-                        || (host.startsWith("127.") && Address.isIpv4(host))
-                        || host.equals("[::1]"));
+    private static boolean isOwnMachine(String host) {
+        return host.equals("localhost") || (host.startsWith("127.") && Address.isIpv4(host)) || host.equals("[::1]");
     }
 }

@@ -27,15 +27,6 @@ record SshLevel(
     /** The placeholder for an invalid port. */
     static final int UNREAD_PORT = 0;
 
-    static final SshLevel UNSET = new SshLevel(
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
-
     private static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final String READABLE = "a file that the user who runs Quiesce can read";
 
@@ -62,10 +53,6 @@ record SshLevel(
                 connectTimeout.or(above::connectTimeout),
                 jump.or(above::jump),
                 sudo.or(above::sudo));
-    }
-
-    int portOrDefault() {
-        return port.orElse(22);
     }
 
     /** Fills in the defaults for the values that no level sets. */

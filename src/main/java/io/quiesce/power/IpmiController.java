@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 
 /** A management controller that is spoken to by {@code ipmitool}. */
 @Sends(
-        value = "ipmitool -I lanplus power status, on, soft, off; mc guid",
+        value = "ipmitool -I lanplus power status, on, off; mc guid",
         source = "ipmitool 1.8.19, ipmitool(1)",
         seen = "1.8.19")
 final class IpmiController implements PowerDriver {
@@ -79,7 +79,6 @@ final class IpmiController implements PowerDriver {
                     case UUID -> List.of("mc", "guid");
                     case STATE -> List.of("chassis", "power", "status");
                     case ON -> List.of("chassis", "power", "on");
-                    case SOFT_OFF -> List.of("chassis", "power", "soft");
                     case FORCE_OFF -> List.of("chassis", "power", "off");
                 });
         return List.copyOf(arguments);
@@ -115,7 +114,6 @@ final class IpmiController implements PowerDriver {
                     case UUID -> Map.of();
                     case STATE -> Map.of("Chassis Power is on", PowerWord.ON, "Chassis Power is off", PowerWord.OFF);
                     case ON -> Map.of("Chassis Power Control: Up/On", PowerWord.ACCEPTED);
-                    case SOFT_OFF -> Map.of("Chassis Power Control: Soft", PowerWord.ACCEPTED);
                     case FORCE_OFF -> Map.of("Chassis Power Control: Down/Off", PowerWord.ACCEPTED);
                 };
         PowerWord word = wordsByOutput.get(exited.out().text().strip());

@@ -3,7 +3,6 @@ package io.quiesce.power;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.inventory.PowerControl.WakeOnLan;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -30,8 +29,7 @@ final class MagicPacket implements PowerDriver {
         return switch (request) {
             case STATE, UUID -> NotDone.refused("wake-on-lan cannot be read").result();
             case ON -> send();
-            case SOFT_OFF, FORCE_OFF ->
-                NotDone.refused("wake-on-lan only switches on").result();
+            case FORCE_OFF -> NotDone.refused("wake-on-lan only switches on").result();
         };
     }
 
@@ -43,21 +41,13 @@ final class MagicPacket implements PowerDriver {
             socket.send(new DatagramPacket(packet, packet.length, everybody, control.port()));
             return PowerWord.SENT.answer();
         } catch (IOException e) {
-            String why = "no magic packet could be sent to %s: %s"
-                    .formatted(
-                            control.broadcast(),
-                            e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage());
+            String cause = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+            String why = "no magic packet could be sent to %s: %s".formatted(control.broadcast(), cause);
             return NotDone.notSent(Reason.UNREACHABLE, why).result();
         }
     }
 
     static byte[] packet(String mac) {
-        ByteArrayOutputStream packet = new ByteArrayOutputStream();
-        packet.writeBytes(HexFormat.of().parseHex("ffffffffffff"));
-        byte[] address = HexFormat.ofDelimiter(":").parseHex(mac);
-        for (int i = 0; i < TIMES; i++) {
-            packet.writeBytes(address);
-        }
-        return packet.toByteArray();
+        return HexFormat.of().parseHex("ffffffffffff" + mac.replace(":", "").repeat(TIMES));
     }
 }

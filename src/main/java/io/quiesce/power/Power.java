@@ -52,11 +52,6 @@ public final class Power {
         return switched(run(target, PowerRequest.ON));
     }
 
-    /** Asks the node's operating system to shut down. The node stays on until it complies, which it may never do. */
-    public Switched askOff(Target target) {
-        return switched(run(target, PowerRequest.SOFT_OFF));
-    }
-
     /** Cuts a node's power, so unwritten data is lost. Needs a person's decision; never use it as a fallback. */
     public Switched forceOff(Target target) {
         return switched(run(target, PowerRequest.FORCE_OFF));

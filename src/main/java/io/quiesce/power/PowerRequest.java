@@ -9,8 +9,6 @@ enum PowerRequest {
     /** Reads the UUID of the controlled machine, if the control reports one. */
     UUID("uuid"),
     ON("on"),
-    /** The system is asked to shut itself down, as by a short press of the button. */
-    SOFT_OFF("soft-off"),
     /** The power is cut. */
     FORCE_OFF("force-off");
 

@@ -48,9 +48,8 @@ public final class PoweredRunner implements CommandRunner {
         }
         PowerDriver driver = controls.control(node.get());
         if (Thread.currentThread().isInterrupted()) {
-            return NotDone.notSent(
-                            Reason.CANCELLED, "told to stop before the power control of " + target + " was asked")
-                    .result();
+            String why = "told to stop before the power control of " + target + " was asked";
+            return new NotStarted(Reason.CANCELLED, why);
         }
         return driver.ask(request, command.id(), command.deadline());
     }

@@ -102,12 +102,10 @@ final class RedfishService implements AutoCloseable {
             wire.hide(credentials);
             return anonymous(uri).header("Authorization", "Basic " + credentials.revealed());
         }
-        Session open = session;
-        if (open == null) {
-            open = logIn();
-            session = open;
+        if (session == null) {
+            session = logIn();
         }
-        return anonymous(uri).header("X-Auth-Token", open.token().revealed());
+        return anonymous(uri).header("X-Auth-Token", session.token().revealed());
     }
 
     private static HttpRequest.Builder anonymous(URI uri) {

@@ -59,10 +59,11 @@ final class RedfishSystem implements PowerDriver {
                     return act(service, request);
                 }
                 JsonNode system = service.get(systemPath(service));
-                return request == PowerRequest.STATE
-                        ? state(service, system).answer()
-                        : new Exited(
-                                0, Output.of(service.excerpt(system.path("UUID").asText("")) + "\n"), Output.EMPTY);
+                if (request == PowerRequest.STATE) {
+                    return state(service, system).answer();
+                }
+                String uuid = service.excerpt(system.path("UUID").asText(""));
+                return new Exited(0, Output.of(uuid + "\n"), Output.EMPTY);
             }
         } catch (NotDone e) {
             return e.result();
@@ -82,7 +83,6 @@ final class RedfishSystem implements PowerDriver {
     private static String resetType(PowerRequest request) {
         return switch (request) {
             case ON -> "On";
-            case SOFT_OFF -> "GracefulShutdown";
             case FORCE_OFF -> "ForceOff";
             case STATE, UUID -> throw new IllegalArgumentException("this is read, not made");
         };
@@ -153,21 +153,17 @@ final class RedfishSystem implements PowerDriver {
         JsonNode collection = service.get(SYSTEMS);
         JsonNode members = collection.path("Members");
         List<String> paths = new ArrayList<>();
-        for (JsonNode member : members) {
-            paths.add(member.path("@odata.id").asText());
-        }
-        if (paths.size() == 1 && !collection.has("Members@odata.nextLink")) {
+        members.forEach(member -> paths.add(member.path("@odata.id").asText()));
+        boolean hasMore = collection.has("Members@odata.nextLink");
+        if (paths.size() == 1 && !hasMore) {
             return requireInSystems(service, paths.get(0));
         }
         if (!members.isArray() || paths.isEmpty()) {
             throw NotDone.refused("%s names no system".formatted(service));
         }
+        List<String> ids = paths.stream().map(RedfishSystem::id).toList();
         throw NotDone.refused("%s has several systems (%s%s); the inventory must say which one is meant"
-                .formatted(
-                        service,
-                        service.excerpt(String.join(
-                                ", ", paths.stream().map(RedfishSystem::id).toList())),
-                        collection.has("Members@odata.nextLink") ? ", …" : ""));
+                .formatted(service, service.excerpt(String.join(", ", ids)), hasMore ? ", …" : ""));
     }
 
     /** Requires the link to lead to a system of this controller, because the response from there is trusted. */

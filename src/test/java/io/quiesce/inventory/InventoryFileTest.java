@@ -195,7 +195,8 @@ class InventoryFileTest extends InventoryFolder {
                                 "adm",
                                 new SecretSource.SecretVariable("BMC"),
                                 Optional.empty(),
-                                Optional.empty())),
+                                Optional.empty(),
+                                RedfishLogin.BASIC)),
                         Optional.of(new PowerControl.Ipmi(
                                 "10.1.1.1",
                                 "adm",
@@ -208,6 +209,7 @@ class InventoryFileTest extends InventoryFolder {
                                 "adm",
                                 new SecretSource.SecretFile(home.resolve("d.pw")),
                                 17,
+                                IpmiPrivilege.ADMINISTRATOR,
                                 Optional.empty())),
                         Optional.of(new PowerControl.WakeOnLan("52:54:00:12:34:5a", "255.255.255.255", 9)),
                         Optional.of(new PowerControl.PowerButton()),

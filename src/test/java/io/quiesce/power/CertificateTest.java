@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.inventory.PowerControl.Redfish;
+import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.power.PowerState.Off;
 import java.io.IOException;
@@ -186,7 +187,13 @@ class CertificateTest {
     }
 
     private static Redfish control(URI url, Optional<Path> certificate) {
-        return new Redfish(url, "admin", new SecretSource.SecretVariable("BMC"), Optional.of("1"), certificate);
+        return new Redfish(
+                url,
+                "admin",
+                new SecretSource.SecretVariable("BMC"),
+                Optional.of("1"),
+                certificate,
+                RedfishLogin.BASIC);
     }
 
     private static Identity authority(String name) throws Exception {

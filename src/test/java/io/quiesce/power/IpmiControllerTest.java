@@ -63,12 +63,7 @@ class IpmiControllerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "ON, ipmi-on-when-on",
-        "SOFT_OFF, ipmi-soft",
-        "SOFT_OFF, ipmi-soft-when-off",
-        "FORCE_OFF, ipmi-off-when-off"
-    })
+    @CsvSource({"ON, ipmi-on-when-on", "FORCE_OFF, ipmi-off-when-off"})
     void takesARequestForAcceptedWhenTheControllerRepeatsIt(PowerRequest request, String recorded) {
         assertThat(ask(request, exited(recorded))).isEqualTo(said("accepted"));
     }
@@ -85,7 +80,13 @@ class IpmiControllerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ON, ipmi-cycle-when-off", "ON, ipmi-off-when-off", "FORCE_OFF, ipmi-soft", "SOFT_OFF, ipmi-status-on"})
+    @CsvSource({
+        "ON, ipmi-cycle-when-off",
+        "ON, ipmi-off-when-off",
+        "FORCE_OFF, ipmi-soft",
+        "FORCE_OFF, ipmi-soft-when-off",
+        "FORCE_OFF, ipmi-status-on"
+    })
     void afterAnotherAnswerNobodyKnowsWhatWasDone(PowerRequest request, String recorded) {
         assertThat(ask(request, exited(recorded)))
                 .isInstanceOfSatisfying(ConnectionLost.class, it -> assertThat(it.why())
@@ -213,7 +214,13 @@ class IpmiControllerTest {
     }
 
     private static Ipmi control() {
-        return new Ipmi("10.1.1.1", "adm", new SecretSource.SecretVariable("BMC"), 17, Optional.empty());
+        return new Ipmi(
+                "10.1.1.1",
+                "adm",
+                new SecretSource.SecretVariable("BMC"),
+                17,
+                IpmiPrivilege.ADMINISTRATOR,
+                Optional.empty());
     }
 
     @ParameterizedTest

@@ -52,7 +52,6 @@ class MagicPacketTest {
     @Test
     void canDoNothingElse() {
         assertThat(power.read(N1)).isEqualTo(new PowerUnknown("wake-on-lan cannot be read"));
-        assertThat(power.askOff(N1)).isEqualTo(new SwitchRefused("wake-on-lan only switches on"));
         assertThat(power.forceOff(N1)).isEqualTo(new SwitchRefused("wake-on-lan only switches on"));
     }
 

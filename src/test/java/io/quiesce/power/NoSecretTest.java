@@ -14,6 +14,7 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
+import io.quiesce.inventory.IpmiPrivilege;
 import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.PowerControl.Ipmi;
@@ -110,7 +111,7 @@ class NoSecretTest {
     @Test
     void overIpmiOnThisHost() {
         PretendedIpmitool ipmitool = new PretendedIpmitool(folder);
-        Ipmi control = new Ipmi("10.1.1.1", "admin", password(), 3, Optional.empty());
+        Ipmi control = new Ipmi("10.1.1.1", "admin", password(), 3, IpmiPrivilege.ADMINISTRATOR, Optional.empty());
 
         askEverything(control);
         ipmitool.before("env; env >&2");
@@ -126,7 +127,13 @@ class NoSecretTest {
 
     @Test
     void overIpmiOnAManagementHost() {
-        Ipmi control = new Ipmi("10.1.1.1", "admin", password(), 3, Optional.of(new JumpHost("ops", "mgmt", 22)));
+        Ipmi control = new Ipmi(
+                "10.1.1.1",
+                "admin",
+                password(),
+                3,
+                IpmiPrivilege.ADMINISTRATOR,
+                Optional.of(new JumpHost("ops", "mgmt", 22)));
 
         askEverything(control);
         onTheManagementHost = () -> said("IPMI_PASSWORD=s3cret");
@@ -161,7 +168,7 @@ class NoSecretTest {
     void ofAPasswordThatJavaItselfWouldPrint() throws IOException {
         Files.writeString(folder.resolve("pw"), "s3cret\0s3cret\n");
 
-        askEverything(new Ipmi("10.1.1.1", "admin", password(), 3, Optional.empty()));
+        askEverything(new Ipmi("10.1.1.1", "admin", password(), 3, IpmiPrivilege.ADMINISTRATOR, Optional.empty()));
 
         assertThat(seen).anyMatch(text -> text.contains("holds a NUL character"));
         nothingSecretWasSeen("s3cret");

@@ -11,6 +11,7 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.TimedOut;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.ScriptedCommandRunner;
+import io.quiesce.inventory.IpmiPrivilege;
 import io.quiesce.inventory.PowerControl.Ipmi;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.power.PowerState.Off;
@@ -54,15 +55,13 @@ class OwnIpmitoolTest {
         assertThat(power.read(N1)).isEqualTo(new Off());
         assertThat(power.on(N1)).isEqualTo(new SwitchAccepted());
         assertThat(power.read(N1)).isEqualTo(new On());
-        assertThat(power.askOff(N1)).isEqualTo(new SwitchAccepted());
-        assertThat(power.read(N1)).as("still on until it has shut itself down").isEqualTo(new On());
         assertThat(power.forceOff(N1)).isEqualTo(new SwitchAccepted());
         assertThat(power.read(N1)).isEqualTo(new Off());
         assertThat(ipmitool.calls())
                 .startsWith(
                         "-I lanplus -H 10.1.1.1 -U adm -C 3 -E chassis power status",
                         "-I lanplus -H 10.1.1.1 -U adm -C 3 -E chassis power on")
-                .hasSize(7);
+                .hasSize(5);
     }
 
     @Test
@@ -170,7 +169,13 @@ class OwnIpmitoolTest {
     }
 
     private static CommandRunner runner(String password, Path program) {
-        Ipmi control = new Ipmi("10.1.1.1", "adm", new SecretSource.SecretVariable("BMC"), 3, Optional.empty());
+        Ipmi control = new Ipmi(
+                "10.1.1.1",
+                "adm",
+                new SecretSource.SecretVariable("BMC"),
+                3,
+                IpmiPrivilege.ADMINISTRATOR,
+                Optional.empty());
         PowerControls controls = new PowerControls(
                 Map.of("BMC", password, "OTHER_BMC", "0ther"),
                 (host, like, command) -> {

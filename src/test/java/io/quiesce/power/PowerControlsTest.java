@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.inventory.PowerControl.Redfish;
+import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.power.PowerState.Changing;
 import io.quiesce.power.PowerState.Off;
@@ -177,7 +178,12 @@ class PowerControlsTest {
     void readsThePasswordFromTheEnvironment() {
         controller.answers(SYSTEMS + "/1", "{\"PowerState\": \"On\"}");
         Redfish control = new Redfish(
-                controller.url(), "admin", new SecretSource.SecretVariable("BMC"), Optional.of("1"), Optional.empty());
+                controller.url(),
+                "admin",
+                new SecretSource.SecretVariable("BMC"),
+                Optional.of("1"),
+                Optional.empty(),
+                RedfishLogin.BASIC);
 
         assertThat(reading(control, Map.of("BMC", "s3cret"), PLENTY).get()).isEqualTo(new On());
         assertThat(whyUnknown(reading(control, Map.of(), PLENTY).get())).contains("the variable BMC", "is not set");
@@ -341,7 +347,8 @@ class PowerControlsTest {
                 "admin",
                 new SecretSource.SecretFile(folder.resolve("pw")),
                 Optional.ofNullable(system),
-                Optional.empty());
+                Optional.empty(),
+                RedfishLogin.BASIC);
     }
 
     private static Supplier<PowerState> reading(Redfish control) {

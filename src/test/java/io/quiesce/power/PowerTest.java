@@ -27,21 +27,17 @@ class PowerTest {
 
     @Test
     void asksInWordsThatCanBeReadInTheTranscript() {
-        nodes.when("power state")
-                .prints("on\n")
-                .when("power (on|soft-off|force-off)")
-                .prints("accepted\n");
+        nodes.when("power state").prints("on\n").when("power (on|force-off)").prints("accepted\n");
 
         power.read(N1);
         power.on(N1);
-        power.askOff(N1);
         power.forceOff(N1);
 
-        assertThat(nodes.lines()).containsExactly("power state", "power on", "power soft-off", "power force-off");
+        assertThat(nodes.lines()).containsExactly("power state", "power on", "power force-off");
         assertThat(nodes.asked()).extracting(asked -> asked.command().kind()).containsOnly(Command.Kind.POWER);
         assertThat(nodes.asked())
                 .extracting(asked -> asked.command().id())
-                .containsExactly("power-state", "power-on", "power-soft-off", "power-force-off");
+                .containsExactly("power-state", "power-on", "power-force-off");
         assertThat(nodes.asked()).extracting(asked -> asked.command().input()).containsOnly("");
     }
 
@@ -125,14 +121,14 @@ class PowerTest {
 
     @Test
     void tellsARefusalFromWhatWasNotSent() {
-        nodes.when("power soft-off").exits(1, "", "the controller does not know 'GracefulShutdown'\n");
-        assertThat(power.askOff(N1)).isEqualTo(new SwitchRefused("the controller does not know 'GracefulShutdown'"));
+        nodes.when("power force-off").exits(1, "", "the controller does not know 'ForceOff'\n");
+        assertThat(power.forceOff(N1)).isEqualTo(new SwitchRefused("the controller does not know 'ForceOff'"));
 
-        nodes.when("power soft-off").exits(2, "", "");
-        assertThat(power.askOff(N1)).isEqualTo(new SwitchRefused("exit code 2"));
+        nodes.when("power force-off").exits(2, "", "");
+        assertThat(power.forceOff(N1)).isEqualTo(new SwitchRefused("exit code 2"));
 
-        nodes.when("power soft-off").isNotStarted(Reason.REFUSED);
-        assertThat(power.askOff(N1)).isEqualTo(new NotSent("scripted: REFUSED"));
+        nodes.when("power force-off").isNotStarted(Reason.REFUSED);
+        assertThat(power.forceOff(N1)).isEqualTo(new NotSent("scripted: REFUSED"));
     }
 
     private PowerState saying(String out) {

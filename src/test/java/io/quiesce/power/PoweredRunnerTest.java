@@ -68,7 +68,6 @@ final class PoweredRunnerTest extends CommandRunnerContract {
     void handsNoPowerRequestToAShell() {
         new Power(runner).read(N1);
         new Power(runner).on(N1);
-        new Power(runner).askOff(N1);
         new Power(runner).forceOff(N1);
 
         assertThat(shells.asked()).isEmpty();
@@ -91,7 +90,7 @@ final class PoweredRunnerTest extends CommandRunnerContract {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> runner.run(N1, Command.power("a", "power cycle", PATIENT)))
                 .withMessageContaining("power cycle")
-                .withMessageContaining("power soft-off");
+                .withMessageContaining("power force-off");
     }
 
     @Test

@@ -41,7 +41,6 @@ public final class PretendedIpmitool {
                 *' -E chassis power status') name=ipmi-status-$power ;;
                 *' -E chassis power on') name=ipmi-on-when-on; printf on > power ;;
                 *' -E chassis power off') name=ipmi-off-when-off; printf off > power ;;
-                *' -E chassis power soft') name=ipmi-soft ;;
                 *' -E mc guid') name=ipmi-guid-ipmi ;;
                 *) exit 64 ;;
                 esac

@@ -74,11 +74,9 @@ class RedfishSwitchTest {
 
         assertThat(power.on(N1)).isEqualTo(new SwitchAccepted());
         assertThat(power.read(N1)).isEqualTo(new On());
-        assertThat(power.askOff(N1)).isEqualTo(new SwitchAccepted());
-        assertThat(power.read(N1)).as("still on until it has shut itself down").isEqualTo(new On());
         assertThat(power.forceOff(N1)).isEqualTo(new SwitchAccepted());
         assertThat(power.read(N1)).isEqualTo(new Off());
-        assertThat(controller.resets).containsExactly("On", "GracefulShutdown", "ForceOff");
+        assertThat(controller.resets).containsExactly("On", "ForceOff");
         assertThat(controller.sessions).isEmpty();
     }
 
@@ -105,10 +103,10 @@ class RedfishSwitchTest {
 
     @Test
     void sendsNoTypeThatIsNotAllowedAndNamesThoseThatAre() {
-        controller.takesResets("1", "On", "ForceOff", "PushPowerButton");
+        controller.takesResets("1", "On", "GracefulShutdown", "PushPowerButton");
 
-        assertThat(whyRefused(power().askOff(N1)))
-                .contains("'GracefulShutdown'", "it allows On, ForceOff, PushPowerButton");
+        assertThat(whyRefused(power().forceOff(N1)))
+                .contains("'ForceOff'", "it allows On, GracefulShutdown, PushPowerButton");
         assertThat(controller.resets).isEmpty();
     }
 
@@ -124,10 +122,10 @@ class RedfishSwitchTest {
                                 .formatted(RESET, info))
                 .answers(
                         info,
-                        "{\"Parameters\": [{\"Name\": \"Other\"}, {\"Name\": \"ResetType\", \"AllowableValues\": [\"On\", \"ForceOff\"]}]}");
+                        "{\"Parameters\": [{\"Name\": \"Other\"}, {\"Name\": \"ResetType\", \"AllowableValues\": [\"On\", \"GracefulShutdown\"]}]}");
 
         assertThat(power().on(N1)).isEqualTo(new SwitchAccepted());
-        assertThat(whyRefused(power().askOff(N1))).contains("'GracefulShutdown'", "it allows On, ForceOff");
+        assertThat(whyRefused(power().forceOff(N1))).contains("'ForceOff'", "it allows On, GracefulShutdown");
         assertThat(controller.resets).containsExactly("On");
     }
 
