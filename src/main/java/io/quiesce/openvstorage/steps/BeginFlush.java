@@ -40,15 +40,18 @@ final class BeginFlush implements Step {
     public Outcome run(Assignment assignment) {
         String rootId = assignment.rootId();
         if (isRetry(records.of(rootId), transcript.lastDecisions(rootId, 1))) {
-            Outcome removed = phase.run(assignment, name(), Volumes::end, (ended, leftOut) -> Outcome.done());
+            Outcome removed = phase.run(assignment, name(), Volumes::end, ended -> Outcome.done());
             if (!(removed instanceof Outcome.Done)) {
                 return removed;
             }
         }
         records.change(rootId, record -> record.withFlushed(true));
-        return phase.run(assignment, name(), Volumes::begin, (begun, leftOut) -> {
-            List<Volume> stuck = begun.stuck(leftOut);
-            return stuck.isEmpty() ? Outcome.done() : phase.stuck(assignment, name(), begun, stuck);
+        return phase.run(assignment, name(), Volumes::begin, begun -> {
+            List<Volume> stuck = begun.sample().stuck(begun.leftOut());
+            if (stuck.isEmpty()) {
+                return Outcome.done();
+            }
+            return Outcome.failed(phase.remember(assignment, FlushSentences.stuck(name(), begun, stuck)));
         });
     }
 

@@ -87,12 +87,9 @@ final class BugReportAuthor {
                 .count();
         String since =
                 record.since().map(at -> ", from " + Moments.text(at) + " on").orElse("");
+        String silence = silent == 0 ? "" : " Nodes that did not answer when this was written: " + silent + ".";
         return "All %d nodes were looked at%s. Repairs that were tried: %d. What stayed is listed below.%s"
-                .formatted(
-                        answers.size(),
-                        since,
-                        record.tried().size(),
-                        silent == 0 ? "" : " Nodes that did not answer when this was written: " + silent + ".");
+                .formatted(answers.size(), since, record.tried().size(), silence);
     }
 
     /** Returns the decisions made at <i>Resolve services</i>, the earliest first. */

@@ -14,6 +14,7 @@ import io.quiesce.openvstorage.NodeExaminer;
 import io.quiesce.openvstorage.QueueSample;
 import io.quiesce.openvstorage.VPoolProbe;
 import io.quiesce.openvstorage.VPoolProbeOutcome;
+import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.OwnControllers;
 import io.quiesce.steps.RecordPerRun;
 import io.quiesce.work.Assignment;
@@ -33,19 +34,19 @@ import org.springframework.stereotype.Component;
 final class ClusterExaminer {
 
     private final RecordPerRun<HealthRecord> healthRecords;
-    private final PriorProblems priorProblems;
+    private final ApprovedPlan plans;
     private final OwnControllers controllers;
     private final FanOut fanOut;
     private final Clock clock;
 
     ClusterExaminer(
             RecordPerRun<HealthRecord> healthRecords,
-            PriorProblems priorProblems,
+            ApprovedPlan plans,
             OwnControllers controllers,
             FanOut fanOut,
             Clock clock) {
         this.healthRecords = healthRecords;
-        this.priorProblems = priorProblems;
+        this.plans = plans;
         this.controllers = controllers;
         this.fanOut = fanOut;
         this.clock = clock;
@@ -83,7 +84,7 @@ final class ClusterExaminer {
 
     /** Probes the vPools only when everything else is healthy, because the probe volume needs all services. */
     Diagnosis diagnose(ClusterAnswers answers, Lease lease, Assignment assignment) {
-        Set<String> oldProblems = priorProblems.of(lease);
+        Set<String> oldProblems = SurveyedRestart.oldProblems(plans, lease);
         Diagnosis services = Diagnosis.of(answers, oldProblems);
         Diagnosis diagnosis =
                 services.healthy() ? Diagnosis.of(probeVPools(answers, assignment), oldProblems) : services;

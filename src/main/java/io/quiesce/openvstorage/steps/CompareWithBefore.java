@@ -101,13 +101,11 @@ final class CompareWithBefore implements Step {
     }
 
     private Outcome report(Assignment assignment, List<Difference> differences, DifferencesView view) {
-        debts.keep(
-                assignment.rootId(),
-                DebtKind.DIFFERENT,
-                differences.stream()
-                        .filter(difference -> !difference.isMore())
-                        .map(difference -> difference.where() + ", " + difference.subject())
-                        .toList());
+        List<String> missing = differences.stream()
+                .filter(difference -> !difference.isMore())
+                .map(difference -> difference.where() + ", " + difference.subject())
+                .toList();
+        debts.keep(assignment.rootId(), DebtKind.DIFFERENT, missing);
         transcript.note(assignment.rootId(), view.headline());
         differences.forEach(difference -> transcript.note(assignment.rootId(), difference.sentence()));
         return Outcome.done(

@@ -5,6 +5,7 @@ import io.quiesce.openvstorage.QuorumGuard;
 import io.quiesce.openvstorage.QuorumVerdict;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.steps.Excerpt;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -28,29 +29,35 @@ import org.springframework.stereotype.Component;
 @Component
 final class CountMasters implements Step {
 
+    private static final int LONGEST_REASON = 3900;
+
     private final ApprovedPlan plans;
     private final MasterCount masters;
-    private final KeptOnline keptOnline;
     private final Transcript transcript;
 
-    CountMasters(ApprovedPlan plans, MasterCount masters, KeptOnline keptOnline, Transcript transcript) {
+    CountMasters(ApprovedPlan plans, MasterCount masters, Transcript transcript) {
         this.plans = plans;
         this.masters = masters;
-        this.keptOnline = keptOnline;
         this.transcript = transcript;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
-        ShutdownPlan plan =
-                plans.of(assignment.rootId(), SurveyedShutdown.class).plan();
+        String rootId = assignment.rootId();
+        ShutdownPlan plan = plans.of(rootId, SurveyedShutdown.class).plan();
         Target server = new Target(plan.cluster(), plan.server());
         QuorumVerdict quorum = masters.without(server, assignment.runner());
         if (quorum instanceof QuorumVerdict.MustStayOn refused) {
-            String reason = keptOnline.report(assignment.rootId(), server.node(), refused.why());
+            String reason = noteKeptOnline(transcript, rootId, server.node(), refused.why());
             return Outcome.done(Map.of("quorumStays", false, "keptOnline", reason));
         }
-        transcript.note(assignment.rootId(), QuorumGuard.sentence(quorum, server.node()));
+        transcript.note(rootId, QuorumGuard.sentence(quorum, server.node()));
         return Outcome.done(Map.of("quorumStays", true));
+    }
+
+    /** Notes why the server was not stopped. Returns the reason, shortened to fit a process variable. */
+    static String noteKeptOnline(Transcript transcript, String rootId, String server, String why) {
+        transcript.note(rootId, server + " was not stopped: " + why);
+        return Excerpt.of(why, LONGEST_REASON);
     }
 }

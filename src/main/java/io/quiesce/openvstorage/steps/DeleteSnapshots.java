@@ -30,13 +30,14 @@ final class DeleteSnapshots implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        return phase.run(assignment, name(), Volumes::end, (ended, leftOut) -> {
-            List<Volume> left = ended.unflushedVolumes(leftOut);
+        return phase.run(assignment, name(), Volumes::end, ended -> {
+            List<Volume> left = ended.sample().unflushedVolumes(ended.leftOut());
             if (!left.isEmpty()) {
-                return phase.undeleted(assignment, name(), ended, left);
+                // another try may delete them
+                return Outcome.disturbed(phase.remember(assignment, FlushSentences.undeleted(name(), ended, left)));
             }
-            // silent nodes that people left out
-            FlushSentences.snapshotsOnSilentNodes(ended, LeftoverNames.snapshot(assignment.rootId()))
+            // a node can be silent here only if people left it out
+            FlushSentences.snapshotsOnSilentNodes(ended.sample(), LeftoverNames.snapshot(assignment.rootId()))
                     .forEach(text -> transcript.note(assignment.rootId(), text));
             records.change(assignment.rootId(), record -> record.withFlushed(false));
             return Outcome.done();

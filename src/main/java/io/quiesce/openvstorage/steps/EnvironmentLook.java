@@ -56,7 +56,6 @@ final class EnvironmentLook {
             Optional<Reading<RabbitState>> rabbit) {}
 
     Survey survey(Cluster cluster, CommandRunner runner) {
-
         Map<Target, SurveyReadings> visits =
                 fanOut.over(NodeTargets.all(cluster), target -> visit(cluster, target, runner));
         return new Survey(
@@ -81,10 +80,9 @@ final class EnvironmentLook {
         if (silent.isEmpty()) {
             return Set.of();
         }
-        return stillThere.ask(silent, runner).entrySet().stream()
-                .filter(sighting -> sighting.getValue().isProvedOff())
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+        Map<Target, Sighting> sightings = new TreeMap<>(stillThere.ask(silent, runner));
+        sightings.values().removeIf(sighting -> !sighting.isProvedOff());
+        return sightings.keySet();
     }
 
     private SurveyReadings visit(Cluster cluster, Target target, CommandRunner runner) {

@@ -5,7 +5,6 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.VPoolAccess;
-import io.quiesce.openvstorage.Volume;
 import io.quiesce.openvstorage.VolumeReport;
 import io.quiesce.openvstorage.VolumeSample;
 import io.quiesce.openvstorage.Volumes;
@@ -17,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
 /** One phase of a flush, on all nodes of the approved plan that serve a vPool, at the same time. */
@@ -65,42 +64,19 @@ final class FlushPhase {
             }
             return reading;
         });
-        return new FlushAnswers(
-                plan,
-                sample,
-                PlannedFlush.leftOut(plan, sample, records.of(rootId).leftOut()),
-                silent);
+        List<String> leftOut = records.of(rootId).leftOut();
+        return new FlushAnswers(plan, sample, PlannedFlush.leftOut(plan, sample, leftOut), silent);
     }
 
     /**
      * Asks all nodes and turns their combined answers into the outcome of the step.
      *
-     * @param then receives the answers and the names that people left out; not called if a node or vPool was silent
+     * @param then not called if a node or vPool was silent
      */
-    Outcome run(
-            Assignment assignment,
-            String step,
-            FlushRequest request,
-            BiFunction<VolumeSample, Set<String>, Outcome> then) {
+    Outcome run(Assignment assignment, String step, FlushRequest request, Function<FlushAnswers, Outcome> then) {
         FlushAnswers answers = ask(assignment, request);
         Optional<Failure> silence = answers.silence(step);
-        return silence.isPresent()
-                ? Outcome.disturbed(remember(assignment, silence.get()))
-                : then.apply(answers.sample(), answers.leftOut());
-    }
-
-    /** Fails the step because of volumes that waiting will not flush. A person then decides. */
-    Outcome stuck(Assignment assignment, String step, VolumeSample sample, List<Volume> volumes) {
-        ShutdownPlan plan =
-                plans.of(assignment.rootId(), SurveyedShutdown.class).plan();
-        return Outcome.failed(remember(assignment, FlushSentences.stuck(step, plan, sample, volumes)));
-    }
-
-    /** Fails the step because snapshots are left. Another try may delete them. */
-    Outcome undeleted(Assignment assignment, String step, VolumeSample sample, List<Volume> volumes) {
-        ShutdownPlan plan =
-                plans.of(assignment.rootId(), SurveyedShutdown.class).plan();
-        return Outcome.disturbed(remember(assignment, FlushSentences.undeleted(step, plan, sample, volumes)));
+        return silence.isPresent() ? Outcome.disturbed(remember(assignment, silence.get())) : then.apply(answers);
     }
 
     /** Records the failed objects. They are left out if a person skips the failure. */

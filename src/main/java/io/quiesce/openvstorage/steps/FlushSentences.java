@@ -5,6 +5,7 @@ import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.Volume;
 import io.quiesce.openvstorage.VolumeSample;
 import io.quiesce.openvstorage.VolumeState;
+import io.quiesce.openvstorage.steps.FlushPhase.FlushAnswers;
 import io.quiesce.plan.Naming;
 import io.quiesce.steps.Failures;
 import io.quiesce.work.Failure;
@@ -31,18 +32,18 @@ final class FlushSentences {
                 .skippedBy("Nothing of these vPools is flushed, whatever they hold.");
     }
 
-    static Failure stuck(String step, ShutdownPlan plan, VolumeSample sample, List<Volume> volumes) {
+    static Failure stuck(String step, FlushAnswers answers, List<Volume> volumes) {
         String text = "%s cannot be flushed as things stand: %s."
-                .formatted(Naming.counted(volumes.size(), "volume"), listing(plan, sample, volumes));
+                .formatted(Naming.counted(volumes.size(), "volume"), listing(answers, volumes));
         return Failure.of(step, text)
                 .withObjects(volumes.stream().map(Volume::key).toList())
                 .skippedBy(
                         "These volumes are not flushed. What was written to them last stays on the node that owned them.");
     }
 
-    static Failure undeleted(String step, ShutdownPlan plan, VolumeSample sample, List<Volume> volumes) {
+    static Failure undeleted(String step, FlushAnswers answers, List<Volume> volumes) {
         String text = "The snapshot of this run could not be deleted on %s: %s."
-                .formatted(Naming.counted(volumes.size(), "volume"), listing(plan, sample, volumes));
+                .formatted(Naming.counted(volumes.size(), "volume"), listing(answers, volumes));
         return Failure.of(step, text)
                 .withObjects(volumes.stream().map(Volume::key).toList())
                 .skippedBy("The snapshot may stay on these volumes until somebody deletes it.");
@@ -55,10 +56,10 @@ final class FlushSentences {
                 .toList();
     }
 
-    private static String listing(ShutdownPlan plan, VolumeSample sample, List<Volume> volumes) {
+    private static String listing(FlushAnswers answers, List<Volume> volumes) {
         return volumes.stream()
                 .limit(MOST_LISTED)
-                .map(volume -> label(plan, volume) + " on " + owner(sample, volume) + ": "
+                .map(volume -> label(answers.plan(), volume) + " on " + owner(answers.sample(), volume) + ": "
                         + volume.state().word()
                         + volume.why().map(reason -> " (" + reason + ")").orElse(""))
                 .collect(Collectors.joining("; "));

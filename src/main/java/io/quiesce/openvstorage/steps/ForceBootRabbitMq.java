@@ -61,16 +61,13 @@ final class ForceBootRabbitMq implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         force.mustBeConfirmed(assignment, "force_boot");
-        RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
-        String confirmedNode = rabbitRecords.of(assignment.rootId()).force();
-        Optional<Target> target = BrokerStart.forcedBootCandidate(
-                        brokers.look(plan, assignment.rootId(), assignment.runner()))
-                .filter(candidate -> candidate.node().equals(confirmedNode));
-        if (target.isEmpty()) {
-            transcript.note(
-                    assignment.rootId(),
-                    confirmedNode
-                            + ": no boot of RabbitMQ was forced, since things are not as they were shown any more");
+        String rootId = assignment.rootId();
+        RestartPlan plan = plans.of(rootId, SurveyedRestart.class).plan();
+        String confirmedNode = rabbitRecords.of(rootId).force();
+        Optional<Target> target = BrokerStart.forcedBootCandidate(brokers.look(plan, rootId, assignment.runner()));
+        if (target.isEmpty() || !target.get().node().equals(confirmedNode)) {
+            String text = "no boot of RabbitMQ was forced, since things are not as they were shown any more";
+            transcript.note(rootId, confirmedNode + ": " + text);
             return Outcome.done();
         }
         Reading<BootOutcome> reading = new ForcedBoot(assignment.runner()).force(target.get());
@@ -95,8 +92,7 @@ final class ForceBootRabbitMq implements Step {
         if (reading instanceof Reading.NotRead<RepairOutcome> failed) {
             return "whether its start worked is not known: " + failed.why();
         }
-        RepairOutcome outcome = reading.orElseThrow();
-        return outcome instanceof RepairOutcome.StillDown down
+        return reading.orElseThrow() instanceof RepairOutcome.StillDown down
                 ? ("its start did not help: " + down.said() + " " + down.start()).strip()
                 : "it was started";
     }

@@ -46,12 +46,15 @@ final class LastShutdown {
     }
 
     private PastShutdown pastShutdown(DatedShutdownRecord dated) {
-        Optional<HistoricProcessInstance> run = historyOf(dated.run());
+        HistoricProcessInstance run = history.getObject()
+                .createHistoricProcessInstanceQuery()
+                .processInstanceId(dated.run())
+                .singleResult();
         ShutdownRecord record = dated.record();
         return new PastShutdown(
                 dated.run(),
-                run.isPresent() ? run.get().getStartTime().toInstant() : dated.at(),
-                run.map(LastShutdown::person).orElse(""),
+                run == null ? dated.at() : run.getStartTime().toInstant(),
+                run == null ? "" : person(run),
                 record.roles(),
                 record.stoppedNodes(),
                 record.machines().stream()
@@ -98,13 +101,6 @@ final class LastShutdown {
                 .processInstanceBusinessKey(cluster)
                 .variableValueEquals("outcome", end)
                 .list();
-    }
-
-    private Optional<HistoricProcessInstance> historyOf(String rootId) {
-        return Optional.ofNullable(history.getObject()
-                .createHistoricProcessInstanceQuery()
-                .processInstanceId(rootId)
-                .singleResult());
     }
 
     private static String person(HistoricProcessInstance run) {

@@ -89,18 +89,12 @@ final class LookAtServices implements Step {
         boolean withinLimit = waited.compareTo(Duration.parse(lease.setting("drainLimit"))) < 0;
         boolean repairable = !next.batch().isEmpty();
         boolean worthWaiting = next.worthWaiting() && withinLimit;
-        boolean needsPerson = !diagnosis.healthy() && !repairable && !worthWaiting;
+        boolean healthy = diagnosis.healthy();
+        boolean needsPerson = !healthy && !repairable && !worthWaiting;
         String logLines = needsPerson ? logs.of(answers.nodes(), diagnosis.problems(), assignment.runner()) : "";
+        String pause = pause(waited).toString();
         return Outcome.done(
-                Map.of(
-                        "healthy",
-                        diagnosis.healthy(),
-                        "repairable",
-                        repairable,
-                        "worthWaiting",
-                        worthWaiting,
-                        "nextLook",
-                        pause(waited).toString()),
+                Map.of("healthy", healthy, "repairable", repairable, "worthWaiting", worthWaiting, "nextLook", pause),
                 Map.of("services", ServicesView.of(diagnosis.problems(), now, logLines)));
     }
 

@@ -15,7 +15,6 @@ import io.quiesce.steps.AwaitedNodeRow;
 import io.quiesce.steps.NodesView;
 import io.quiesce.steps.OwnControllers;
 import io.quiesce.steps.Pauses;
-import io.quiesce.steps.Sighting;
 import io.quiesce.steps.StillThere;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -30,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -82,15 +80,11 @@ final class LookForNodes implements Step {
         List<Target> targets = RestartSelection.of(plan, assignment);
         Map<Target, AwaitedNodeRow> missing = missingNodes(targets, group, Set.copyOf(plan.known()), assignment);
         Duration waited = Duration.between(Instant.parse(assignment.input("waitingSince")), Instant.now(clock));
+        String headline = "%d of %d not there yet".formatted(missing.size(), targets.size());
+        NodesView view = new NodesView(
+                headline, Durations.text(waited), Moments.text(Instant.now(clock)), List.copyOf(missing.values()));
         return Outcome.done(
-                Map.of("nodesUp", missing.isEmpty(), "nextLook", pause(waited).toString()),
-                Map.of(
-                        "nodes",
-                        new NodesView(
-                                "%d of %d not there yet".formatted(missing.size(), targets.size()),
-                                Durations.text(waited),
-                                Moments.text(Instant.now(clock)),
-                                List.copyOf(missing.values()))));
+                Map.of("nodesUp", missing.isEmpty(), "nextLook", pause(waited).toString()), Map.of("nodes", view));
     }
 
     private Map<Target, AwaitedNodeRow> missingNodes(
@@ -99,16 +93,15 @@ final class LookForNodes implements Step {
         if (targets.isEmpty()) {
             return missing;
         }
-        Map<Target, Sighting> sightings = stillThere.ask(targets, assignment.runner());
-        sightings.forEach((target, sighting) -> {
+        stillThere.ask(targets, assignment.runner()).forEach((target, sighting) -> {
             if (sighting.answers()) {
                 controllers.cameUp(assignment.rootId(), target, assignment.runner());
             } else {
                 missing.put(target, row(target, sighting.silence(), false));
             }
         });
-        Set<Target> up =
-                targets.stream().filter(target -> !missing.containsKey(target)).collect(Collectors.toSet());
+        List<Target> up =
+                targets.stream().filter(target -> !missing.containsKey(target)).toList();
         if (!up.isEmpty() && !group.equals("extras")) {
             NodeExaminer examiner = new NodeExaminer(assignment.runner(), clock);
             fanOut.over(up, target -> obstacle(group, target, examiner, oldProblems))

@@ -39,11 +39,9 @@ record NodesNow(Map<Target, Reading<NodeFacts>> facts, Map<Target, Reading<Machi
 
     private static FactsAndGuests visit(Target target, CommandRunner runner, Clock clock) {
         Reading<NodeFacts> facts = Reading.readable(() -> new NodeLook(runner, clock).look(target));
-        if (facts instanceof Reading.Read<NodeFacts> read
-                && !read.value().role().equals(Optional.of(OpenVStorage.BACKEND))) {
-            return new FactsAndGuests(
-                    facts, Optional.of(Reading.readable(() -> new VirtualMachines(runner).list(target))));
-        }
-        return new FactsAndGuests(facts, Optional.empty());
+        Optional<Reading<MachineListing>> machines = facts.asOptional()
+                .filter(node -> !node.role().equals(Optional.of(OpenVStorage.BACKEND)))
+                .map(node -> Reading.readable(() -> new VirtualMachines(runner).list(target)));
+        return new FactsAndGuests(facts, machines);
     }
 }

@@ -26,27 +26,20 @@ public final class OpenVStorageSupport implements StackSupport {
 
     static final String RESTART = "open-vstorage-restart";
 
-    public static final Map<String, Map<String, StartSetting>> RUNBOOKS = Map.of(
-            "open-vstorage-shutdown",
-            Map.of(
-                    "drainLimit",
-                    StartSetting.DRAIN_LIMIT,
-                    LeaveOut.SETTING,
-                    StartSetting.LEAVE_OUT,
-                    "powerOffBackend",
-                    StartSetting.choice("powerOffBackend", "true", "false", "false")),
-            RESTART,
-            Map.of("drainLimit", StartSetting.DRAIN_LIMIT),
-            "open-vstorage-health-check",
-            Map.of("drainLimit", StartSetting.DRAIN_LIMIT),
-            "open-vstorage-stop-server",
-            Map.of(
-                    "drainLimit",
-                    StartSetting.DRAIN_LIMIT,
-                    "node",
-                    StartSetting.NODE,
-                    "vms",
-                    StartSetting.choice("vms", "stop", "refuse", "stop")));
+    private static final Map<String, StartSetting> SHUTDOWN_SETTINGS = Map.ofEntries(
+            Map.entry("drainLimit", StartSetting.DRAIN_LIMIT),
+            Map.entry(LeaveOut.SETTING, StartSetting.LEAVE_OUT),
+            Map.entry("powerOffBackend", StartSetting.choice("powerOffBackend", "true", "false", "false")));
+    private static final Map<String, StartSetting> SERVER_SETTINGS = Map.ofEntries(
+            Map.entry("drainLimit", StartSetting.DRAIN_LIMIT),
+            Map.entry("node", StartSetting.NODE),
+            Map.entry("vms", StartSetting.choice("vms", "stop", "refuse", "stop")));
+
+    public static final Map<String, Map<String, StartSetting>> RUNBOOKS = Map.ofEntries(
+            Map.entry("open-vstorage-shutdown", SHUTDOWN_SETTINGS),
+            Map.entry(RESTART, Map.of("drainLimit", StartSetting.DRAIN_LIMIT)),
+            Map.entry("open-vstorage-health-check", Map.of("drainLimit", StartSetting.DRAIN_LIMIT)),
+            Map.entry("open-vstorage-stop-server", SERVER_SETTINGS));
 
     private final ObjectProvider<ShutdownRecords> records;
     private final ObjectProvider<LeftOnVolumes> leftOnVolumes;

@@ -56,15 +56,12 @@ record OwedAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> notFlushe
                 .flatMap(PlannedFlush::volumeKeys)
                 .forEach(named::add);
         volumes().filter(notFlushed::contains).forEach(named::add);
-        long unnamed = flush.map(Sample::left).orElse(0L) - rest.size();
+        int unnamed = (int) Math.max(0, flush.map(Sample::left).orElse(0L) - rest.size());
+        List<String> labels =
+                named.stream().map(key -> labelWithSize(key, sizes)).toList();
         return named.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Debt(
-                        DebtKind.UNFLUSHED,
-                        named.size() + (int) Math.max(0, unnamed),
-                        named.stream()
-                                .map(volume -> labelWithSize(volume, sizes))
-                                .toList()));
+                : Optional.of(new Debt(DebtKind.UNFLUSHED, named.size() + unnamed, labels));
     }
 
     /** Names a volume for people, such as {@code web01.raw of web01 (vpool1/1f2e)}. */

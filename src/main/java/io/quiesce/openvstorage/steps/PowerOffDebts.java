@@ -65,7 +65,7 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
 
     private Optional<Failure> unfinishedFlush(BeforePowerOff seen) {
         List<String> promised = promisedVolumes();
-        if (!seen.isFirst() || promised.isEmpty() || seen.forced()) {
+        if (!seen.askedOff().isEmpty() || promised.isEmpty() || seen.forced()) {
             return Optional.empty();
         }
         if (seen.flush().isEmpty()) {
@@ -116,9 +116,10 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
 
     /** A person may have started a virtual machine during the flush, or while other nodes were powering off. */
     private Optional<Failure> runningMachines(BeforePowerOff seen) {
-        Map<Target, String> owed = new TreeMap<>();
-        seen.notKnown().forEach((target, why) -> owed.put(target, PowerOffSentences.machinesUnknown(why)));
-        seen.machines().forEach((target, machines) -> owed.put(target, PowerOffSentences.machinesRun(machines)));
+        RunningGuests guests = seen.guests();
+        Map<Target, String> owed = new TreeMap<>(guests.upButUnread(seen.askedOff()));
+        owed.replaceAll((target, why) -> PowerOffSentences.machinesUnknown(why));
+        guests.running().forEach((target, machines) -> owed.put(target, PowerOffSentences.machinesRun(machines)));
         owed.keySet().removeIf(target -> leftOut.contains(target.node()));
         return PowerOffSentences.onNodes(owed);
     }

@@ -57,16 +57,11 @@ final class PowerOffLook {
         // reading the volumes may take minutes, so list the machines afterwards: a person may have started one
         RunningGuests machines = RunningGuests.read(plan, debts.record()::isStopped, assignment.runner(), fanOut);
         List<Target> earlier = debts.nodesBefore(going);
-        return new BeforePowerOff(
-                flush,
-                !flush.isEmpty()
-                        && force.wasConfirmed(rootId, "proceed", flush.get(0).at()),
-                off.isEmpty(),
-                volumes,
-                machines.running(),
-                machines.upButUnread(off),
-                earlier.isEmpty() ? Map.of() : stillThere.ask(earlier, assignment.runner()),
-                plan.ofOneServer() ? quorumLost(plan, assignment.runner()) : Optional.empty());
+        boolean forced = !flush.isEmpty()
+                && force.wasConfirmed(rootId, "proceed", flush.get(0).at());
+        Map<Target, Sighting> sightings = earlier.isEmpty() ? Map.of() : stillThere.ask(earlier, assignment.runner());
+        Optional<String> quorumLost = plan.ofOneServer() ? quorumLost(plan, assignment.runner()) : Optional.empty();
+        return new BeforePowerOff(flush, forced, off, volumes, machines, sightings, quorumLost);
     }
 
     /** Ignores silent nodes once the power-off has begun. The step that powers such a node off handles its silence. */

@@ -69,10 +69,8 @@ final class PowerOffSelection {
         List<NodeToPowerOff> one =
                 Stream.concat(plan.extras().stream(), plan.masters().stream()).toList();
         if (one.size() != 1) {
-            throw refusal(
-                    "The plan for the server %s has %d nodes to power off, expected one."
-                            .formatted(plan.server(), one.size()),
-                    SKIPPING);
+            String text = "The plan for the server %s has %d nodes to power off, expected one.";
+            throw refusal(text.formatted(plan.server(), one.size()), SKIPPING);
         }
         return one;
     }

@@ -50,9 +50,8 @@ record RabbitView(
                 orderSentence(plan),
                 next instanceof BrokerAction.AskAboutBrokers ask ? ask.why() : "",
                 forceSentence(forced, running),
-                forced.isEmpty()
-                        ? List.of()
-                        : List.of(new ForcedBootRow(FORCED_BOOT, forced.get().node())),
+                forced.map(node -> List.of(new ForcedBootRow(FORCED_BOOT, node.node())))
+                        .orElse(List.of()),
                 rows(brokers, tried));
     }
 

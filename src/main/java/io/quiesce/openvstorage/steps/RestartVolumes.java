@@ -16,6 +16,7 @@ import io.quiesce.openvstorage.VolumeReport;
 import io.quiesce.openvstorage.VolumeState;
 import io.quiesce.openvstorage.Volumes;
 import io.quiesce.plan.Naming;
+import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -55,21 +56,16 @@ final class RestartVolumes implements Step {
     private final Transcript transcript;
     private final Leases leases;
     private final Inventory inventory;
-    private final PriorProblems priorProblems;
+    private final ApprovedPlan plans;
     private final FanOut fanOut;
     private final Clock clock;
 
     RestartVolumes(
-            Transcript transcript,
-            Leases leases,
-            Inventory inventory,
-            PriorProblems priorProblems,
-            FanOut fanOut,
-            Clock clock) {
+            Transcript transcript, Leases leases, Inventory inventory, ApprovedPlan plans, FanOut fanOut, Clock clock) {
         this.transcript = transcript;
         this.leases = leases;
         this.inventory = inventory;
-        this.priorProblems = priorProblems;
+        this.plans = plans;
         this.fanOut = fanOut;
         this.clock = clock;
     }
@@ -95,8 +91,8 @@ final class RestartVolumes implements Step {
             if (pools.isEmpty()) {
                 return;
             }
-            Reading<VolumeReport> reading = Reading.readable(
-                    () -> volumes.restart(target, pools, idsStoppedBefore(priorProblems.of(lease), pools)));
+            Reading<VolumeReport> reading = Reading.readable(() ->
+                    volumes.restart(target, pools, idsStoppedBefore(SurveyedRestart.oldProblems(plans, lease), pools)));
             if (reading instanceof Reading.Read<VolumeReport> read) {
                 toDo.removeAll(read.value().listed());
                 notes.addAll(resultNotes(read.value()));
@@ -119,7 +115,6 @@ final class RestartVolumes implements Step {
 
     private Map<Target, List<VPoolAccess>> poolsByNode(Cluster cluster, Assignment assignment) {
         NodeExaminer examiner = new NodeExaminer(assignment.runner(), clock);
-
         Map<Target, NodeFacts> nodes = new TreeMap<>();
         fanOut.over(NodeTargets.all(cluster), examiner::facts)
                 .forEach((target, reading) -> reading.asOptional().ifPresent(facts -> nodes.put(target, facts)));

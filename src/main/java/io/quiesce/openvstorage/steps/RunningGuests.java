@@ -33,9 +33,7 @@ record RunningGuests(Map<Target, List<VirtualMachine>> running, Map<Target, Read
 
     /** @param leftOut nodes that are not asked: people go on without them, or they are down */
     static RunningGuests read(ShutdownPlan plan, Predicate<String> leftOut, CommandRunner runner, FanOut fanOut) {
-        List<Target> up = nodes(plan).stream()
-                .filter(target -> !leftOut.test(target.node()))
-                .toList();
+        List<Target> up = nodes(plan, leftOut);
         Map<Target, Reading<MachineListing>> readings =
                 up.isEmpty() ? Map.of() : fanOut.over(up, target -> new VirtualMachines(runner).list(target));
         Map<Target, List<VirtualMachine>> running = new TreeMap<>();
@@ -52,12 +50,13 @@ record RunningGuests(Map<Target, List<VirtualMachine>> running, Map<Target, Read
     }
 
     /** Every node of the plan may run virtual machines. */
-    private static List<Target> nodes(ShutdownPlan plan) {
+    private static List<Target> nodes(ShutdownPlan plan, Predicate<String> leftOut) {
         TreeSet<String> names = new TreeSet<>();
         plan.extras().stream().map(NodeToPowerOff::node).forEach(names::add);
         plan.masters().stream().map(NodeToPowerOff::node).forEach(names::add);
         plan.machines().stream().map(MachineToStop::node).forEach(names::add);
-        return names.stream().map(name -> new Target(plan.cluster(), name)).toList();
+        names.removeIf(leftOut);
+        return NodeTargets.of(plan.cluster(), List.copyOf(names));
     }
 
     RunningGuests only(Set<String> names) {

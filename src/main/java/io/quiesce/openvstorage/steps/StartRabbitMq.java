@@ -52,9 +52,10 @@ final class StartRabbitMq implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
+        String rootId = assignment.rootId();
+        RestartPlan plan = plans.of(rootId, SurveyedRestart.class).plan();
         Map<Target, Repair> due = new LinkedHashMap<>();
-        rabbitRecords.of(assignment.rootId()).due().stream()
+        rabbitRecords.of(rootId).due().stream()
                 .filter(repair -> repair.target().cluster().equals(plan.cluster())
                         && plan.masters().contains(repair.target().node()))
                 .forEach(repair -> due.put(repair.target(), repair));
@@ -64,9 +65,8 @@ final class StartRabbitMq implements Step {
         ServiceStarter starter = new ServiceStarter(assignment.runner());
         fanOut.over(due.keySet(), target -> RepairServices.repair(Objects.requireNonNull(due.get(target)), starter))
                 .values()
-                .forEach(text -> transcript.note(assignment.rootId(), text));
-        rabbitRecords.change(
-                assignment.rootId(), record -> record.withTried(List.copyOf(due.values()), Instant.now(clock)));
+                .forEach(text -> transcript.note(rootId, text));
+        rabbitRecords.change(rootId, record -> record.withTried(List.copyOf(due.values()), Instant.now(clock)));
         return Outcome.done();
     }
 }

@@ -75,10 +75,11 @@ final class SurveyEnvironment implements PlanSurvey {
         Set<String> vpools = cluster.vpools().stream().map(VPool::name).collect(Collectors.toSet());
         Set<String> leftOut = new TreeSet<>(LeaveOut.of(lease).names());
         leftOut.removeIf(name -> !vpools.contains(name) && cluster.node(name).isEmpty());
-        SurveyedShutdown plan = SurveyedShutdown.of(
-                whole.without(leftOut), LeftOutOfPlan.findings(whole, findings, vpools, leftOut), survey);
-        ShownPlan shown = plans.keep(assignment.rootId(), plan, this, ShutdownView.of(lease, plan));
-        int masterCount = plan.plan().masters().size();
+        ShutdownPlan plan = whole.without(leftOut);
+        SurveyedShutdown surveyed =
+                SurveyedShutdown.of(plan, LeftOutOfPlan.findings(whole, findings, vpools, leftOut), survey);
+        ShownPlan shown = plans.keep(assignment.rootId(), surveyed, this, ShutdownView.of(lease, surveyed));
+        int masterCount = plan.masters().size();
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "masterCount", masterCount), Map.of("planView", shown.view()));
     }

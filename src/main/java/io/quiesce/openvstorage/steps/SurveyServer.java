@@ -15,6 +15,7 @@ import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.EngineHost;
 import io.quiesce.steps.PlanSurvey;
 import io.quiesce.steps.ShownPlan;
+import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -45,7 +46,7 @@ final class SurveyServer implements PlanSurvey {
     private final EnvironmentLook look;
     private final ApprovedPlan plans;
     private final EngineHost engineHost;
-    private final KeptOnline keptOnline;
+    private final Transcript transcript;
     private final EnvironmentHostFindings hostFindings;
 
     SurveyServer(
@@ -54,14 +55,14 @@ final class SurveyServer implements PlanSurvey {
             EnvironmentLook look,
             ApprovedPlan plans,
             EngineHost engineHost,
-            KeptOnline keptOnline,
+            Transcript transcript,
             EnvironmentHostFindings hostFindings) {
         this.leases = leases;
         this.inventory = inventory;
         this.look = look;
         this.plans = plans;
         this.engineHost = engineHost;
-        this.keptOnline = keptOnline;
+        this.transcript = transcript;
         this.hostFindings = hostFindings;
     }
 
@@ -72,19 +73,20 @@ final class SurveyServer implements PlanSurvey {
 
     @Override
     public Outcome run(Assignment assignment) {
-        Lease lease = leases.ofRun(assignment.rootId());
+        String rootId = assignment.rootId();
+        Lease lease = leases.ofRun(rootId);
         Cluster cluster = inventory.require(lease.cluster());
         Target server = new Target(cluster.name(), lease.setting("node"));
         Survey survey = look.survey(cluster, assignment.runner());
         QuorumVerdict quorum = MasterCount.without(server, survey);
-        List<Finding> findings = hostFindings.addTo(
-                ServerFindings.of(survey, server, lease.setting("vms").equals("stop"), quorum, engineHost.ids()),
-                survey,
-                assignment);
+        boolean stopsMachines = lease.setting("vms").equals("stop");
+        List<Finding> ofServer = ServerFindings.of(survey, server, stopsMachines, quorum, engineHost.ids());
+        List<Finding> findings = hostFindings.addTo(ofServer, survey, assignment);
         SurveyedShutdown plan = SurveyedShutdown.of(ShutdownPlan.ofServer(survey, server), findings, survey);
-        ShownPlan shown = plans.keep(assignment.rootId(), plan, this, ShutdownView.of(lease, plan));
+        ShownPlan shown = plans.keep(rootId, plan, this, ShutdownView.of(lease, plan));
         String obstacles = obstacles(findings, server);
-        String reason = obstacles.isEmpty() ? "" : keptOnline.report(assignment.rootId(), server.node(), obstacles);
+        String reason =
+                obstacles.isEmpty() ? "" : CountMasters.noteKeptOnline(transcript, rootId, server.node(), obstacles);
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "mayBeStopped", obstacles.isEmpty(), "keptOnline", reason),
                 Map.of("planView", shown.view()));

@@ -68,12 +68,9 @@ final class SwitchOnNodes implements Step {
             }
         });
         boolean underWay = answers.values().stream().allMatch(SwitchOnProgress::underWay);
-        return Outcome.done(Map.of(
-                "answerLimit",
-                (underWay ? timeouts.answerWithin() : Duration.ZERO).toString(),
-                "waitingSince",
-                Instant.now(clock).toString(),
-                "controlsSaid",
-                Excerpt.of(notes.toString().strip(), LONGEST)));
+        Duration limit = underWay ? timeouts.answerWithin() : Duration.ZERO;
+        String now = Instant.now(clock).toString();
+        String remarks = Excerpt.of(notes.toString().strip(), LONGEST);
+        return Outcome.done(Map.of("answerLimit", limit.toString(), "waitingSince", now, "controlsSaid", remarks));
     }
 }

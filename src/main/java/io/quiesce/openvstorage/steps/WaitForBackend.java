@@ -4,7 +4,6 @@ import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.FirstStage;
-import io.quiesce.openvstorage.NodeFacts;
 import io.quiesce.openvstorage.NodeLook;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.steps.ApprovedPlan;
@@ -55,10 +54,7 @@ final class WaitForBackend implements Step {
         }
         Map<String, String> obstacles = obstaclesByNode(plan, assignment);
         Duration waited = Duration.between(assignment.since(), Instant.now(clock));
-        if (obstacles.isEmpty()) {
-            return Outcome.done();
-        }
-        if (waited.compareTo(LIMIT) < 0) {
+        if (!obstacles.isEmpty() && waited.compareTo(LIMIT) < 0) {
             return Outcome.again(LookForNodes.pause(waited));
         }
         obstacles.forEach((node, what) -> transcript.note(assignment.rootId(), node + ": " + what));
@@ -76,8 +72,7 @@ final class WaitForBackend implements Step {
                         obstacles.put(target.node(), "not looked at: " + failed.why());
                         return;
                     }
-                    NodeFacts facts = reading.orElseThrow();
-                    List<String> down = FirstStage.stoppedAlbaServices(facts).stream()
+                    List<String> down = FirstStage.stoppedAlbaServices(reading.orElseThrow()).stream()
                             .filter(service -> !oldProblems.contains(target.node() + "/" + service))
                             .toList();
                     if (!down.isEmpty()) {

@@ -9,6 +9,7 @@ import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.Volume;
 import io.quiesce.openvstorage.VolumeSample;
 import io.quiesce.openvstorage.VolumeState;
+import io.quiesce.openvstorage.steps.FlushPhase.FlushAnswers;
 import io.quiesce.steps.DrainRow;
 import io.quiesce.work.Failure;
 import java.util.List;
@@ -127,7 +128,8 @@ class PlannedFlushTest {
     void anUndeletedSnapshotIsNotCalledAFailedFlush() {
         Volume left = volume("a", VolumeState.OWNER_DOWN);
 
-        Failure failure = FlushSentences.undeleted("step", PLAN, sample(Map.of("a", "e1"), left), List.of(left));
+        FlushAnswers answers = new FlushAnswers(PLAN, sample(Map.of("a", "e1"), left), Set.of(), Set.of());
+        Failure failure = FlushSentences.undeleted("step", answers, List.of(left));
 
         assertThat(failure.text()).contains("could not be deleted on 1 volume: vp1/a on e1");
         assertThat(failure.whatSkipMeans()).contains("snapshot").doesNotContain("flushed");

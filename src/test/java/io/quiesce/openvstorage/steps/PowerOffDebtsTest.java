@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.Output;
+import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.DomainState;
+import io.quiesce.openvstorage.MachineListing;
 import io.quiesce.openvstorage.NodeToPowerOff;
 import io.quiesce.openvstorage.PoolToFlush;
 import io.quiesce.openvstorage.ShutdownPlan;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +53,7 @@ class PowerOffDebtsTest {
 
     private static final Target E1 = new Target("ovs", "e1");
     private static final Target M1 = new Target("ovs", "m1");
+    private static final RunningGuests NO_GUESTS = new RunningGuests(Map.of(), Map.of());
     private static final VolumeSample NO_SNAPSHOTS =
             new VolumeSample(List.of(), Map.of(), Map.of(), Set.of(), Map.of());
 
@@ -60,7 +64,7 @@ class PowerOffDebtsTest {
     /** The samples of the flush found so many volumes left. No machine runs. */
     private static BeforePowerOff flushed(boolean forced, long... left) {
         return new BeforePowerOff(
-                samples(left), forced, true, Optional.of(NO_SNAPSHOTS), Map.of(), Map.of(), Map.of(), Optional.empty());
+                samples(left), forced, Set.of(), Optional.of(NO_SNAPSHOTS), NO_GUESTS, Map.of(), Optional.empty());
     }
 
     private static List<Sample> samples(long... left) {
@@ -108,7 +112,7 @@ class PowerOffDebtsTest {
                 "vp1", "a", Optional.empty(), state, "", noSize, noSize, List.of(snapshots), Optional.empty());
         VolumeSample left = new VolumeSample(List.of(volume), Map.of(), Map.of(), Set.of(), Map.of());
         return new BeforePowerOff(
-                samples(0), forced, true, Optional.of(left), Map.of(), Map.of(), Map.of(), Optional.empty());
+                samples(0), forced, Set.of(), Optional.of(left), NO_GUESTS, Map.of(), Optional.empty());
     }
 
     @Test
@@ -127,7 +131,7 @@ class PowerOffDebtsTest {
                 List.of(), Map.of(), Map.of(), Set.of(), Map.of(new Target("ovs", "e1"), "no answer within 120 s"));
 
         assertThat(debts().first(new BeforePowerOff(
-                        samples(0), false, true, Optional.of(silent), Map.of(), Map.of(), Map.of(), Optional.empty())))
+                        samples(0), false, Set.of(), Optional.of(silent), NO_GUESTS, Map.of(), Optional.empty())))
                 .hasValueSatisfying(
                         failure -> assertThat(failure.whatSkipMeans()).isEqualTo("The nodes stay on."));
     }
@@ -143,7 +147,7 @@ class PowerOffDebtsTest {
 
     private static BeforePowerOff later(VolumeSample volumes) {
         return new BeforePowerOff(
-                samples(3), false, false, Optional.of(volumes), Map.of(), Map.of(), Map.of(), Optional.empty());
+                samples(3), false, Set.of("e1"), Optional.of(volumes), NO_GUESTS, Map.of(), Optional.empty());
     }
 
     /** The framework goes on making snapshots until its masters are off. */
@@ -182,8 +186,12 @@ class PowerOffDebtsTest {
     // Virtual machines
 
     private static BeforePowerOff withMachines(Map<Target, List<VirtualMachine>> running, Map<Target, String> unknown) {
+        Map<Target, Reading.NotRead<MachineListing>> failed = new TreeMap<>();
+        CommandResult refused = new CommandResult.Exited(1, Output.EMPTY, Output.EMPTY);
+        unknown.forEach((node, why) -> failed.put(node, new Reading.NotRead<>(why, refused)));
+        RunningGuests guests = new RunningGuests(running, failed);
         return new BeforePowerOff(
-                samples(0), false, true, Optional.of(NO_SNAPSHOTS), running, unknown, Map.of(), Optional.empty());
+                samples(0), false, Set.of(), Optional.of(NO_SNAPSHOTS), guests, Map.of(), Optional.empty());
     }
 
     @Test
@@ -216,7 +224,7 @@ class PowerOffDebtsTest {
 
         assertThat(new PowerOffDebts(ofM1, ShutdownRecord.EMPTY, Set.of())
                         .first(new BeforePowerOff(
-                                List.of(), false, true, Optional.of(NO_SNAPSHOTS), Map.of(), Map.of(), Map.of(), lost)))
+                                List.of(), false, Set.of(), Optional.of(NO_SNAPSHOTS), NO_GUESTS, Map.of(), lost)))
                 .hasValueSatisfying(failure -> {
                     assertThat(failure.text()).isEqualTo("m1: 1 of 3 masters would be left.");
                     assertThat(failure.whatSkipMeans()).isEqualTo("The server stays on.");
@@ -267,6 +275,6 @@ class PowerOffDebtsTest {
     private static BeforePowerOff earlier(CommandResult probe) {
         Map<Target, Sighting> earlier = Map.of(M1, new Sighting(probe, Optional.empty()));
         return new BeforePowerOff(
-                samples(0), false, false, Optional.empty(), Map.of(), Map.of(), earlier, Optional.empty());
+                samples(0), false, Set.of("e1"), Optional.empty(), NO_GUESTS, earlier, Optional.empty());
     }
 }

@@ -4,28 +4,31 @@ import io.quiesce.runbooks.DecisionRule;
 import io.quiesce.steps.RecordPerRun;
 import java.time.Clock;
 import java.time.Instant;
-import org.springframework.stereotype.Component;
+import java.util.Set;
 
-/** Resets the repair attempts and the waiting time when a person retries after a fix, or has volumes restarted. */
-@Component
-final class ResolveServicesRule implements DecisionRule {
+/** Resets the repair attempts and the waiting time of a health check when a person makes one of these choices. */
+final class CheckAfreshRule implements DecisionRule {
 
+    private final String task;
+    private final Set<String> choices;
     private final RecordPerRun<HealthRecord> healthRecords;
     private final Clock clock;
 
-    ResolveServicesRule(RecordPerRun<HealthRecord> healthRecords, Clock clock) {
+    CheckAfreshRule(String task, Set<String> choices, RecordPerRun<HealthRecord> healthRecords, Clock clock) {
+        this.task = task;
+        this.choices = choices;
         this.healthRecords = healthRecords;
         this.clock = clock;
     }
 
     @Override
     public String task() {
-        return "Task_ResolveServices";
+        return task;
     }
 
     @Override
     public void answered(String rootId, String choice, String person) {
-        if (choice.equals("retry") || choice.equals(RestartVolumes.CHOICE)) {
+        if (choices.contains(choice)) {
             healthRecords.change(rootId, record -> record.afresh(Instant.now(clock)));
         }
     }
