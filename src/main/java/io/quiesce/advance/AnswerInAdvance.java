@@ -15,7 +15,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -45,14 +44,14 @@ final class AnswerInAdvance {
             PlanInAdvance plan,
             Alarm alarm,
             Transcript transcript,
-            PlatformTransactionManager transactions) {
+            TransactionTemplate transaction) {
         this.runs = runs;
         this.leases = leases;
         this.questions = questions;
         this.plan = plan;
         this.alarm = alarm;
         this.transcript = transcript;
-        this.transaction = new TransactionTemplate(transactions);
+        this.transaction = transaction;
     }
 
     @Scheduled(fixedDelay = 1000)
@@ -86,8 +85,7 @@ final class AnswerInAdvance {
 
     private void answer(PowerFailureQuestion question, Lease lease) {
         Optional<TaskQuestion> form = questions.of(question.task(), "", List.of());
-        boolean isPlan =
-                form.map(TaskQuestion::question).filter(APPROVE_PLAN::equals).isPresent();
+        boolean isPlan = form.isPresent() && form.get().question().equals(APPROVE_PLAN);
         boolean isPowerAway = question.back() == null;
         if (isPowerAway && isPlan) {
             plan.approve(question, lease).ifPresent(refusal -> raiseAlarm(question, lease, form, Optional.of(refusal)));

@@ -88,9 +88,9 @@ public record Approval(
 
     /** Returns why this person may not approve the request; empty if the person may. */
     public Optional<String> refusal(String person, Collection<String> groups, Instant now) {
-        if (state(now) != ApprovalState.ASKED) {
-            return Optional.of("Nobody can approve this any more: it is %s."
-                    .formatted(state(now).word()));
+        ApprovalState state = state(now);
+        if (state != ApprovalState.ASKED) {
+            return Optional.of("Nobody can approve this any more: it is %s.".formatted(state.word()));
         }
         if (person.equals(askedBy)) {
             return Optional.of("This needs another person than %s, who asked for it.".formatted(person));

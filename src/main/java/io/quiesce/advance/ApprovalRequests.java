@@ -10,7 +10,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Accepts requests to approve a shutdown in advance, and notifies the approvers. */
@@ -23,10 +22,10 @@ public final class ApprovalRequests {
     private final Appeal appeal;
     private final TransactionTemplate transaction;
 
-    ApprovalRequests(Approvals approvals, Appeal appeal, PlatformTransactionManager transactions) {
+    ApprovalRequests(Approvals approvals, Appeal appeal, TransactionTemplate transaction) {
         this.approvals = approvals;
         this.appeal = appeal;
-        this.transaction = new TransactionTemplate(transactions);
+        this.transaction = transaction;
     }
 
     /** Whether the approvers have an address for notices. If not, the requester has to tell them. */

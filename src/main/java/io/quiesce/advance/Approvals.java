@@ -45,31 +45,28 @@ public final class Approvals {
 
     /** False if the approval has changed since the person looked at it. */
     boolean approve(long no, String person) {
-        int changed = jdbc.sql(
-                        """
-                        update approval_in_advance set approved_by = ?, approved_at = ?
-                        where no = ? and approved_by is null and withdrawn_by is null and asked_by <> ?""")
-                .params(person, time(Instant.now(clock)), no, person)
-                .update();
-        return changed == 1;
+        String sql =
+                """
+                update approval_in_advance set approved_by = ?, approved_at = ?
+                where no = ? and approved_by is null and withdrawn_by is null and asked_by <> ?""";
+        return jdbc.sql(sql)
+                        .params(person, time(Instant.now(clock)), no, person)
+                        .update()
+                == 1;
     }
 
     /** Returns false if the approval was already withdrawn. */
     boolean withdraw(long no, String person) {
-        int changed = jdbc.sql(
-                        """
-                        update approval_in_advance set withdrawn_by = ?, withdrawn_at = ?
-                        where no = ? and withdrawn_by is null""")
-                .params(person, time(Instant.now(clock)), no)
-                .update();
-        return changed == 1;
+        String sql =
+                """
+                update approval_in_advance set withdrawn_by = ?, withdrawn_at = ?
+                where no = ? and withdrawn_by is null""";
+        return jdbc.sql(sql).params(person, time(Instant.now(clock)), no).update() == 1;
     }
 
     public Optional<Approval> find(long no) {
-        return jdbc.sql("select * from approval_in_advance where no = ?")
-                .param(no)
-                .query(Approvals::read)
-                .optional();
+        String sql = "select * from approval_in_advance where no = ?";
+        return jdbc.sql(sql).param(no).query(Approvals::read).optional();
     }
 
     /** Returns the newest approvals that have expired or were withdrawn. */
@@ -84,17 +81,19 @@ public final class Approvals {
 
     /** Returns the approvals that are valid now or wait for a second person. */
     public List<Approval> open() {
-        return select(
-                "select * from approval_in_advance where withdrawn_by is null and until > ? order by no",
-                Instant.now(clock));
+        String sql = "select * from approval_in_advance where withdrawn_by is null and until > ? order by no";
+        return select(sql, Instant.now(clock));
+    }
+
+    /** Returns the approvals that would cover a power failure of the cluster now. */
+    List<Approval> of(String cluster) {
+        return of(cluster, Instant.now(clock));
     }
 
     /** Returns the approvals that covered the cluster when the power failed, newest request first. */
     List<Approval> of(String cluster, Instant failure) {
-        return select(
-                        "select * from approval_in_advance where withdrawn_by is null and until > ? order by no desc",
-                        failure)
-                .stream()
+        String sql = "select * from approval_in_advance where withdrawn_by is null and until > ? order by no desc";
+        return select(sql, failure).stream()
                 .filter(approval -> approval.covers(cluster, failure))
                 .toList();
     }
@@ -117,11 +116,8 @@ public final class Approvals {
 
     /** Whether the approval is not withdrawn. Locks its row against withdrawal until the caller's transaction ends. */
     boolean stillCounts(long no) {
-        return jdbc.sql("select no from approval_in_advance where no = ? and withdrawn_by is null for update")
-                .param(no)
-                .query(Long.class)
-                .optional()
-                .isPresent();
+        String sql = "select no from approval_in_advance where no = ? and withdrawn_by is null for update";
+        return jdbc.sql(sql).param(no).query(Long.class).optional().isPresent();
     }
 
     private static Approval read(ResultSet row, int index) throws SQLException {

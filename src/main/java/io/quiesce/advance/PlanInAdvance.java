@@ -20,7 +20,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Answers <i>Approve plan</i> during a power failure, on behalf of people who are away. */
@@ -46,14 +45,14 @@ final class PlanInAdvance {
             Plans plans,
             FormService forms,
             OnBehalf onBehalf,
-            PlatformTransactionManager transactions,
+            TransactionTemplate transaction,
             Clock clock) {
         this.runs = runs;
         this.approvals = approvals;
         this.plans = plans;
         this.forms = forms;
         this.onBehalf = onBehalf;
-        this.transaction = new TransactionTemplate(transactions);
+        this.transaction = transaction;
         this.clock = clock;
     }
 
@@ -68,9 +67,10 @@ final class PlanInAdvance {
      * @return why the plan was not approved; empty if it was
      */
     Optional<String> approve(PowerFailureQuestion question, Lease lease) {
-        if (question.reported().plus(FRESH).isBefore(Instant.now(clock))) {
-            return Optional.of("Nobody has reported since %s that the power is away."
-                    .formatted(Moments.text(question.reported())));
+        Instant reported = question.reported();
+        if (reported.plus(FRESH).isBefore(Instant.now(clock))) {
+            return Optional.of(
+                    "Nobody has reported since %s that the power is away.".formatted(Moments.text(reported)));
         }
         boolean backendToo = "true".equals(lease.settings().get("powerOffBackend"));
         // leave two cases to people: a question that an editor added after the approval, and a changed plan
@@ -92,11 +92,10 @@ final class PlanInAdvance {
     }
 
     private Optional<String> approveBy(Approval approval, PowerFailureQuestion question) {
-        String comment = comment(approval);
         try {
-            boolean isApproved = onBehalf.of(
-                    String.valueOf(approval.approvedBy()), () -> approveUnlessWithdrawn(approval, question, comment));
-            return isApproved ? Optional.empty() : Optional.of("The approval in advance was withdrawn.");
+            return onBehalf.of(String.valueOf(approval.approvedBy()), () -> approveUnlessWithdrawn(approval, question))
+                    ? Optional.empty()
+                    : Optional.of("The approval in advance was withdrawn.");
         } catch (DuplicateKeyException | OutdatedReport e) {
             throw e;
         } catch (RuntimeException e) {
@@ -110,11 +109,11 @@ final class PlanInAdvance {
         }
     }
 
-    private boolean approveUnlessWithdrawn(Approval approval, PowerFailureQuestion question, String comment) {
+    private boolean approveUnlessWithdrawn(Approval approval, PowerFailureQuestion question) {
         return Boolean.TRUE.equals(transaction.execute(status -> {
             boolean stillCounts = approvals.stillCounts(approval.no());
             if (stillCounts) {
-                complete(question, "approve", comment);
+                complete(question, "approve", comment(approval));
             }
             return stillCounts;
         }));

@@ -56,12 +56,8 @@ final class PowerFailureRuns {
     /** Records that the power is back. Returns false if the run has no ongoing power failure. */
     boolean back(String run, String person) {
         // first the update: it waits for an engine that is taking a question just now
-        int changed = jdbc.sql(
-                        """
-                        update power_failure_run set reported_by = ?, back_at = ?
-                        where root_id = ? and back_at is null""")
-                .params(person, now(), run)
-                .update();
+        String sql = "update power_failure_run set reported_by = ?, back_at = ? where root_id = ? and back_at is null";
+        int changed = jdbc.sql(sql).params(person, now(), run).update();
         reopenQuestions(run);
         return changed > 0;
     }

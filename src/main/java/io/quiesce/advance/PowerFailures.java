@@ -12,7 +12,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Starts a shutdown for each cluster that loses its power. An alarm tells all groups whether the shutdown began. */
@@ -21,7 +20,6 @@ public final class PowerFailures {
 
     private static final Logger log = LoggerFactory.getLogger(PowerFailures.class);
 
-    private final ShutdownRunbooks runbooks;
     private final ShutdownRuns shutdowns;
     private final PowerFailureRuns runs;
     private final PowerAlarms alarms;
@@ -29,18 +27,16 @@ public final class PowerFailures {
     private final TransactionTemplate transaction;
 
     PowerFailures(
-            ShutdownRunbooks runbooks,
             ShutdownRuns shutdowns,
             PowerFailureRuns runs,
             PowerAlarms alarms,
             OnBehalf onBehalf,
-            PlatformTransactionManager transactions) {
-        this.runbooks = runbooks;
+            TransactionTemplate transaction) {
         this.shutdowns = shutdowns;
         this.runs = runs;
         this.alarms = alarms;
         this.onBehalf = onBehalf;
-        this.transaction = new TransactionTemplate(transactions);
+        this.transaction = transaction;
     }
 
     /**
@@ -53,7 +49,7 @@ public final class PowerFailures {
 
     /** Returns the clusters that Quiesce can shut down by itself. */
     public List<String> clusters() {
-        return runbooks.clusters();
+        return shutdowns.clusters();
     }
 
     /** Returns why a granted approval no longer covers all its clusters; empty if it does, or is not yet granted. */
@@ -152,11 +148,10 @@ public final class PowerFailures {
     public List<PowerReportOutcome> back(Collection<String> names, String person) {
         List<PowerReportOutcome> goingOn = new ArrayList<>();
         for (String cluster : new LinkedHashSet<>(names)) {
-            Optional<String> run = shutdowns.running(cluster);
-            if (run.isPresent()
-                    && Boolean.TRUE.equals(transaction.execute(status -> back(run.get(), cluster, person)))) {
-                goingOn.add(new PowerReportOutcome(cluster, run.get(), PowerAlarms.GOES_ON));
-            }
+            shutdowns
+                    .running(cluster)
+                    .filter(run -> Boolean.TRUE.equals(transaction.execute(status -> back(run, cluster, person))))
+                    .ifPresent(run -> goingOn.add(new PowerReportOutcome(cluster, run, PowerAlarms.GOES_ON)));
         }
         return goingOn;
     }

@@ -1,11 +1,14 @@
 package io.quiesce.advance;
 
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.runbooks.FurtherFields;
+import io.quiesce.runbooks.rules.Originals;
 import io.quiesce.transcript.Transcript;
-import java.time.Clock;
-import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.camunda.bpm.engine.RuntimeService;
@@ -20,41 +23,50 @@ final class ShutdownRuns {
 
     private static final int LAST_DECISIONS = 20;
 
-    private final ShutdownRunbooks runbooks;
+    private final Inventory inventory;
+    private final Originals runbooks;
+    private final FurtherFields further;
     private final Approvals approvals;
     private final Leases leases;
     private final Transcript transcript;
     private final RuntimeService runtime;
-    private final Clock clock;
 
     ShutdownRuns(
-            ShutdownRunbooks runbooks,
+            Inventory inventory,
+            Originals runbooks,
+            FurtherFields further,
             Approvals approvals,
             Leases leases,
             Transcript transcript,
-            RuntimeService runtime,
-            Clock clock) {
+            RuntimeService runtime) {
+        this.inventory = inventory;
         this.runbooks = runbooks;
+        this.further = further;
         this.approvals = approvals;
         this.leases = leases;
         this.transcript = transcript;
         this.runtime = runtime;
-        this.clock = clock;
+    }
+
+    /** Returns the clusters with a runbook that shuts them down by a plan and needs only the usual start form. */
+    List<String> clusters() {
+        return inventory.clusters().stream()
+                .filter(cluster -> runbooks.starts().containsKey(runbook(cluster)))
+                .filter(cluster -> !further.areAskedBy(runbook(cluster)))
+                .map(Cluster::name)
+                .toList();
+    }
+
+    private static String runbook(Cluster cluster) {
+        return cluster.stack().word() + "-shutdown";
     }
 
     Optional<String> running(String cluster) {
-        Optional<String> runbook = runbooks.of(cluster);
-        if (runbook.isEmpty()) {
-            return Optional.empty();
-        }
+        Optional<String> shutdown = inventory.cluster(cluster).map(ShutdownRuns::runbook);
         return leases.of(cluster)
-                .filter(lease -> lease.runbook().equals(runbook.get()))
+                .filter(lease -> shutdown.equals(Optional.of(lease.runbook())))
                 .map(Lease::rootId)
-                .filter(this::exists);
-    }
-
-    private boolean exists(String run) {
-        return runtime.createProcessInstanceQuery().processInstanceId(run).count() > 0;
+                .filter(leases::runExists);
     }
 
     boolean isAborted(String run) {
@@ -68,10 +80,10 @@ final class ShutdownRuns {
         variables.put("cluster", cluster);
         variables.put("reason", "The power fails, as %s reported.".formatted(person));
         variables.put("drainLimit", ASK_AFTER);
-        if (approvals.of(cluster, Instant.now(clock)).stream().anyMatch(Approval::backend)) {
+        if (approvals.of(cluster).stream().anyMatch(Approval::backend)) {
             variables.put("powerOffBackend", true);
         }
-        return runtime.startProcessInstanceByKey(runbooks.of(cluster).orElseThrow(), variables)
-                .getId();
+        String runbook = runbook(inventory.require(cluster));
+        return runtime.startProcessInstanceByKey(runbook, variables).getId();
     }
 }

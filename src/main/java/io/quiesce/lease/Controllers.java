@@ -84,10 +84,8 @@ public final class Controllers {
     }
 
     private Optional<StoredNodeIdentity> of(String cluster, String node) {
-        return jdbc.sql("select * from controller where cluster = ? and node = ?")
-                .params(cluster, node)
-                .query(IDENTITY)
-                .optional();
+        String sql = "select * from controller where cluster = ? and node = ?";
+        return jdbc.sql(sql).params(cluster, node).query(IDENTITY).optional();
     }
 
     private void replace(StoredNodeIdentity known) {
@@ -99,14 +97,8 @@ public final class Controllers {
                         insert into controller
                             (cluster, node, node_address, machine_id, system_uuid, changed_address, changed_uuid)
                         values (?, ?, ?, ?, ?, ?, ?)""")
-                .params(
-                        known.cluster(),
-                        known.node(),
-                        known.address(),
-                        known.machineId(),
-                        known.systemUuid(),
-                        known.changed().address(),
-                        known.changed().uuid())
+                .params(known.cluster(), known.node(), known.address(), known.machineId(), known.systemUuid())
+                .params(known.changed().address(), known.changed().uuid())
                 .update();
     }
 

@@ -11,15 +11,9 @@ public final class LeaseHeld extends RuntimeException {
         this(holder, runbookName, "Wait for its end or abort it first.");
     }
 
-    private LeaseHeld(Lease holder, String runbookName, String whatToDo) {
+    private LeaseHeld(Lease held, String name, String advice) {
         super("Cluster %s is held by the run '%s' (%s), which %s started on %s. %s"
-                .formatted(
-                        holder.cluster(),
-                        runbookName,
-                        holder.rootId(),
-                        holder.person(),
-                        Moments.text(holder.takenAt()),
-                        whatToDo));
+                .formatted(held.cluster(), name, held.rootId(), held.person(), Moments.text(held.takenAt()), advice));
     }
 
     /** For a holder that has ended, but whose commands may still take effect. */

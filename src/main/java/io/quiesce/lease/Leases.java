@@ -48,7 +48,7 @@ public final class Leases {
             if (isEffectUnknown(held.rootId())) {
                 throw LeaseHeld.effectUnknown(held, runbookName(held.runbook()));
             }
-            if (exists(held.rootId()) || isIn(held.rootId(), "cleaning")) {
+            if (runExists(held.rootId()) || isIn(held.rootId(), "cleaning")) {
                 throw new LeaseHeld(held, runbookName(held.runbook()));
             }
             release(held.rootId());
@@ -69,29 +69,18 @@ public final class Leases {
                         """
                         insert into lease (cluster, root_id, runbook, person, reason, settings, taken_at, state)
                         values (?, ?, ?, ?, ?, ?, ?, 'held')""")
-                .params(
-                        lease.cluster(),
-                        lease.rootId(),
-                        lease.runbook(),
-                        lease.person(),
-                        lease.reason(),
-                        Json.write(lease.settings()),
-                        lease.takenAt().atOffset(ZoneOffset.UTC))
+                .params(lease.cluster(), lease.rootId(), lease.runbook(), lease.person(), lease.reason())
+                .params(Json.write(lease.settings()), lease.takenAt().atOffset(ZoneOffset.UTC))
                 .update();
     }
 
     public Optional<Lease> of(String cluster) {
-        return jdbc.sql("select * from lease where cluster = ?")
-                .param(cluster)
-                .query(this::read)
-                .optional();
+        return select("select * from lease where cluster = ?", cluster).optional();
     }
 
     /** All leases, by cluster. */
     public List<Lease> all() {
-        return jdbc.sql("select * from lease order by cluster")
-                .query(this::read)
-                .list();
+        return select("select * from lease order by cluster").list();
     }
 
     /**
@@ -106,10 +95,7 @@ public final class Leases {
     }
 
     public Optional<Lease> ofRunIfAny(String rootId) {
-        return jdbc.sql("select * from lease where root_id = ?")
-                .param(rootId)
-                .query(this::read)
-                .optional();
+        return select("select * from lease where root_id = ?", rootId).optional();
     }
 
     /** Gives the cluster back; nothing happens if the run holds none. */
@@ -157,19 +143,14 @@ public final class Leases {
     }
 
     private boolean isIn(String rootId, String state) {
-        return jdbc.sql("select count(*) from lease where root_id = ? and state = ?")
-                        .params(rootId, state)
-                        .query(Long.class)
-                        .single()
-                > 0;
+        String sql = "select count(*) from lease where root_id = ? and state = ?";
+        return jdbc.sql(sql).params(rootId, state).query(Long.class).single() > 0;
     }
 
-    private boolean exists(String rootId) {
-        return runtime.getObject()
-                        .createProcessInstanceQuery()
-                        .processInstanceId(rootId)
-                        .count()
-                > 0;
+    /** Whether the engine still has the run. A lease can outlive its run. */
+    public boolean runExists(String rootId) {
+        RuntimeService engine = runtime.getObject();
+        return engine.createProcessInstanceQuery().processInstanceId(rootId).count() > 0;
     }
 
     private String runbookName(String runbook) {
@@ -183,7 +164,11 @@ public final class Leases {
         return definition == null || definition.getName() == null ? runbook : definition.getName();
     }
 
-    private Lease read(ResultSet row, int index) throws SQLException {
+    private JdbcClient.MappedQuerySpec<Lease> select(String sql, Object... values) {
+        return jdbc.sql(sql).params(values).query(Leases::read);
+    }
+
+    private static Lease read(ResultSet row, int index) throws SQLException {
         return new Lease(
                 row.getString("cluster"),
                 row.getString("root_id"),

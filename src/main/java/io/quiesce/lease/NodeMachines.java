@@ -7,7 +7,6 @@ import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
-import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -17,9 +16,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public final class NodeMachines {
-
-    private static final RowMapper<NodeMachine> MACHINE = (row, index) ->
-            new NodeMachine(row.getString("node"), row.getString("machine_id"), row.getString("own_name"));
 
     private final JdbcClient jdbc;
     private final Clock clock;
@@ -69,27 +65,25 @@ public final class NodeMachines {
 
     /** Returns the machines approved in this run, by node. */
     public Map<String, NodeMachine> of(String rootId) {
-        return byNode(jdbc.sql("select * from machine where root_id = ? and approved_at is not null")
-                .param(rootId)
-                .query(MACHINE)
-                .list());
+        return byNode("select * from machine where root_id = ? and approved_at is not null", rootId);
     }
 
     /** Returns the most recently approved machine of each node, across all runs. */
     public Map<String, NodeMachine> lastApproved(String cluster) {
-        return byNode(jdbc.sql(
-                        """
+        return byNode(
+                """
                         select * from machine m
                         where cluster = ? and approved_at =
-                            (select max(approved_at) from machine where cluster = m.cluster and node = m.node)""")
-                .param(cluster)
-                .query(MACHINE)
-                .list());
+                            (select max(approved_at) from machine where cluster = m.cluster and node = m.node)""",
+                cluster);
     }
 
-    private static Map<String, NodeMachine> byNode(Collection<NodeMachine> machines) {
+    private Map<String, NodeMachine> byNode(String sql, String parameter) {
         Map<String, NodeMachine> byNode = new TreeMap<>();
-        machines.forEach(machine -> byNode.put(machine.node(), machine));
+        jdbc.sql(sql).param(parameter).query(row -> {
+            String node = row.getString("node");
+            byNode.put(node, new NodeMachine(node, row.getString("machine_id"), row.getString("own_name")));
+        });
         return byNode;
     }
 }

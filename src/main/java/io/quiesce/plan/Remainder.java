@@ -86,9 +86,8 @@ public record Remainder(String unit, long total, List<RemainingCount> looks, Lis
     private String users() {
         Map<String, Set<String>> usersByType = new TreeMap<>();
         for (RemainingItem thing : things) {
-            usersByType
-                    .computeIfAbsent(String.valueOf(thing.usedBy()), type -> new HashSet<>())
-                    .add(thing.what());
+            String type = String.valueOf(thing.usedBy());
+            usersByType.computeIfAbsent(type, any -> new HashSet<>()).add(thing.what());
         }
         List<String> users = new ArrayList<>();
         usersByType.forEach((type, ids) -> users.add(Naming.counted(ids.size(), type)));

@@ -26,7 +26,7 @@ final class ActsOfDiagram implements DrawnActs {
     public DrawnPlan of(String rootId, UnaryOperator<DrawnAct> given) {
         RunScope scope = nodes.scope(rootId);
         List<DrawnAct> acts = diagrams.of(rootId).acts().stream().map(given).toList();
-        DrawnPlan plan = DrawnPlanner.plan(acts, scope, values.of(rootId));
+        DrawnPlan plan = DrawnPlanner.plan(acts, scope, values.of(scope));
         List<Finding> findings = new ArrayList<>(plan.findings());
         for (DrawnAct act : acts) {
             if (act.bean().equals(StartApplications.BEAN)) {

@@ -1,34 +1,17 @@
 package io.quiesce.steps;
 
-import io.quiesce.lease.Plans;
-import io.quiesce.transcript.Transcript;
 import io.quiesce.transcript.Transcript.ActLine;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.springframework.stereotype.Component;
 
-/** Names the diagram's own acts that remain after an abort. Only the editor knows how to undo them. */
-@Component
+/** Names the diagram's own acts that remain after an abort. Only the editor knows how to undo them. Pure. */
 final class ActsThatStay {
 
-    private final Plans plans;
-    private final Transcript transcript;
-
-    ActsThatStay(Plans plans, Transcript transcript) {
-        this.plans = plans;
-        this.transcript = transcript;
-    }
+    private ActsThatStay() {}
 
     /** Returns empty if the run carried out none of these acts. */
-    Optional<String> sentence(String rootId) {
-        List<DrawnRow> rows = plans.of(rootId)
-                .flatMap(kept -> PlanBody.drawnRows(kept.body()))
-                .orElse(List.of());
-        return sentence(rows, transcript.actLines(rootId));
-    }
-
     static Optional<String> sentence(List<DrawnRow> rows, Set<ActLine> sentLines) {
         String steps = rows.stream()
                 .filter(row -> sentLines.stream().anyMatch(sent -> isOf(row, rows, sent)))

@@ -29,11 +29,7 @@ record AnswerForm(String how) {
      * @param isList whether it may be any number of values
      * @param values none if the answer is empty
      */
-    record CommandAnswer(boolean isList, List<String> values) {
-        CommandAnswer {
-            values = List.copyOf(values);
-        }
-    }
+    record CommandAnswer(boolean isList, List<String> values) {}
 
     /** @throws IllegalArgumentException if the output has no such answer, with the reason as the end of a sentence */
     CommandAnswer of(Exited exited) {
@@ -46,16 +42,14 @@ record AnswerForm(String how) {
                     .formatted(exited.out().bytes()));
         }
         return switch (how) {
-            case "lines" ->
-                new CommandAnswer(
-                        true,
-                        output.lines()
-                                .map(String::strip)
-                                .filter(line -> !line.isEmpty())
-                                .toList());
+            case "lines" -> new CommandAnswer(true, lines(output));
             case TEXT -> new CommandAnswer(false, output.isBlank() ? List.of() : List.of(output.strip()));
             default -> of(field(output));
         };
+    }
+
+    private static List<String> lines(String output) {
+        return output.lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
     }
 
     private JsonNode field(String output) {
@@ -82,6 +76,6 @@ record AnswerForm(String how) {
             }
             values.add(one.isValueNode() ? one.asText() : one.toString());
         }
-        return new CommandAnswer(field.isArray(), values);
+        return new CommandAnswer(field.isArray(), List.copyOf(values));
     }
 }

@@ -1,7 +1,9 @@
 package io.quiesce.steps;
 
+import io.quiesce.lease.PlannedActs;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
+import io.quiesce.plan.PlannedAct;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.StepRefused;
 import java.util.List;
@@ -11,9 +13,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
-/** The approved plan of a run, whatever kind of plan it is. */
+/** Reads the plan of a run, whatever its type. The survey step that made the plan supplies that type. */
 @Component
-public final class AnyPlan {
+public final class AnyPlan implements PlannedActs {
 
     private final Plans plans;
     private final ApprovedPlan approved;
@@ -25,6 +27,14 @@ public final class AnyPlan {
         this.approved = approved;
         this.drawn = drawn;
         this.surveys = Map.copyOf(surveys);
+    }
+
+    @Override
+    public List<PlannedAct> of(StoredPlan plan) {
+        PlanSurvey survey = plan.survey() == null ? null : surveys.get(plan.survey());
+        return survey == null
+                ? List.of()
+                : PlanBody.wholePlan(plan.body(), survey.plan()).acts();
     }
 
     /** @throws StepRefused if nobody has approved the plan of the run, or if it is not the one that was approved */
@@ -52,10 +62,10 @@ public final class AnyPlan {
         of(assignment.rootId()); // throws unless the plan is approved
         List<DrawnRow> intended = intendedRows(assignment, bean);
         if (intended.stream().noneMatch(row -> agreed.get().stream().anyMatch(row::doesTheSameAs))) {
-            String detail = intended.isEmpty()
-                    ? ""
-                    : ": %s, on %s"
-                            .formatted(intended.get(0).what(), intended.get(0).where());
+            String detail = intended.stream()
+                    .findFirst()
+                    .map(row -> ": %s, on %s".formatted(row.what(), row.where()))
+                    .orElse("");
             throw ApprovedPlan.refusal(
                     "The approved plan does not have what this step is about to do%s. Nothing was sent."
                             .formatted(detail));

@@ -53,9 +53,8 @@ public final class ApprovedPlan {
                 .orElseThrow(() -> refusal("Nobody has approved a plan of this run."));
         T surveyed = PlanBody.plan(kept.body(), type);
         Object hash = runtime.getObject().getVariable(rootId, "planHash");
-        String actual = fingerprint(
-                new WholePlan(surveyed, PlanBody.drawnRows(kept.body()).orElse(List.of())),
-                PlanBody.viewDigest(kept.body()));
+        List<DrawnRow> drawnRows = PlanBody.drawnRows(kept.body()).orElse(List.of());
+        String actual = fingerprint(new WholePlan(surveyed, drawnRows), PlanBody.viewDigest(kept.body()));
         if (!kept.hash().equals(actual) || !kept.hash().equals(hash)) {
             throw refusal("The plan is not the one that %s approved: its fingerprint is %s, expected %s."
                     .formatted(kept.approvedBy(), kept.hash().equals(actual) ? hash : actual, kept.hash()));

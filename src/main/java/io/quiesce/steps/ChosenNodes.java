@@ -1,8 +1,8 @@
 package io.quiesce.steps;
 
 import io.quiesce.command.Target;
-import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -45,7 +45,10 @@ final class ChosenNodes {
      * @throws StepRefused if the {@code nodes} input itself selects no node; an empty input never means all
      */
     List<Target> of(Assignment assignment) {
-        RunScope scope = scope(assignment.rootId());
+        return of(assignment, scope(assignment.rootId()));
+    }
+
+    List<Target> of(Assignment assignment, RunScope scope) {
         String selector = assignment.inputs().getOrDefault("nodes", "");
         Optional<String> refusal = scope.refusal(selector);
         if (refusal.isPresent()) {
@@ -63,12 +66,8 @@ final class ChosenNodes {
                 .toList();
     }
 
-    /** The applications of the cluster, without those that a person left out when the run was started. */
-    List<Application> applications(String rootId) {
-        return scope(rootId).remainingApplications();
-    }
-
     RunScope scope(String rootId) {
-        return RunScope.of(leases.ofRun(rootId), inventory);
+        Lease lease = leases.ofRun(rootId);
+        return new RunScope(lease, inventory.require(lease.cluster()));
     }
 }

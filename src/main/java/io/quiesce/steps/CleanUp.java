@@ -1,7 +1,6 @@
 package io.quiesce.steps;
 
 import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
 import io.quiesce.transcript.Origin;
@@ -10,11 +9,11 @@ import io.quiesce.work.Assignment;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
@@ -70,14 +69,15 @@ final class CleanUp {
         Set<Target> unended = transcript.nodesWithOpenActs(rootId);
         Map<Target, CommandResult> results =
                 everywhere.over(targets, target -> assignment.runner().stop(target, Origin.runPrefix(rootId)));
-        Map<Target, Sighting> sightings = probeSilentNodes(results, assignment.runner());
+        // a silent node may be powered off
+        Map<Target, CommandResult> silent = new HashMap<>(results);
+        silent.values().removeIf(result -> !Sighting.mayBeOff(result));
+        Map<Target, Sighting> seen = silent.isEmpty() ? Map.of() : stillThere.ask(silent.keySet(), assignment.runner());
         List<ProcessStop> stops = new ArrayList<>();
-        results.forEach((target, result) -> stops.add(new ProcessStop(
-                target.node(),
-                result,
-                sightings.get(target),
-                askedToGoOff.get(target.node()),
-                unended.contains(target))));
+        results.forEach((target, result) -> {
+            Instant asked = askedToGoOff.get(target.node());
+            stops.add(new ProcessStop(target.node(), result, seen.get(target), asked, unended.contains(target)));
+        });
         return stops;
     }
 
@@ -87,14 +87,5 @@ final class CleanUp {
         return transcript.targets(rootId).stream()
                 .filter(target -> !off.contains(target.node()))
                 .toList();
-    }
-
-    /** Probes the nodes that did not answer, since they may be powered off. */
-    private Map<Target, Sighting> probeSilentNodes(Map<Target, CommandResult> results, CommandRunner runner) {
-        Set<Target> silent = results.entrySet().stream()
-                .filter(result -> Sighting.mayBeOff(result.getValue()))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
-        return silent.isEmpty() ? Map.of() : stillThere.ask(silent, runner);
     }
 }

@@ -47,10 +47,8 @@ final class CleanUpDeletedRun implements Step {
                 .findFirst();
         if (noWayBack.isPresent()) {
             leases.keepAsEffectUnknown(rootId);
-            transcript.note(
-                    rootId,
-                    noWayBack.get()
-                            + ": nothing was ended, and the cluster is kept until an administrator has looked at it.");
+            String kept = ": nothing was ended, and the cluster is kept until an administrator has looked at it.";
+            transcript.note(rootId, noWayBack.get() + kept);
             return Outcome.done();
         }
         if (assignment.round() == 0) {

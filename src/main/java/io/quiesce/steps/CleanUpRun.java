@@ -1,6 +1,7 @@
 package io.quiesce.steps;
 
 import io.quiesce.lease.Leases;
+import io.quiesce.lease.Plans;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -10,6 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Runs after a run is aborted or abandoned. Also names the steps whose effects remain, such as a flag they set. */
@@ -28,14 +30,14 @@ final class CleanUpRun implements Step {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
 
     private final CleanUp cleanUp;
-    private final ActsThatStay acts;
+    private final Plans plans;
     private final Leases leases;
     private final Transcript transcript;
     private final Clock clock;
 
-    CleanUpRun(CleanUp cleanUp, ActsThatStay acts, Leases leases, Transcript transcript, Clock clock) {
+    CleanUpRun(CleanUp cleanUp, Plans plans, Leases leases, Transcript transcript, Clock clock) {
         this.cleanUp = cleanUp;
-        this.acts = acts;
+        this.plans = plans;
         this.leases = leases;
         this.transcript = transcript;
         this.clock = clock;
@@ -53,7 +55,7 @@ final class CleanUpRun implements Step {
         }
         report.done().forEach(sentence -> transcript.note(rootId, sentence));
         report.left().forEach(sentence -> transcript.note(rootId, "Left behind: " + sentence));
-        acts.sentence(rootId).ifPresent(sentence -> transcript.note(rootId, sentence));
+        actsThatStay(rootId).ifPresent(sentence -> transcript.note(rootId, sentence));
         if (!report.unknown().isEmpty()) {
             leases.keepAsEffectUnknown(rootId);
             transcript.note(
@@ -62,6 +64,11 @@ final class CleanUpRun implements Step {
                             .formatted(String.join(", ", report.unknown())));
         }
         return Outcome.done();
+    }
+
+    private Optional<String> actsThatStay(String rootId) {
+        Optional<List<DrawnRow>> rows = plans.of(rootId).flatMap(kept -> PlanBody.drawnRows(kept.body()));
+        return ActsThatStay.sentence(rows.orElse(List.of()), transcript.actLines(rootId));
     }
 
     /** A shutdown cannot be cancelled. Waiting keeps the next run from finding nodes that are about to go down. */

@@ -70,10 +70,8 @@ final class CommandInputs implements InputCheck {
 
     /** Returns why a list of exit codes is invalid, as a sentence without its full stop. */
     static Optional<String> exitCodeFault(String text) {
-        return numbers(text)
-                .filter(code -> code > 255)
-                .findFirst()
-                .map("'exitCodes' has %d, and no exit code is above 255"::formatted);
+        Stream<Integer> tooHigh = numbers(text).filter(code -> code > 255);
+        return tooHigh.findFirst().map("'exitCodes' has %d, and no exit code is above 255"::formatted);
     }
 
     static Stream<Integer> numbers(String text) {

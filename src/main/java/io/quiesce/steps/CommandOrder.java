@@ -15,11 +15,10 @@ import io.quiesce.work.Failure;
 import io.quiesce.work.Step;
 import io.quiesce.work.StepRefused;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -31,23 +30,17 @@ import java.util.TreeMap;
  * @param targets the nodes to run on; at least one, unless {@link #without} removed them all
  * @param line the command line, with placeholders for the {@code values}
  * @param within the time limit, retries included
- * @param success the expected exit codes
- * @param raises whether any other result fails the step; if false, the result is only noted
  * @param acts whether the command changes something; such a command is detached and started only once
  * @param pace how many nodes run it at a time, and the checks before and after
- * @param keepAs the name under which the answer is stored, if it is stored
  */
 record CommandOrder(
         List<Target> targets,
         String line,
         Map<String, List<String>> values,
         Duration within,
-        Set<Integer> success,
-        boolean raises,
         boolean acts,
         CommandPace pace,
-        AnswerForm answer,
-        Optional<String> keepAs) {
+        ExpectedResult expected) {
 
     /** The placeholder for the name of the target node. */
     static final String EACH = "each";
@@ -63,16 +56,12 @@ record CommandOrder(
     private static final String ID = "run-command";
     static final String SKIPPING = "Whatever the command was for is not known to be so on these nodes.";
 
-    /** The capacity of an engine variable, in characters. */
-    private static final int LONGEST_ANSWER = 4000;
-
     private static final int MOST_OUTPUT = 2800;
     private static final int LEAST_OUTPUT = 200;
 
     CommandOrder {
         targets = List.copyOf(targets);
         values = Map.copyOf(values);
-        success = Set.copyOf(success);
     }
 
     /**
@@ -87,7 +76,7 @@ record CommandOrder(
             throw refusal("All nodes that could answer were left out when the run was started.");
         }
         CommandPace remainingPace = new CommandPace(pace.atOnce(), pace.before(), pace.after(), asked);
-        return new CommandOrder(left, line, values, within, success, raises, acts, remainingPace, answer, keepAs);
+        return new CommandOrder(left, line, values, within, acts, remainingPace, expected);
     }
 
     /** Fills in the placeholders of a line for one node. */
@@ -113,10 +102,9 @@ record CommandOrder(
      * @param waited how much of the time limit is used up
      */
     Command command(Target target, Duration waited) {
-        Duration left = within.minus(waited);
-        Duration deadline = left.compareTo(SHORTEST) < 0 ? SHORTEST : left;
+        Duration deadline = Collections.max(List.of(within.minus(waited), SHORTEST));
         return acts
-                ? Command.act(ID, filled(line, target), deadline.compareTo(SLICE) < 0 ? deadline : SLICE)
+                ? Command.act(ID, filled(line, target), Collections.min(List.of(deadline, SLICE)))
                 : Command.read(ID, filled(line, target), deadline);
     }
 
@@ -129,11 +117,15 @@ record CommandOrder(
     Map<Target, String> problems(Map<Target, CommandResult> results) {
         Map<Target, String> problems = new TreeMap<>();
         results.forEach((target, result) -> {
-            if (!(result instanceof Exited exited) || !success.contains(exited.code())) {
+            if (!isExpected(result)) {
                 problems.put(target, problem(result));
             }
         });
         return problems;
+    }
+
+    private boolean isExpected(CommandResult result) {
+        return result instanceof Exited exited && expected.exitCodes().contains(exited.code());
     }
 
     private String problem(CommandResult result) {
@@ -146,25 +138,7 @@ record CommandOrder(
     boolean isFinal(CommandResult result) {
         return acts
                 ? !(result instanceof NotStarted)
-                : result instanceof Exited exited && (success.contains(exited.code()) || exited.isAnswer());
-    }
-
-    /**
-     * Extracts the values to store. Without {@code keepAs} it returns none, however long the answer is.
-     *
-     * @throws IllegalArgumentException if the answer is unreadable or too long; the message ends a sentence
-     */
-    List<String> valuesToKeep(Exited exited) {
-        if (keepAs.isEmpty()) {
-            return List.of();
-        }
-        List<String> values = answer.of(exited).values();
-        int length = String.join(" ", values).length();
-        if (length > LONGEST_ANSWER) {
-            throw new IllegalArgumentException(
-                    "its answer has %d characters, expected %d at the most".formatted(length, LONGEST_ANSWER));
-        }
-        return values;
+                : isExpected(result) || (result instanceof Exited exited && exited.isAnswer());
     }
 
     /** Whether another try may change the result: a node may come back, or an act may still be running. */
@@ -175,8 +149,7 @@ record CommandOrder(
     private boolean mayChange(CommandResult result) {
         return result instanceof ConnectionLost
                 || (acts && result instanceof TimedOut)
-                || (result instanceof NotStarted notStarted
-                        && notStarted.reason().mayPass());
+                || (result instanceof NotStarted unsent && unsent.reason().mayPass());
     }
 
     /** Half of the time waited so far, within bounds. An hour of waiting adds about 120 transcript lines. */

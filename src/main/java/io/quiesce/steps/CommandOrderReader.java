@@ -28,23 +28,23 @@ final class CommandOrderReader {
      */
     static CommandOrder read(Assignment assignment, RunScope scope, Map<String, List<String>> values) {
         boolean acts = isFirstOf(assignment.inputs().getOrDefault("acts", "no"), "acts", "yes", "no");
-        String answer = assignment.inputs().getOrDefault("answer", AnswerForm.TEXT);
-        CommandOrder order = new CommandOrder(
-                targets(assignment.inputs().getOrDefault("nodes", ""), scope),
-                line(assignment.inputs().getOrDefault("command", "")),
-                values,
-                within(assignment.inputs().getOrDefault("within", "PT1M"), acts),
-                exitCodes(assignment.inputs().getOrDefault("exitCodes", "0")),
-                isFirstOf(assignment.inputs().getOrDefault("onFailure", "raise"), "onFailure", "raise", "note"),
-                acts,
-                pace(assignment, scope),
-                new AnswerForm(matching("answer", answer, AnswerForm.PATTERN)),
-                unlessBlank(assignment.inputs().get("keepAs")).map(String::strip));
+        List<Target> targets = targets(assignment.inputs().getOrDefault("nodes", ""), scope);
+        String line = line(assignment.inputs().getOrDefault("command", ""));
+        Duration within = within(assignment.inputs().getOrDefault("within", "PT1M"), acts);
+        Set<Integer> exitCodes = exitCodes(assignment.inputs().getOrDefault("exitCodes", "0"));
+        boolean raises =
+                isFirstOf(assignment.inputs().getOrDefault("onFailure", "raise"), "onFailure", "raise", "note");
+        CommandPace pace = pace(assignment, scope);
+        String how =
+                matching("answer", assignment.inputs().getOrDefault("answer", AnswerForm.TEXT), AnswerForm.PATTERN);
+        Optional<String> keepAs = unlessBlank(assignment.inputs().get("keepAs")).map(String::strip);
+        ExpectedResult expected = new ExpectedResult(exitCodes, raises, new AnswerForm(how), keepAs);
+        CommandOrder order = new CommandOrder(targets, line, values, within, acts, pace, expected);
         // a line that cannot be filled in is refused before the first node gets its command
-        for (Target target : order.targets()) {
-            order.filled(order.line(), target);
-            order.pace().before().ifPresent(check -> order.filled(check, target));
-            order.pace().after().ifPresent(check -> order.filled(check, target));
+        for (Target target : targets) {
+            order.filled(line, target);
+            pace.before().ifPresent(check -> order.filled(check, target));
+            pace.after().ifPresent(check -> order.filled(check, target));
         }
         return order;
     }
@@ -63,15 +63,12 @@ final class CommandOrderReader {
     }
 
     private static List<Target> targets(String selector, RunScope scope) {
-        Optional<String> why = scope.refusal(selector);
-        if (why.isPresent()) {
-            throw refusal(why.get());
-        }
+        scope.refusal(selector).ifPresent(CommandOrderReader::refuse);
         return scope.targets(scope.selectedNodes(selector));
     }
 
     private static Duration within(String text, boolean acts) {
-        refuseIf(CommandInputs.withinFault(text, acts));
+        CommandInputs.withinFault(text, acts).ifPresent(fault -> refuse(fault + "."));
         return Duration.parse(text);
     }
 
@@ -79,14 +76,12 @@ final class CommandOrderReader {
         if (!text.matches(CommandInputs.EXIT_CODES)) {
             throw refusal("'exitCodes' is '%s', expected numbers from 0 to 255 separated by commas.".formatted(text));
         }
-        refuseIf(CommandInputs.exitCodeFault(text));
-        return CommandInputs.numbers(text).collect(Collectors.toSet());
+        CommandInputs.exitCodeFault(text).ifPresent(fault -> refuse(fault + "."));
+        return CommandInputs.numbers(text).collect(Collectors.toUnmodifiableSet());
     }
 
-    private static void refuseIf(Optional<String> fault) {
-        if (fault.isPresent()) {
-            throw refusal(fault.get() + ".");
-        }
+    private static void refuse(String why) {
+        throw refusal(why);
     }
 
     private static String line(String line) {

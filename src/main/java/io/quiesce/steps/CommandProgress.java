@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The progress of a command since the run reached its task. Immutable.
@@ -28,19 +29,17 @@ record CommandProgress(Instant since, List<String> begun, List<String> done, Map
     }
 
     CommandProgress sentTo(List<String> more) {
-        List<String> all = new ArrayList<>(begun);
-        all.addAll(more);
-        return new CommandProgress(since, all, done, answers);
+        return new CommandProgress(
+                since, Stream.concat(begun.stream(), more.stream()).toList(), done, answers);
     }
 
     /** Ends the turn of these nodes and starts the next. Other nodes stay in {@link #begun}. */
     CommandProgress ended(Instant now, Collection<String> nodes, Map<String, List<String>> more) {
         List<String> stillBegun = new ArrayList<>(begun);
         stillBegun.removeAll(nodes);
-        List<String> all = new ArrayList<>(done);
-        all.addAll(nodes);
+        List<String> allDone = Stream.concat(done.stream(), nodes.stream()).toList();
         Map<String, List<String>> allAnswers = new HashMap<>(answers);
         allAnswers.putAll(more);
-        return new CommandProgress(now, stillBegun, all, allAnswers);
+        return new CommandProgress(now, stillBegun, allDone, allAnswers);
     }
 }

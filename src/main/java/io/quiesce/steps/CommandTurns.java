@@ -68,7 +68,7 @@ final class CommandTurns {
     }
 
     Round next(Assignment assignment, CommandOrder order) {
-        return new CurrentTurn(assignment, order, values.progress(assignment)).take();
+        return new CurrentTurn(assignment, order).take();
     }
 
     /** One round of work on the nodes whose turn it is. */
@@ -78,10 +78,10 @@ final class CommandTurns {
         private final CommandOrder order;
         private final CommandProgress progress;
 
-        CurrentTurn(Assignment assignment, CommandOrder order, CommandProgress progress) {
+        CurrentTurn(Assignment assignment, CommandOrder order) {
             this.assignment = assignment;
             this.order = order;
-            this.progress = progress;
+            this.progress = values.progress(assignment);
         }
 
         Round take() {
@@ -107,7 +107,7 @@ final class CommandTurns {
             if (order.isOpen(results, waited)) {
                 return Round.again(CommandOrder.pause(waited));
             }
-            return order.raises() && !order.problems(results).isEmpty()
+            return order.expected().raises() && !order.problems(results).isEmpty()
                     ? failed(results.keySet(), order.failure(results))
                     : checkAndEndTurn(results, waited);
         }
@@ -118,7 +118,7 @@ final class CommandTurns {
                     && refused.values().stream().anyMatch(FailedCheck::isSilence)) {
                 return Round.again(CommandOrder.pause(waited));
             }
-            if (order.raises()) {
+            if (order.expected().raises()) {
                 return Round.failed(order.failureOn(reasons(refused)).skippedBy(LEFT_ALONE));
             }
             note("was not sent", reasons(refused));
@@ -137,12 +137,12 @@ final class CommandTurns {
             Map<String, List<String>> answers = new HashMap<>();
             good.forEach((target, result) -> {
                 try {
-                    answers.put(target.node(), order.valuesToKeep((Exited) result));
+                    answers.put(target.node(), order.expected().valuesToKeep((Exited) result));
                 } catch (IllegalArgumentException unread) {
                     unclear.put(target, String.valueOf(unread.getMessage()));
                 }
             });
-            if (order.raises() && !unclear.isEmpty()) {
+            if (order.expected().raises() && !unclear.isEmpty()) {
                 return failed(results.keySet(), order.failureOn(unclear));
             }
             unclear.putAll(bad);
@@ -188,25 +188,22 @@ final class CommandTurns {
 
         /** Records an act as begun before sending it, because the engine may be killed at any moment. */
         private Map<Target, CommandResult> send(List<Target> targets, Duration waited) {
-            List<String> fresh = new ArrayList<>();
-            if (order.acts()) {
-                targets.forEach(target -> fresh.add(target.node()));
-                fresh.removeAll(progress.begun());
-            }
+            List<String> fresh = new ArrayList<>(order.acts() ? names(targets) : List.of());
+            fresh.removeAll(progress.begun());
             if (!fresh.isEmpty()) {
                 values.keep(assignment, progress.sentTo(fresh));
             }
             Map<Target, CommandResult> results =
                     fanOut.over(targets, target -> assignment.runner().run(target, order.command(target, waited)));
+            // an unsent poll counts as a lost connection, because the act itself was sent in an earlier round
             results.replaceAll(
                     (target, result) -> progress.begun().contains(target.node()) && result instanceof NotStarted silent
-                            ? asLostConnection(silent)
+                            ? new ConnectionLost(silent.why(), Output.EMPTY, Output.EMPTY)
                             : result);
-            List<String> idle = results.entrySet().stream()
-                    .filter(result -> result.getValue() instanceof NotStarted)
-                    .map(result -> result.getKey().node())
+            List<Target> idle = targets.stream()
+                    .filter(target -> results.get(target) instanceof NotStarted)
                     .toList();
-            if (fresh.removeAll(idle)) {
+            if (fresh.removeAll(names(idle))) {
                 values.keep(assignment, progress.sentTo(fresh));
             }
             return results;
@@ -240,11 +237,6 @@ final class CommandTurns {
 
     private static List<String> names(Collection<Target> targets) {
         return targets.stream().map(Target::node).toList();
-    }
-
-    /** Treats an unsent poll as a lost connection, because the act itself was sent in an earlier round. */
-    private static CommandResult asLostConnection(NotStarted silent) {
-        return new ConnectionLost(silent.why(), Output.EMPTY, Output.EMPTY);
     }
 
     /** @param isSilence whether the check failed because no node answered */

@@ -35,7 +35,11 @@ public final class ConfirmedForce {
     static Set<String> silentNodes(JsonNode shown) {
         Set<String> silent = new TreeSet<>();
         for (JsonNode row : shown.path("force").path("what")) {
-            if (!answered(row)) {
+            // earlier releases wrote the sentence only
+            boolean answers = row.has("answers")
+                    ? row.path("answers").asBoolean()
+                    : row.path("state").asText().startsWith("up, but ");
+            if (!answers) {
                 silent.add(row.path("node").asText());
             }
         }
@@ -61,13 +65,6 @@ public final class ConfirmedForce {
     private JsonNode confirmation(String rootId) {
         return Json.readTree(
                 "what a decision was about", transcript.lastShown(rootId).orElse("{}"));
-    }
-
-    private static boolean answered(JsonNode row) {
-        // earlier releases wrote the sentence only
-        return row.has("answers")
-                ? row.path("answers").asBoolean()
-                : row.path("state").asText().startsWith("up, but ");
     }
 
     /** Whether one person chose this force since the given time, and another confirmed it as the next decision. */

@@ -13,8 +13,7 @@ import java.util.Optional;
  * @param presence whether the node answered over SSH; unknown if it was not asked
  * @param system the UUID that the node itself reported when it last answered
  * @param controller the address that identifies the controller; empty if the node has none
- * @param power the power state that the controller reported; empty if it was not asked
- * @param controllerUuid the UUID that the controller reported; empty if it reported none or was not asked
+ * @param answer the report of the controller; empty if it was not asked
  * @param changed whether the power at this controller was seen to change with this node
  */
 record ControlledNode(
@@ -23,9 +22,16 @@ record ControlledNode(
         NodePresence presence,
         Optional<SystemUuid> system,
         String controller,
-        Optional<PowerState> power,
-        Optional<SystemUuid> controllerUuid,
+        Optional<ControllerAnswer> answer,
         boolean changed) {
+
+    Optional<PowerState> power() {
+        return answer.map(ControllerAnswer::power);
+    }
+
+    Optional<SystemUuid> controllerUuid() {
+        return answer.flatMap(ControllerAnswer::uuid);
+    }
 
     boolean hasController() {
         return !controller.isEmpty();
@@ -33,7 +39,7 @@ record ControlledNode(
 
     /** Whether the node answers and its controller, if any, says "on" or "powering on". Some controllers lag. */
     boolean isOn() {
-        PowerState state = power.orElse(null);
+        PowerState state = power().orElse(null);
         boolean hasPower = state instanceof PowerState.On
                 || (state instanceof PowerState.Changing changing && changing.towards() == PowerState.Towards.ON);
         return presence == NodePresence.UP && (!hasController() || hasPower);
@@ -41,13 +47,11 @@ record ControlledNode(
 
     /** Whether the node is down and its controller says "off". */
     boolean isOff() {
-        return presence == NodePresence.DOWN
-                && power.filter(PowerState.Off.class::isInstance).isPresent();
+        return presence == NodePresence.DOWN && power().orElse(null) instanceof PowerState.Off;
     }
 
     /** Whether the node answers although its controller says "off". */
     boolean isContradictory() {
-        return presence == NodePresence.UP
-                && power.filter(PowerState.Off.class::isInstance).isPresent();
+        return presence == NodePresence.UP && power().orElse(null) instanceof PowerState.Off;
     }
 }

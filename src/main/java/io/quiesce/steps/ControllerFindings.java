@@ -53,12 +53,11 @@ record ControllerFindings(
         List<String> proved = nodes(Own.class);
         List<String> unproved = nodes(Unproved.class);
         if (!unproved.isEmpty()) {
+            String provedNames = proved.isEmpty() ? "none" : Naming.firstFew(proved, NAMED);
             findings.add(informs(
                     cluster,
                     "Nothing proves yet that the controllers of %s are their own. A person has to cut the power there. Proved: %s."
-                            .formatted(
-                                    Naming.firstFew(unproved, NAMED),
-                                    proved.isEmpty() ? "none" : Naming.firstFew(proved, NAMED))));
+                            .formatted(Naming.firstFew(unproved, NAMED), provedNames)));
         } else if (!proved.isEmpty()) {
             findings.add(informs(cluster, "Every controller is proved to be that of its node."));
         }
@@ -93,26 +92,24 @@ record ControllerFindings(
 
     /** Reports silent controllers early. A wrong password costs far more time once the nodes are off. */
     private List<Finding> silentControllers(String consequence) {
-        return silent.entrySet().stream()
-                .map(one -> needsConsent(
-                                one.getKey().node(),
-                                "The controller at %s tells nothing: %s. So %s."
-                                        .formatted(places.get(one.getKey()), one.getValue(), consequence))
-                        .ofKind("controller"))
-                .toList();
+        List<Finding> findings = new ArrayList<>();
+        silent.forEach((target, why) -> {
+            String text =
+                    "The controller at %s tells nothing: %s. So %s.".formatted(places.get(target), why, consequence);
+            findings.add(needsConsent(target.node(), text).ofKind("controller"));
+        });
+        return findings;
     }
 
     private List<Finding> contradictions() {
         List<Finding> findings = new ArrayList<>();
         ownerships.forEach((target, ownership) -> {
             if (ownership instanceof Contradicted contradicted) {
+                String owner = contradicted.owner().map(Target::node).orElse("another machine");
                 findings.add(blocks(
                         target.node(),
                         "%s answers, and the controller at %s says that it is off. So this is the controller of %s. Correct the inventory."
-                                .formatted(
-                                        target.node(),
-                                        places.get(target),
-                                        contradicted.owner().map(Target::node).orElse("another machine"))));
+                                .formatted(target.node(), places.get(target), owner)));
             }
         });
         return findings;

@@ -60,7 +60,7 @@ final class ControllerLook {
     }
 
     /** The current answers of one node and its controller. */
-    private record NodeAndController(CommandResult host, Optional<PowerState> power, Optional<SystemUuid> shown) {}
+    private record NodeAndController(CommandResult host, Optional<ControllerAnswer> controller) {}
 
     /**
      * Probes the given nodes.
@@ -95,7 +95,7 @@ final class ControllerLook {
 
     private NodeAndController ask(Target target, CommandRunner runner) {
         if (!node(target).canShowItsPower()) {
-            return new NodeAndController(askIdentity(target, runner), Optional.empty(), Optional.empty());
+            return new NodeAndController(askIdentity(target, runner), Optional.empty());
         }
         Power control = new Power(runner);
         PowerState power = control.read(target);
@@ -105,7 +105,7 @@ final class ControllerLook {
             // the node may have come up between the two queries
             power = control.read(target);
         }
-        return new NodeAndController(host, Optional.of(power), shown);
+        return new NodeAndController(host, Optional.of(new ControllerAnswer(power, shown)));
     }
 
     private Node node(Target target) {
@@ -128,19 +128,15 @@ final class ControllerLook {
 
     private static ControlledNode controlledNode(
             Target target, Node node, @Nullable NodeAndController answers, @Nullable StoredNodeIdentity stored) {
-        Optional<SystemUuid> shown = answers == null ? Optional.empty() : answers.shown();
-        ProvedController now = new ProvedController(
-                node.controller(), shown.map(SystemUuid::text).orElse(""));
-        return new ControlledNode(
-                target,
-                machine(node),
-                answers == null ? NodePresence.UNKNOWN : NodePresence.of(answers.host()),
-                stored == null ? Optional.empty() : SystemUuid.in(stored.systemUuid()),
-                node.controller(),
-                answers == null ? Optional.empty() : answers.power(),
-                shown,
-                !node.controller().isEmpty()
-                        && stored != null
-                        && stored.changed().equals(now));
+        NodePresence presence = answers == null ? NodePresence.UNKNOWN : NodePresence.of(answers.host());
+        Optional<ControllerAnswer> answer = answers == null ? Optional.empty() : answers.controller();
+        Optional<SystemUuid> system = stored == null ? Optional.empty() : SystemUuid.in(stored.systemUuid());
+        String address = node.controller();
+        Optional<SystemUuid> shown = answer.flatMap(ControllerAnswer::uuid);
+        ProvedController now =
+                new ProvedController(address, shown.map(SystemUuid::text).orElse(""));
+        boolean changed =
+                !address.isEmpty() && stored != null && stored.changed().equals(now);
+        return new ControlledNode(target, machine(node), presence, system, address, answer, changed);
     }
 }

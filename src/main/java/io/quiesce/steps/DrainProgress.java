@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Derives a drain's verdict, rate, forecast and next pause from its samples. Pure.
@@ -55,15 +56,9 @@ record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter)
 
     /** Returns when the amount last reached a new low. The first sample counts as a low. */
     Instant lastMove() {
-        Instant moved = samples.get(0).at();
-        long least = samples.get(0).left();
-        for (Sample sample : samples) {
-            if (sample.left() < least) {
-                least = sample.left();
-                moved = sample.at();
-            }
-        }
-        return moved;
+        long least = samples.stream().mapToLong(Sample::left).min().orElseThrow();
+        Stream<Sample> lows = samples.stream().filter(sample -> sample.left() == least);
+        return lows.findFirst().orElseThrow().at();
     }
 
     /** Returns the samples of the last five minutes, on which the forecast is based. */

@@ -11,7 +11,6 @@ import io.quiesce.work.Outcome;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -60,11 +59,7 @@ public final class Drains {
         this.clock = clock;
     }
 
-    /**
-     * The expected course of a drain.
-     *
-     * @param moving whether the recent samples show progress
-     */
+    /** How long the rest of a drain will take, and whether its recent samples show progress. */
     record Outlook(Optional<Duration> forecast, boolean moving) {}
 
     /**
@@ -113,9 +108,8 @@ public final class Drains {
     /** @param looks the rows of the recent samples */
     static Outlook byPercent(DrainProgress progress, List<SampledRows> looks) {
         List<Sample> recent = progress.recent();
-        return new Outlook(
-                PercentForecast.of(looks),
-                lastChange(recent).isAfter(recent.get(0).at()));
+        boolean moving = lastChange(recent).isAfter(recent.get(0).at());
+        return new Outlook(PercentForecast.of(looks), moving);
     }
 
     /** Returns the rows stored with a sample, at most {@link #MOST_ROWS}. */
@@ -143,22 +137,18 @@ public final class Drains {
         long total = before.stream().mapToLong(Sample::total).max().orElse(0);
         Sample sample = new Sample(Instant.now(clock), left, Math.max(total, left), unit, Json.write(bounded(rows)));
         transcript.recordSample(assignment.rootId(), drain, sample);
-        List<Sample> samples = new ArrayList<>(before);
-        samples.add(sample);
-        return samples;
+        return Stream.concat(before.stream(), Stream.of(sample)).toList();
     }
 
+    /** Counts from when a person last chose "wait", even if that happened during this sample. */
     private DrainProgress progress(Assignment assignment, List<Sample> samples) {
-        return new DrainProgress(
-                samples, rebased(assignment).orElse(samples.get(0).at()), settings.stuckAfter());
-    }
-
-    /** Returns when a person last chose "wait", even if that happened during this sample. */
-    private Optional<Instant> rebased(Assignment assignment) {
-        return Stream.concat(Stream.ofNullable(assignment.inputs().get("drainRebasedAt")), rebasedNow(assignment))
+        Stream<String> given = Stream.ofNullable(assignment.inputs().get("drainRebasedAt"));
+        Instant rebased = Stream.concat(given, rebasedNow(assignment))
                 .filter(text -> !text.isBlank())
                 .map(Instant::parse)
-                .max(Comparator.naturalOrder());
+                .max(Comparator.naturalOrder())
+                .orElse(samples.get(0).at());
+        return new DrainProgress(samples, rebased, settings.stuckAfter());
     }
 
     private Stream<String> rebasedNow(Assignment assignment) {
@@ -167,12 +157,8 @@ public final class Drains {
                 engine.createProcessInstanceQuery().rootProcessInstanceId(assignment.rootId()).list().stream()
                         .map(ProcessInstance::getId)
                         .toArray(String[]::new);
-        return engine
-                .createVariableInstanceQuery()
-                .processInstanceIdIn(instances)
-                .variableName("drainRebasedAt")
-                .list()
-                .stream()
+        var variables = engine.createVariableInstanceQuery().processInstanceIdIn(instances);
+        return variables.variableName("drainRebasedAt").list().stream()
                 .map(VariableInstance::getValue)
                 .filter(String.class::isInstance)
                 .map(String.class::cast);

@@ -8,6 +8,7 @@ import io.quiesce.work.Step;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
@@ -33,8 +34,8 @@ final class DrawnCommand {
     /** @param bean the bean name of the step in the diagram */
     Outcome run(Assignment assignment, String bean) {
         RunScope scope = nodes.scope(assignment.rootId());
-        CommandOrder order = CommandOrderReader.read(assignment, scope, values.of(assignment.rootId()))
-                .without(scope.leaveOut());
+        CommandOrder order =
+                CommandOrderReader.read(assignment, scope, values.of(scope)).without(scope.leaveOut());
         if (order.targets().isEmpty()) {
             return keepAnswer(assignment, order, List.of());
         }
@@ -45,9 +46,14 @@ final class DrawnCommand {
         if (round.again().isPresent()) {
             return Outcome.again(round.again().get());
         }
-        return round.failure()
-                .map(failure -> failed(assignment, order, failure))
-                .orElseGet(() -> answered(assignment, order, round.answers()));
+        if (round.failure().isPresent()) {
+            return failed(assignment, order, round.failure().get());
+        }
+        Set<List<String>> different = new HashSet<>(round.answers().values());
+        if (different.size() > 1) {
+            return failed(assignment, order, disagreement(order, round.answers()));
+        }
+        return keepAnswer(assignment, order, different.stream().findFirst().orElse(List.of()));
     }
 
     private Outcome failed(Assignment assignment, CommandOrder order, Failure failure) {
@@ -55,21 +61,14 @@ final class DrawnCommand {
         return Outcome.failed(failure, keepAnswer(assignment, order, List.of()));
     }
 
-    private Outcome answered(Assignment assignment, CommandOrder order, Map<String, List<String>> answers) {
-        Set<List<String>> different = new HashSet<>(answers.values());
-        if (different.size() > 1) {
-            return failed(assignment, order, disagreement(order, answers));
-        }
-        return keepAnswer(assignment, order, different.stream().findFirst().orElse(List.of()));
-    }
-
     /** Stores the answer for later commands and the diagram. Even an empty answer must replace the previous one. */
     private Outcome.Done keepAnswer(Assignment assignment, CommandOrder order, List<String> answer) {
-        if (order.keepAs().isEmpty()) {
+        Optional<String> name = order.expected().keepAs();
+        if (name.isEmpty()) {
             return new Outcome.Done(Map.of(), Map.of());
         }
-        values.keep(assignment.rootId(), order.keepAs().get(), answer);
-        return new Outcome.Done(Map.of(order.keepAs().get(), String.join(" ", answer)), Map.of());
+        values.keep(assignment.rootId(), name.get(), answer);
+        return new Outcome.Done(Map.of(name.get(), String.join(" ", answer)), Map.of());
     }
 
     private static Failure disagreement(CommandOrder order, Map<String, List<String>> answers) {

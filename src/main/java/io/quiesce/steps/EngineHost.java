@@ -22,19 +22,13 @@ public final class EngineHost {
 
     EngineHost(Path... files) {
         for (Path file : files) {
-            read(file);
-        }
-    }
-
-    private void read(Path file) {
-        try {
-            String id = Files.readString(file).strip();
-            if (!id.isEmpty()) {
-                ids.add(id);
+            try {
+                ids.add(Files.readString(file).strip());
+            } catch (IOException notThere) {
+                // a machine without this file is not identified by it
             }
-        } catch (IOException notThere) {
-            // a machine without this file is not identified by it
         }
+        ids.removeIf(String::isEmpty);
     }
 
     public Set<String> ids() {

@@ -10,6 +10,7 @@ import io.quiesce.hosts.PowerOff.PowerOffAnswer;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -61,7 +62,9 @@ public final class GoOffRequest {
                     }
                 });
         silent.removeIf(target -> askedBefore.contains(target.node()));
-        Unheard unheard = unheard(silent, assignment, step);
+        Unheard unheard = silent.isEmpty()
+                ? new Unheard(Map.of(), List.of())
+                : Unheard.of(stillThere.ask(silent, assignment.runner()), retried.unclear(assignment.rootId(), step));
         refused.putAll(unheard.reasons());
         return refused.isEmpty()
                 ? Optional.empty()
@@ -79,12 +82,6 @@ public final class GoOffRequest {
 
     private static Reading<PowerOffAnswer> notAsked(String why) {
         return new Reading.NotRead<>(why, new NotStarted(Reason.WRONG_MACHINE, why));
-    }
-
-    private Unheard unheard(Set<Target> silent, Assignment assignment, String step) {
-        return silent.isEmpty()
-                ? Unheard.NONE
-                : Unheard.of(stillThere.ask(silent, assignment.runner()), retried.unclear(assignment.rootId(), step));
     }
 
     /** A lost answer is no failure, since the request may have arrived. A later probe checks the node. */

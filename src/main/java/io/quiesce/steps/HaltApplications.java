@@ -64,22 +64,24 @@ final class HaltApplications implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         plans.of(assignment.rootId()); // throws unless the plan is approved
-        List<Target> chosen = nodes.of(assignment);
-        if (chosen.isEmpty()) {
-            return Outcome.done();
-        }
+        RunScope scope = nodes.scope(assignment.rootId());
+        List<Target> chosen = nodes.of(assignment, scope);
+        return chosen.isEmpty() ? Outcome.done() : haltNext(assignment, scope, chosen);
+    }
+
+    private Outcome haltNext(Assignment assignment, RunScope scope, List<Target> chosen) {
         Applications applications = new Applications(assignment.runner());
-        for (Application application : nodes.applications(assignment.rootId())) {
+        for (Application application : scope.remainingApplications()) {
+            Map<Target, Reading<Boolean>> runs = fanOut.over(chosen, target -> applications.runs(target, application));
             List<Target> running = new ArrayList<>();
             Map<Target, String> silent = new TreeMap<>();
-            fanOut.over(chosen, target -> applications.runs(target, application))
-                    .forEach((target, reading) -> {
-                        if (reading instanceof Reading.NotRead<Boolean> unread) {
-                            silent.put(target, unread.why());
-                        } else if (reading.asOptional().orElse(false)) {
-                            running.add(target);
-                        }
-                    });
+            runs.forEach((target, reading) -> {
+                if (reading instanceof Reading.NotRead<Boolean> unread) {
+                    silent.put(target, unread.why());
+                } else if (reading.orElseThrow()) {
+                    running.add(target);
+                }
+            });
             if (!silent.isEmpty()) {
                 return Outcome.disturbed(Failures.onNodes(name(), silent, SKIPPING));
             }
@@ -97,12 +99,9 @@ final class HaltApplications implements Step {
                 records.halted(assignment.rootId(), new HaltedApplication(target.node(), application.name())));
         Map<Target, String> refused = new TreeMap<>();
         fanOut.over(running, target -> applications.halt(target, application)).forEach((target, reading) -> {
-            if (reading instanceof Reading.Read<ActReceipt> read
-                    && !read.value().accepted()) {
-                refused.put(
-                        target,
-                        application.name() + " could not be halted: "
-                                + read.value().lastLine());
+            ActReceipt receipt = reading.asOptional().orElse(null);
+            if (receipt != null && !receipt.accepted()) {
+                refused.put(target, application.name() + " could not be halted: " + receipt.lastLine());
             }
         });
         return refused.isEmpty()

@@ -62,18 +62,14 @@ final class HostInspection {
 
     private List<Finding> beforeOff(
             Cluster cluster, Set<String> going, Collection<NodeMachine> seen, CommandRunner runner) {
-        List<Finding> findings = new ArrayList<>(Identity.beforeOff(identities(seen), going, engineHost.ids()));
+        List<Identity> identities = seen.stream()
+                .map(one -> new Identity(one.node(), one.name(), one.id().isEmpty() ? List.of() : List.of(one.id())))
+                .toList();
+        List<Finding> findings = new ArrayList<>(Identity.beforeOff(identities, going, engineHost.ids()));
         controllers.beforeShutdown(cluster.name(), runner).stream()
                 .filter(finding -> going.contains(finding.subject()))
                 .forEach(findings::add);
         return findings;
-    }
-
-    private static List<Identity> identities(Collection<NodeMachine> seen) {
-        return seen.stream()
-                .map(machine -> new Identity(
-                        machine.node(), machine.name(), machine.id().isEmpty() ? List.of() : List.of(machine.id())))
-                .toList();
     }
 
     /** Returns the programs that each node needs, as far as the commands of the diagram show it. */
@@ -123,10 +119,9 @@ final class HostInspection {
         }
         if (!seen.lacks().isEmpty()) {
             // only informs, since the programs are guessed from the words of the command line
-            findings.add(Finding.informs(
-                    node,
-                    "Programs seem to be missing that commands of the diagram call: %s."
-                            .formatted(String.join(", ", seen.lacks()))));
+            String text = "Programs seem to be missing that commands of the diagram call: %s."
+                    .formatted(String.join(", ", seen.lacks()));
+            findings.add(Finding.informs(node, text));
         }
         return findings;
     }

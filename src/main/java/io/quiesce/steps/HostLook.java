@@ -15,6 +15,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,11 +51,7 @@ final class HostLook {
      * @param skew how far its clock is off at the least
      * @param lacks programs that it does not have
      */
-    record InspectedHost(NodeMachine machine, Duration skew, List<String> lacks) {
-        InspectedHost {
-            lacks = List.copyOf(lacks);
-        }
-    }
+    record InspectedHost(NodeMachine machine, Duration skew, List<String> lacks) {}
 
     /** @param programs the required programs, by node name */
     Map<Target, Reading<InspectedHost>> at(
@@ -97,7 +94,6 @@ final class HostLook {
     private static Duration skew(Instant hostTime, Instant before, Instant after) {
         Duration late = Duration.between(hostTime.plusSeconds(1), before);
         Duration early = Duration.between(after, hostTime);
-        Duration most = late.compareTo(early) > 0 ? late : early;
-        return most.isNegative() ? Duration.ZERO : most;
+        return Collections.max(List.of(late, early, Duration.ZERO));
     }
 }

@@ -37,9 +37,7 @@ final class KeepDebts implements RunOver {
     @Override
     public void over(String rootId) {
         for (StackSupport stack : stacks) {
-            for (Debt debt : stack.owed(rootId)) {
-                debts.keep(rootId, debt);
-            }
+            stack.owed(rootId).forEach(debt -> debts.keep(rootId, debt));
         }
         Debt.of(DebtKind.NODES_ON, stayOn(rootId)).ifPresent(debt -> debts.keep(rootId, debt));
         int leftOut = skipped.times(rootId, TOLD_BY_DIAGRAM)
@@ -57,11 +55,10 @@ final class KeepDebts implements RunOver {
     static int waitsLeftOut(List<RecordedDecision> decisions) {
         int waits = 0;
         for (int i = 1; i < decisions.size(); i++) {
-            RecordedDecision asked = decisions.get(i);
-            boolean isWait = (asked.task().equals("Task_DecideLongWait")
-                            && asked.choice().equals("proceed"))
-                    || (asked.task().equals("Task_ResolveFailure")
-                            && asked.choice().equals("skip"));
+            String task = decisions.get(i).task();
+            String choice = decisions.get(i).choice();
+            boolean isWait = (task.equals("Task_DecideLongWait") && choice.equals("proceed"))
+                    || (task.equals("Task_ResolveFailure") && choice.equals("skip"));
             if (isWait && decisions.get(i - 1).choice().equals("confirm")) {
                 waits++;
             }

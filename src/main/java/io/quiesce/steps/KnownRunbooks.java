@@ -22,15 +22,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class KnownRunbooks implements Originals {
 
-    private static final Map<String, StartSetting> USUAL = Map.of(
-            "drainLimit",
-            StartSetting.DRAIN_LIMIT,
-            "node",
-            StartSetting.ANY_NODE,
-            LeaveOut.SETTING,
-            StartSetting.LEAVE_OUT);
-
-    private static final Set<String> ALWAYS = Set.of("cluster", "reason");
+    private static final Map<String, StartSetting> USUAL = Map.ofEntries(
+            Map.entry("drainLimit", StartSetting.DRAIN_LIMIT),
+            Map.entry("node", StartSetting.ANY_NODE),
+            Map.entry(LeaveOut.SETTING, StartSetting.LEAVE_OUT));
 
     private final Map<String, Map<String, StartSetting>> settings = new TreeMap<>();
     private final List<Stack> stacksWithoutSupport;
@@ -64,7 +59,7 @@ final class KnownRunbooks implements Originals {
     }
 
     private static RunbookStartVariables start(Map<String, StartSetting> settings) {
-        Set<String> required = new TreeSet<>(ALWAYS);
+        Set<String> required = new TreeSet<>(StartVariables.ALWAYS);
         Set<String> optional = new TreeSet<>();
         settings.forEach((name, setting) -> (setting.defaultValue() == null ? required : optional).add(name));
         return new RunbookStartVariables(required, optional);
@@ -73,7 +68,7 @@ final class KnownRunbooks implements Originals {
     /** Returns the start variables from the fields that an editor added to the start form. */
     Map<String, @Nullable Object> furtherFields(
             String runbook, Map<String, @Nullable Object> given, Set<String> formFields) {
-        Set<String> known = new TreeSet<>(ALWAYS);
+        Set<String> known = new TreeSet<>(StartVariables.ALWAYS);
         settingsOf(runbook).ifPresent(its -> known.addAll(its.keySet()));
         Map<String, @Nullable Object> further = new TreeMap<>(given);
         further.keySet().removeIf(name -> !formFields.contains(name) || known.contains(name));
@@ -88,12 +83,9 @@ final class KnownRunbooks implements Originals {
     StartVariables checkStart(String runbook, Map<String, @Nullable Object> given) {
         Optional<Map<String, StartSetting>> known = settingsOf(runbook);
         if (known.isEmpty()) {
-            Set<String> originals = settings.keySet();
+            String example = settings.keySet().iterator().next();
             throw new StartRefused("The runbook '%s' is none of %s, nor by its id a copy of one of them, such as %s-…."
-                    .formatted(
-                            runbook,
-                            String.join(", ", originals),
-                            originals.iterator().next()));
+                    .formatted(runbook, String.join(", ", settings.keySet()), example));
         }
         return StartVariables.of(runbook, known.get(), given);
     }

@@ -52,7 +52,6 @@ public record LeaveOut(Set<String> names) {
      * @param node the name of the node that the run is about; empty if it is about the whole cluster
      */
     Optional<String> refusal(Cluster cluster, Optional<String> node) {
-        List<String> nodes = cluster.nodes().stream().map(Node::name).toList();
         for (String name : new TreeSet<>(names)) {
             long matches = candidates(cluster).values().stream()
                     .filter(ofOneKind -> ofOneKind.contains(name))
@@ -64,6 +63,7 @@ public record LeaveOut(Set<String> names) {
         if (node.filter(names::contains).isPresent()) {
             return Optional.of("The run is about the node '%s', so it cannot be left out.".formatted(node.get()));
         }
+        List<String> nodes = cluster.nodes().stream().map(Node::name).toList();
         return !nodes.isEmpty() && names.containsAll(nodes)
                 ? Optional.of("All nodes of the cluster '%s' are left out, and nothing remains to be done."
                         .formatted(cluster.name()))

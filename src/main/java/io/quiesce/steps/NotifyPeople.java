@@ -2,7 +2,6 @@ package io.quiesce.steps;
 
 import io.quiesce.command.FilledLine;
 import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.InputKind;
@@ -47,29 +46,25 @@ import org.springframework.stereotype.Component;
 @Component
 final class NotifyPeople implements Step {
 
-    private final Leases leases;
+    private final ChosenNodes nodes;
     private final RunValues values;
     private final Messenger messenger;
 
-    NotifyPeople(Leases leases, RunValues values, Messenger messenger) {
-        this.leases = leases;
+    NotifyPeople(ChosenNodes nodes, RunValues values, Messenger messenger) {
+        this.nodes = nodes;
         this.values = values;
         this.messenger = messenger;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
-        Lease lease = leases.ofRun(assignment.rootId());
+        RunScope scope = nodes.scope(assignment.rootId());
+        Lease lease = scope.lease();
         List<String> groups = List.of(assignment.input("groups").strip().split(" *, *"));
-        String text = FilledLine.of(assignment.input("text")).asText(values.of(assignment.rootId()));
-        messenger.take(new RunbookMessage(
-                "message-" + assignment.workId(),
-                assignment.rootId(),
-                lease.cluster(),
-                lease.person(),
-                lease.reason(),
-                groups,
-                text));
+        String text = FilledLine.of(assignment.input("text")).asText(values.of(scope));
+        String id = "message-" + assignment.workId();
+        messenger.take(
+                new RunbookMessage(id, lease.rootId(), lease.cluster(), lease.person(), lease.reason(), groups, text));
         return Outcome.done();
     }
 }

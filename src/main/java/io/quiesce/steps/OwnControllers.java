@@ -2,6 +2,7 @@ package io.quiesce.steps;
 
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
+import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.lease.Controllers;
@@ -124,10 +125,9 @@ public final class OwnControllers {
         }
         controllers.keepBefore(rootId, Map.of());
         List<ControlledNode> now = probe(target.cluster(), runner);
-        if (leases.all().size() > 1 || !PowerChange.proves(target, before, PowerChange.byNode(now))) {
-            return;
+        if (leases.all().size() <= 1 && PowerChange.proves(target, before, PowerChange.byNode(now))) {
+            now.stream().filter(node -> node.node().equals(target)).forEach(node -> keepProof(rootId, node));
         }
-        now.stream().filter(node -> node.node().equals(target)).forEach(node -> keepProof(rootId, node));
     }
 
     private void keepProof(String rootId, ControlledNode node) {
@@ -176,10 +176,7 @@ public final class OwnControllers {
     }
 
     private boolean hasController(Target target) {
-        return inventory
-                .require(target.cluster())
-                .node(target.node())
-                .filter(Node::canShowItsPower)
-                .isPresent();
+        Cluster cluster = inventory.require(target.cluster());
+        return cluster.node(target.node()).filter(Node::canShowItsPower).isPresent();
     }
 }

@@ -48,9 +48,8 @@ sealed interface Ownership {
                 node.controllerUuid().map(uuid -> owners(uuid, all)).orElseGet(List::of);
         boolean isAmongOwners =
                 owners.stream().anyMatch(owner -> owner.machine().equals(node.machine()));
-        Optional<Target> another = isAmongOwners || owners.isEmpty()
-                ? Optional.empty()
-                : Optional.of(owners.get(0).node());
+        Optional<Target> another =
+                isAmongOwners ? Optional.empty() : owners.stream().findFirst().map(ControlledNode::node);
         if (node.isContradictory()) {
             return new Contradicted(another);
         }

@@ -23,7 +23,7 @@ final class PlanChanges {
         now.findings().stream()
                 .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
                 .filter(finding -> agreed.findings().stream().noneMatch(before -> before.covers(finding)))
-                .forEach(finding -> changes.add(new PlanChange(PlanChange.FOUND, finding.subject(), finding.text())));
+                .forEach(finding -> changes.add(new PlanChange("new finding", finding.subject(), finding.text())));
         if (!agreed.hash().equals(now.hash())) {
             changes.addAll(acts(agreed, now));
         }
@@ -33,14 +33,12 @@ final class PlanChanges {
     private static List<PlanChange> acts(Surveyed agreed, Surveyed now) {
         List<PlanChange> changes = new ArrayList<>();
         without(now.acts(), agreed.acts())
-                .forEach(act -> changes.add(new PlanChange(PlanChange.ADDED, act.where(), act.what())));
+                .forEach(act -> changes.add(new PlanChange("will be done too", act.where(), act.what())));
         without(agreed.acts(), now.acts())
-                .forEach(act -> changes.add(new PlanChange(PlanChange.DROPPED, act.where(), act.what())));
+                .forEach(act -> changes.add(new PlanChange("will not be done any more", act.where(), act.what())));
         if (changes.isEmpty()) {
-            changes.add(new PlanChange(
-                    PlanChange.OTHER,
-                    now.cluster(),
-                    "The same is done, with other details, such as the id of a machine."));
+            String what = "The same is done, with other details, such as the id of a machine.";
+            changes.add(new PlanChange("differs", now.cluster(), what));
         }
         return changes;
     }

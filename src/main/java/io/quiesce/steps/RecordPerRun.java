@@ -28,12 +28,8 @@ public final class RecordPerRun<T> {
     }
 
     public void change(String rootId, UnaryOperator<T> change) {
-        rows.change(
-                kind,
-                rootId,
-                leases.ofRun(rootId).cluster(),
-                Json.write(empty),
-                body -> Json.write(change.apply(read(body))));
+        String cluster = leases.ofRun(rootId).cluster();
+        rows.change(kind, rootId, cluster, Json.write(empty), body -> Json.write(change.apply(read(body))));
     }
 
     public T read(String body) {

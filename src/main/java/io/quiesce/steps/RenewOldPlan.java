@@ -95,11 +95,9 @@ final class RenewOldPlan implements Step {
         if (changes.isEmpty()) {
             plans.approve(rootId, agreed.by());
             machines.approve(rootId);
-            transcript.note(rootId, verdict);
-            return surveyed;
         }
         transcript.note(rootId, verdict);
-        return Outcome.failed(failure(verdict), withChanges(surveyed, agreed, changes));
+        return changes.isEmpty() ? surveyed : Outcome.failed(failure(verdict), withChanges(surveyed, agreed, changes));
     }
 
     private String verdict(AgreedPlan agreed, int changes) {

@@ -60,13 +60,13 @@ final class ReportNodeStates implements Step {
         String rootId = assignment.rootId();
         Map<Target, Sighting> seen = look(assignment);
         Map<String, String> states = new TreeMap<>();
-        transcript
-                .targets(rootId)
-                .forEach(target -> states.put(
-                        target.node(), "not in the inventory any more, so nobody was asked whether it is up"));
+        for (Target target : transcript.targets(rootId)) {
+            states.put(target.node(), "not in the inventory any more, so nobody was asked whether it is up");
+        }
         seen.forEach((target, sighting) -> states.put(target.node(), sighting.state()));
         states.forEach((node, state) -> transcript.note(rootId, node + " is " + state));
-        Map<String, NodePresence> presences = presences(seen);
+        Map<String, NodePresence> presences = new TreeMap<>();
+        seen.forEach((target, sighting) -> presences.put(target.node(), presence(sighting)));
         keepDebts(assignment, presences);
         stacks.forEach(stack -> stack.notPutBack(rootId).ifPresent(sentence -> transcript.note(rootId, sentence)));
         Set<String> asked = transcript.powerOffRequests(rootId).keySet();
@@ -92,12 +92,6 @@ final class ReportNodeStates implements Step {
         return targets.isEmpty() ? Map.of() : stillThere.ask(targets, assignment.runner());
     }
 
-    private static Map<String, NodePresence> presences(Map<Target, Sighting> seen) {
-        Map<String, NodePresence> nodes = new TreeMap<>();
-        seen.forEach((target, sighting) -> nodes.put(target.node(), presence(sighting)));
-        return nodes;
-    }
-
     /** Counts a node as up only if it answers. A node that has power may hang or be shutting down. */
     private static NodePresence presence(Sighting sighting) {
         if (sighting.answers()) {
@@ -107,9 +101,8 @@ final class ReportNodeStates implements Step {
     }
 
     private static List<String> nodesThatAre(NodePresence presence, Map<String, NodePresence> presences) {
-        return presences.entrySet().stream()
-                .filter(node -> node.getValue() == presence)
-                .map(Map.Entry::getKey)
+        return presences.keySet().stream()
+                .filter(node -> presences.get(node) == presence)
                 .toList();
     }
 }

@@ -66,10 +66,8 @@ final class RetryOnceMended implements Step {
     public Outcome run(Assignment assignment) {
         try {
             return look(assignment);
-        } catch (Superseded overtaken) {
-            throw overtaken;
         } catch (RuntimeException e) {
-            if (DatabaseTrouble.of(e).isPresent()) {
+            if (e instanceof Superseded || DatabaseTrouble.of(e).isPresent()) {
                 throw e;
             }
             log.warn("run {}: a person has to answer, since Quiesce could not: {}", assignment.rootId(), e.toString());
@@ -99,9 +97,8 @@ final class RetryOnceMended implements Step {
                 .map(node -> new Target(cluster, node))
                 .toList();
         Collection<Sighting> seen = stillThere.ask(nodes, assignment.runner()).values();
-        if (seen.stream()
-                .anyMatch(
-                        node -> node.isLockedOut() || (!failure.notDown().isEmpty() && node.isDownByNetworkAlone()))) {
+        boolean cannotProveOff = !failure.notDown().isEmpty() && seen.stream().anyMatch(Sighting::isDownByNetworkAlone);
+        if (cannotProveOff || seen.stream().anyMatch(Sighting::isLockedOut)) {
             // a power control may lock the account after repeated failed logins
             return Outcome.done();
         }

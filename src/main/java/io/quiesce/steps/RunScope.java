@@ -1,9 +1,10 @@
 package io.quiesce.steps;
 
+import static java.util.function.Predicate.not;
+
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.inventory.NodeSelector.NodeSelection;
@@ -11,37 +12,33 @@ import io.quiesce.lease.Lease;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The nodes that a run may work on. Pure.
- *
- * @param node the node that the run is about, unless it is about the whole cluster
- */
-record RunScope(Cluster cluster, Optional<String> node, LeaveOut leaveOut) {
+/** The nodes that the holder of a lease may work on. Pure. */
+record RunScope(Lease lease, Cluster cluster) {
 
-    static RunScope of(Lease lease, Inventory inventory) {
-        Optional<String> node = Optional.ofNullable(lease.settings().get(NodeSelector.NODE));
-        return new RunScope(inventory.require(lease.cluster()), node, LeaveOut.of(lease));
+    LeaveOut leaveOut() {
+        return LeaveOut.of(lease);
+    }
+
+    private NodeSelection select(String selector) {
+        Optional<String> nodeOfRun = Optional.ofNullable(lease.settings().get(NodeSelector.NODE));
+        return NodeSelector.select(selector, cluster, nodeOfRun);
     }
 
     /** Returns why the selector selects no node. */
     Optional<String> refusal(String selector) {
-        return NodeSelector.select(selector, cluster, node) instanceof NodeSelection.BadSelector refused
-                ? Optional.of(refused.why())
-                : Optional.empty();
+        return select(selector) instanceof NodeSelection.BadSelector bad ? Optional.of(bad.why()) : Optional.empty();
     }
 
     /** Returns the selected nodes, even those that are left out; none if there is a {@link #refusal}. */
     List<String> selectedNodes(String selector) {
-        return NodeSelector.select(selector, cluster, node) instanceof NodeSelection.Selected selected
+        return select(selector) instanceof NodeSelection.Selected selected
                 ? selected.nodes().stream().map(Node::name).toList()
                 : List.of();
     }
 
     /** Returns the selected nodes that are not left out. */
     List<String> remainingNodes(String selector) {
-        return selectedNodes(selector).stream()
-                .filter(name -> !leaveOut.has(name))
-                .toList();
+        return selectedNodes(selector).stream().filter(not(leaveOut()::has)).toList();
     }
 
     boolean leavesOutAll(String selector) {
@@ -54,7 +51,7 @@ record RunScope(Cluster cluster, Optional<String> node, LeaveOut leaveOut) {
 
     List<Application> remainingApplications() {
         return cluster.applications().stream()
-                .filter(application -> !leaveOut.has(application.name()))
+                .filter(application -> !leaveOut().has(application.name()))
                 .toList();
     }
 

@@ -1,8 +1,6 @@
 package io.quiesce.steps;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.json.Json;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
@@ -30,28 +28,23 @@ final class RunValues {
     private static final int LOOKED_AT = 50;
 
     private final RunMemos rows;
-    private final Leases leases;
-    private final Inventory inventory;
     private final RecordPerRun<DrawnRecord> records;
 
-    RunValues(RunMemos rows, Leases leases, Inventory inventory) {
+    RunValues(RunMemos rows, Leases leases) {
         this.rows = rows;
-        this.leases = leases;
-        this.inventory = inventory;
         this.records = new RecordPerRun<>(rows, MemoKind.DRAWN, leases, DrawnRecord.EMPTY, DrawnRecord.class);
     }
 
     /** Returns all values by name. A start input overrides a cluster fact of the same name. */
-    Map<String, List<String>> of(String rootId) {
-        Lease lease = leases.ofRun(rootId);
-        Cluster cluster = inventory.require(lease.cluster());
-        Map<String, List<String>> values = new HashMap<>(cluster.facts());
-        values.putAll(records.of(rootId).values());
+    Map<String, List<String>> of(RunScope scope) {
+        Lease lease = scope.lease();
+        Map<String, List<String>> values = new HashMap<>(scope.cluster().facts());
+        values.putAll(records.of(lease.rootId()).values());
         lease.settings().forEach((name, value) -> values.put(name, List.of(value)));
         values.put("cluster", List.of(lease.cluster()));
         values.put("reason", List.of(lease.reason()));
         values.put("person", List.of(lease.person()));
-        values.put("run", List.of(rootId));
+        values.put("run", List.of(lease.rootId()));
         return values;
     }
 
@@ -61,9 +54,8 @@ final class RunValues {
     }
 
     CommandProgress progress(Assignment assignment) {
-        return records.of(assignment.rootId())
-                .visits()
-                .getOrDefault(assignment.workId(), CommandProgress.from(assignment.since()));
+        DrawnRecord record = records.of(assignment.rootId());
+        return record.visits().getOrDefault(assignment.workId(), CommandProgress.from(assignment.since()));
     }
 
     void keep(Assignment assignment, CommandProgress progress) {
@@ -106,12 +98,8 @@ final class RunValues {
     /** Stores the editor's extra fields of the start form, except the empty ones. */
     void keepStart(String rootId, Map<String, @Nullable Object> fields) {
         Map<String, List<String>> values = new HashMap<>();
-        fields.forEach((name, value) -> {
-            List<String> texts = texts(value);
-            if (!texts.isEmpty()) {
-                values.put(name, texts);
-            }
-        });
+        fields.forEach((name, value) -> values.put(name, texts(value)));
+        values.values().removeIf(List::isEmpty);
         if (!values.isEmpty()) {
             records.change(rootId, record -> record.with(values));
         }
@@ -125,9 +113,8 @@ final class RunValues {
         if (value instanceof Collection<?> several) {
             return several.stream().flatMap(one -> texts(one).stream()).toList();
         }
-        return value == null || value.toString().isBlank()
-                ? List.of()
-                : List.of(value.toString().strip());
+        String text = value == null ? "" : value.toString().strip();
+        return text.isEmpty() ? List.of() : List.of(text);
     }
 
     private static List<String> texts(JsonNode value) {

@@ -114,7 +114,10 @@ public final class SameMachines implements ActGuard {
             if (!(result instanceof Exited exited)) {
                 return Optional.of(new NotStarted(Reason.BROKEN, Reading.endingText(result)));
             }
-            NodeMachine found = machine(target.node(), exited.out().lines());
+            List<String> lines = exited.out().lines();
+            String name = lines.isEmpty() ? "" : lines.get(0).strip();
+            String id = lines.size() > 1 ? lines.get(1).strip() : "";
+            NodeMachine found = new NodeMachine(target.node(), id, name);
             if (MachineFindings.isSame(found, meant)) {
                 return Optional.empty();
             }
@@ -122,12 +125,5 @@ public final class SameMachines implements ActGuard {
                     .formatted(MachineFindings.description(found), MachineFindings.description(meant));
             return Optional.of(new NotStarted(Reason.WRONG_MACHINE, why));
         }
-    }
-
-    private static NodeMachine machine(String node, List<String> lines) {
-        return new NodeMachine(
-                node,
-                lines.size() > 1 ? lines.get(1).strip() : "",
-                lines.isEmpty() ? "" : lines.get(0).strip());
     }
 }

@@ -97,9 +97,10 @@ final class SampleCommand implements Step {
     public Outcome run(Assignment assignment) {
         String how = assignment.inputs().getOrDefault("left", AnswerForm.CODE);
         String line = assignment.input("command");
-        Map<String, List<String>> placeholders = values.of(assignment.rootId());
+        RunScope scope = nodes.scope(assignment.rootId());
+        Map<String, List<String>> placeholders = values.of(scope);
         Map<Target, String> silent = new TreeMap<>();
-        for (Target target : nodes.of(assignment)) {
+        for (Target target : nodes.of(assignment, scope)) {
             placeholders.put(CommandOrder.EACH, List.of(target.node()));
             CommandResult result =
                     assignment.runner().run(target, Command.read("wait-until", filled(line, placeholders), DEADLINE));
@@ -111,9 +112,7 @@ final class SampleCommand implements Step {
         return Outcome.disturbed(Failures.onNodes(PHASE_NAME, silent, SKIPPING).withCommand(line, ""));
     }
 
-    /**
-     * Whether the result is a sample. In mode {@code code}, an exit by timeout(1) counts; a failure to run does not.
-     */
+    /** In mode {@code code}, even an exit by timeout(1) is a sample; a failure to run is not. */
     static boolean isSample(String how, Exited exited) {
         return exited.ok() || (how.equals(AnswerForm.CODE) && exited.hasRun());
     }

@@ -8,10 +8,6 @@ import org.jspecify.annotations.Nullable;
 /** The rows of one sample. */
 record SampledRows(Instant at, List<DrainRow> rows) {
 
-    SampledRows {
-        rows = List.copyOf(rows);
-    }
-
     @Nullable
     Double percent(String what) {
         return rows.stream()

@@ -1,7 +1,6 @@
 package io.quiesce.steps;
 
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.FindingSeverity;
 import java.util.Locale;
 
 /**
@@ -13,18 +12,13 @@ import java.util.Locale;
 public record ShownFinding(String severity, String importance, String subject, String text) {
 
     public static ShownFinding of(Finding finding) {
-        return new ShownFinding(
-                finding.severity().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                label(finding.severity()),
-                finding.subject(),
-                finding.text());
-    }
-
-    private static String label(FindingSeverity severity) {
-        return switch (severity) {
-            case BLOCKS -> "Must be fixed first";
-            case NEEDS_CONSENT -> "You accept this";
-            case INFORMS -> "Note";
-        };
+        String importance =
+                switch (finding.severity()) {
+                    case BLOCKS -> "Must be fixed first";
+                    case NEEDS_CONSENT -> "You accept this";
+                    case INFORMS -> "Note";
+                };
+        String severity = finding.severity().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        return new ShownFinding(severity, importance, finding.subject(), finding.text());
     }
 }

@@ -31,11 +31,9 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
 
     /** Whether to ask the power control: the node was silent, or the connection never got as far as the node. */
     public static boolean mayBeOff(CommandResult probe) {
-        return NodePresence.of(probe) == NodePresence.DOWN || isNoWay(probe) || isNotStarted(probe, Reason.SILENT);
-    }
-
-    private static boolean isNoWay(CommandResult probe) {
-        return isNotStarted(probe, Reason.NO_WAY);
+        return NodePresence.of(probe) == NodePresence.DOWN
+                || isNotStarted(probe, Reason.NO_WAY)
+                || isNotStarted(probe, Reason.SILENT);
     }
 
     private static boolean isNotStarted(CommandResult probe, Reason reason) {
@@ -44,7 +42,7 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
 
     /** Whether the name lookup or the jump host failed. That says nothing about the node itself. */
     public boolean isNoWay() {
-        return isNoWay(probe);
+        return isNotStarted(probe, Reason.NO_WAY);
     }
 
     /** Whether the node itself answered. */
@@ -73,8 +71,7 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
 
     /** Whether the power control refused the login. Waiting does not help then. */
     public boolean isLockedOut() {
-        return power.filter(state -> state instanceof PowerState.PowerUnknown unknown && unknown.loginRefused())
-                .isPresent();
+        return power.orElse(null) instanceof PowerState.PowerUnknown unknown && unknown.loginRefused();
     }
 
     /** Describes both the network and the power state; empty if the power control was not asked. */

@@ -47,14 +47,15 @@ final class StartApplications implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         String cluster = plans.of(assignment.rootId()).cluster();
-        List<Target> chosen = nodes.of(assignment);
+        RunScope scope = nodes.scope(assignment.rootId());
+        List<Target> chosen = nodes.of(assignment, scope);
         if (chosen.isEmpty()) {
             return Outcome.done();
         }
         plans.require(assignment, BEAN);
         List<HaltedApplication> halted = records.stillHalted(cluster).last();
         Applications applications = new Applications(assignment.runner());
-        List<Application> order = new ArrayList<>(nodes.applications(assignment.rootId()));
+        List<Application> order = new ArrayList<>(scope.remainingApplications());
         Collections.reverse(order);
         for (Application application : order) {
             List<Target> ran = chosen.stream()
@@ -86,13 +87,11 @@ final class StartApplications implements Step {
             // never start an application that may be running already
             return notRunning(before, application);
         }
-        Reading<ActReceipt> asked = applications.start(target, application);
+        ActReceipt receipt =
+                applications.start(target, application).asOptional().orElse(null);
         Optional<String> problem = notRunning(applications.runs(target, application), application);
-        if (problem.isPresent()
-                && asked instanceof Reading.Read<ActReceipt> read
-                && !read.value().accepted()) {
-            return Optional.of("%s could not be started: %s"
-                    .formatted(application.name(), read.value().lastLine()));
+        if (problem.isPresent() && receipt != null && !receipt.accepted()) {
+            return Optional.of(application.name() + " could not be started: " + receipt.lastLine());
         }
         return problem;
     }

@@ -3,6 +3,7 @@ package io.quiesce.steps;
 import io.quiesce.inventory.NodeSelector;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 record StartVariables(String cluster, String reason, Map<String, String> settings) {
 
     static final int LONGEST_REASON = 2000;
+    static final Set<String> ALWAYS = Set.of("cluster", "reason");
 
     /**
      * Checks the variables of a start.
@@ -27,14 +29,17 @@ record StartVariables(String cluster, String reason, Map<String, String> setting
     static StartVariables of(String runbook, Map<String, StartSetting> known, Map<String, @Nullable Object> given) {
         TreeSet<String> unknown = new TreeSet<>(given.keySet());
         unknown.removeAll(known.keySet());
-        unknown.remove("cluster");
-        unknown.remove("reason");
+        unknown.removeAll(ALWAYS);
         if (!unknown.isEmpty()) {
             throw new StartRefused("The runbook '%s' does not know the variable '%s'; it takes cluster, reason, %s."
                     .formatted(runbook, unknown.first(), String.join(", ", new TreeSet<>(known.keySet()))));
         }
         String cluster = required("cluster", given);
-        String reason = reason(given);
+        String reason = required("reason", given);
+        if (reason.length() > LONGEST_REASON) {
+            throw new StartRefused("The variable 'reason' has %d characters, expected %d at the most."
+                    .formatted(reason.length(), LONGEST_REASON));
+        }
         Map<String, String> settings = new TreeMap<>();
         known.forEach((name, setting) -> settings.put(name, setting(name, setting, given)));
         // drop the optional variables that stayed empty
@@ -47,12 +52,9 @@ record StartVariables(String cluster, String reason, Map<String, String> setting
     }
 
     private static String setting(String name, StartSetting setting, Map<String, @Nullable Object> given) {
-        String value = text(given.get(name));
-        if (!value.isEmpty()) {
-            return setting.check().apply(value);
-        }
         String fallback = setting.defaultValue();
-        return fallback == null ? required(name, given) : setting.check().apply(fallback);
+        boolean isBlank = text(given.get(name)).isEmpty();
+        return setting.check().apply(isBlank && fallback != null ? fallback : required(name, given));
     }
 
     private static String required(String name, Map<String, @Nullable Object> given) {
@@ -61,15 +63,6 @@ record StartVariables(String cluster, String reason, Map<String, String> setting
             throw new StartRefused("The variable '%s' is missing; the run needs it.".formatted(name));
         }
         return value;
-    }
-
-    private static String reason(Map<String, @Nullable Object> given) {
-        String reason = required("reason", given);
-        if (reason.length() > LONGEST_REASON) {
-            throw new StartRefused("The variable 'reason' has %d characters, expected %d at the most."
-                    .formatted(reason.length(), LONGEST_REASON));
-        }
-        return reason;
     }
 
     private static String text(@Nullable Object value) {

@@ -17,11 +17,6 @@ import java.util.stream.Collectors;
  */
 record StillHalted(List<HaltedApplication> last, List<HaltedApplication> earlier) {
 
-    StillHalted {
-        last = List.copyOf(last);
-        earlier = List.copyOf(earlier);
-    }
-
     /** @param runs the records of the runs on one cluster, newest first */
     static StillHalted of(List<DrawnRecord> runs) {
         Set<HaltedApplication> started = new HashSet<>();
@@ -44,12 +39,10 @@ record StillHalted(List<HaltedApplication> last, List<HaltedApplication> earlier
     /** Tells the approver which applications the step will start and which it will not. */
     List<Finding> findings(String step) {
         List<Finding> findings = new ArrayList<>();
-        findings.add(Finding.informs(
-                step,
-                last.isEmpty()
-                        ? "No earlier run has left an application halted."
-                        : "Earlier runs have halted %s. Those on the nodes of this step are started."
-                                .formatted(listing(last))));
+        String halted = last.isEmpty()
+                ? "No earlier run has left an application halted."
+                : "Earlier runs have halted %s. Those on the nodes of this step are started.".formatted(listing(last));
+        findings.add(Finding.informs(step, halted));
         if (!earlier.isEmpty()) {
             findings.add(Finding.informs(
                     step,

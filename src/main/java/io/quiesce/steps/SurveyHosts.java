@@ -1,8 +1,7 @@
 package io.quiesce.steps;
 
-import io.quiesce.inventory.Inventory;
+import io.quiesce.basics.Durations;
 import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
 import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.DeployedDiagram;
 import io.quiesce.runbooks.DeployedDiagram.Drawn;
@@ -10,6 +9,7 @@ import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.InputKind;
 import io.quiesce.work.Outcome;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
@@ -36,20 +36,15 @@ import org.springframework.stereotype.Component;
 @Component
 final class SurveyHosts implements PlanSurvey {
 
-    private final Leases leases;
-    private final Inventory inventory;
+    private static final int MOST_ROWS = 200;
+
+    private final ChosenNodes nodes;
     private final DeployedDiagram diagrams;
     private final HostInspection inspection;
     private final ApprovedPlan plans;
 
-    SurveyHosts(
-            Leases leases,
-            Inventory inventory,
-            DeployedDiagram diagrams,
-            HostInspection inspection,
-            ApprovedPlan plans) {
-        this.leases = leases;
-        this.inventory = inventory;
+    SurveyHosts(ChosenNodes nodes, DeployedDiagram diagrams, HostInspection inspection, ApprovedPlan plans) {
+        this.nodes = nodes;
         this.diagrams = diagrams;
         this.inspection = inspection;
         this.plans = plans;
@@ -63,13 +58,12 @@ final class SurveyHosts implements PlanSurvey {
     @Override
     public Outcome run(Assignment assignment) {
         String rootId = assignment.rootId();
-        Lease lease = leases.ofRun(rootId);
-        RunScope scope = RunScope.of(lease, inventory);
+        RunScope scope = nodes.scope(rootId);
         Drawn drawn = diagrams.of(rootId);
         boolean mayBeOff = mayBeOff(assignment);
         List<Finding> findings = inspection.findings(assignment, scope, drawn.acts(), mayBeOff);
         SurveyedDiagram surveyed = new SurveyedDiagram(scope.cluster().name(), mayBeOff, findings);
-        ShownPlan shown = plans.keep(rootId, surveyed, this, DrawnView.of(lease, drawn.name(), surveyed));
+        ShownPlan shown = plans.keep(rootId, surveyed, this, view(scope.lease(), drawn.name(), surveyed));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
@@ -82,5 +76,17 @@ final class SurveyHosts implements PlanSurvey {
         return plans.latest(assignment.rootId(), SurveyedDiagram.class)
                 .map(SurveyedDiagram::mayBeOff)
                 .orElse(false);
+    }
+
+    /** The plan as its form shows it. {@link ApprovedPlan} adds the steps. */
+    record DrawnView(String title, String reason, String startedBy, String drainLimit, List<ShownFinding> findings) {}
+
+    private static DrawnView view(Lease lease, String runbookName, SurveyedDiagram plan) {
+        return new DrawnView(
+                "%s, %s".formatted(runbookName, plan.cluster()),
+                lease.reason(),
+                lease.person(),
+                Durations.text(Duration.parse(lease.setting("drainLimit"))),
+                plan.findings().stream().limit(MOST_ROWS).map(ShownFinding::of).toList());
     }
 }

@@ -53,11 +53,10 @@ public final class SwitchOnRequest {
                 .map(Map.Entry::getKey)
                 .toList();
         controllers.beforeChange(assignment.rootId(), off, runner);
-        controllers
-                .notToSwitchOn(off, runner)
-                .forEach((target, why) -> progress.put(target, new SwitchOnProgress(false, why)));
+        Map<Target, String> byHand = controllers.notToSwitchOn(off, runner);
+        byHand.forEach((target, why) -> progress.put(target, new SwitchOnProgress(false, why)));
         List<Target> allowed =
-                targets.stream().filter(target -> !progress.containsKey(target)).toList();
+                targets.stream().filter(target -> !byHand.containsKey(target)).toList();
         if (!allowed.isEmpty()) {
             progress.putAll(fanOut.over(allowed, target -> switchOn(target, sightings.get(target), runner)));
         }
@@ -72,10 +71,7 @@ public final class SwitchOnRequest {
         if (!node.canBeSwitchedOn()) {
             return new SwitchOnProgress(false, "no power control switches it on, a person has to");
         }
-        return progressAfter(new Power(runner).on(target));
-    }
-
-    private static SwitchOnProgress progressAfter(Switched switched) {
+        Switched switched = new Power(runner).on(target);
         if (switched instanceof Switched.SwitchRefused refused) {
             return new SwitchOnProgress(false, "its power control refused to switch it on: " + refused.why());
         }

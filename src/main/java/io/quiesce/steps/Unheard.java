@@ -16,8 +16,6 @@ import java.util.TreeSet;
  */
 record Unheard(Map<Target, String> reasons, List<String> unclearNodes) {
 
-    static final Unheard NONE = new Unheard(Map.of(), List.of());
-
     /** @param lookedAt the {@link #unclearNodes} nodes of the previous try */
     static Unheard of(Map<Target, Sighting> nodes, Set<String> lookedAt) {
         Map<Target, String> reasons = new TreeMap<>();
@@ -34,11 +32,10 @@ record Unheard(Map<Target, String> reasons, List<String> unclearNodes) {
     }
 
     private static String sentence(Sighting seen) {
+        String advice = seen.isOutOfReach()
+                ? "look at it, and retry once it is off or answers; if it is silent then, it counts as off"
+                : "see to it that it can be asked, or skip it once you have seen that it is off";
         return "it could not be asked to go off, and whether it is off is not known (%s): %s"
-                .formatted(
-                        seen.silence(),
-                        seen.isOutOfReach()
-                                ? "look at it, and retry once it is off or answers; if it is silent then, it counts as off"
-                                : "see to it that it can be asked, or skip it once you have seen that it is off");
+                .formatted(seen.silence(), advice);
     }
 }

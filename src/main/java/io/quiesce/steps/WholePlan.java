@@ -11,15 +11,10 @@ import java.util.stream.Stream;
  *
  * @param drawn the diagram's own acts; empty if an earlier release made the plan
  */
-record WholePlan(Surveyed plan, List<DrawnRow> drawn) implements Surveyed {
+record WholePlan(Surveyed plan, List<DrawnRow> drawn) implements Surveyed.WithPlan {
 
     WholePlan {
         drawn = List.copyOf(drawn);
-    }
-
-    @Override
-    public String cluster() {
-        return plan.cluster();
     }
 
     /** Equals the survey's hash if the diagram adds no acts, which matches the hashes of earlier releases. */

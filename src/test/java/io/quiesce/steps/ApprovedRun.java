@@ -42,7 +42,7 @@ final class ApprovedRun {
             new DrainSettings(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1));
     final Inventory inventory = inventory();
     final ChosenNodes nodes = new ChosenNodes(kept.leases(), inventory, new Skipped(kept.transcript()));
-    final RunValues records = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases(), inventory);
+    final RunValues records = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
     final StillThere stillThere = new StillThere(fanOut, inventory, (target, presence) -> {});
     final OwnControllers controllers = new OwnControllers(
             new ControllerLook(kept.controllers(), inventory, fanOut),

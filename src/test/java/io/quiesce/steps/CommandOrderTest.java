@@ -62,12 +62,9 @@ class CommandOrderTest {
                         "sync-state --brief",
                         Map.of(),
                         Duration.ofMinutes(1),
-                        Set.of(0),
-                        true,
                         false,
                         TOGETHER,
-                        new AnswerForm("text"),
-                        Optional.empty()));
+                        new ExpectedResult(Set.of(0), true, new AnswerForm("text"), Optional.empty())));
     }
 
     @Test
@@ -79,12 +76,9 @@ class CommandOrderTest {
                         "sync-state --brief",
                         Map.of(),
                         Duration.ofHours(2),
-                        Set.of(0, 3),
-                        false,
                         true,
                         TOGETHER,
-                        new AnswerForm("text"),
-                        Optional.empty()));
+                        new ExpectedResult(Set.of(0, 3), false, new AnswerForm("text"), Optional.empty())));
     }
 
     @Test
@@ -321,8 +315,7 @@ class CommandOrderTest {
     private CommandOrder order(Map<String, String> inputs) {
         Map<String, String> all = new HashMap<>(Map.of("nodes", "master", "command", "sync-state --brief"));
         all.putAll(inputs);
-        return CommandOrderReader.read(
-                assignment(all), new RunScope(OVS, Optional.of("ovs-e1"), LeaveOut.of("")), values);
+        return CommandOrderReader.read(assignment(all), PlanFixtures.scope(OVS, Map.of("node", "ovs-e1")), values);
     }
 
     private static Assignment assignment(Map<String, String> inputs) {

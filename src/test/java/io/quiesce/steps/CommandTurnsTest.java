@@ -11,7 +11,6 @@ import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.steps.CommandTurns.Round;
 import io.quiesce.transcript.RunMemosInMemory;
@@ -39,8 +38,7 @@ class CommandTurnsTest {
     private static final Exited NO = new Exited(1, Output.EMPTY, Output.EMPTY);
 
     private final ControllersInMemory kept = new ControllersInMemory();
-    private final RunValues values =
-            new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases(), new Inventory(List.of(TEST_OVS)));
+    private final RunValues values = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
     private String work = "work";
 

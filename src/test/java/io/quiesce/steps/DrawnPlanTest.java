@@ -9,7 +9,6 @@ import io.quiesce.plan.FindingSeverity;
 import io.quiesce.runbooks.rules.DrawnAct;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DrawnPlanTest {
@@ -25,7 +24,7 @@ class DrawnPlanTest {
     private static DrawnPlan without(String leftOut, DrawnAct... acts) {
         return DrawnPlanner.plan(
                 List.of(acts),
-                new RunScope(TEST_OVS, Optional.of("n2"), LeaveOut.of(leftOut)),
+                PlanFixtures.scope(TEST_OVS, Map.of("node", "n2", LeaveOut.SETTING, leftOut)),
                 Map.of("pool", List.of("a b"), "disks", List.of("c", "d")));
     }
 

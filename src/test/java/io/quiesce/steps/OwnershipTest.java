@@ -79,7 +79,13 @@ class OwnershipTest {
 
         ControlledNode seen() {
             return new ControlledNode(
-                    target(node), machine, presence, system, controller, Optional.of(power), shown, changed);
+                    target(node),
+                    machine,
+                    presence,
+                    system,
+                    controller,
+                    Optional.of(new ControllerAnswer(power, shown)),
+                    changed);
         }
     }
 

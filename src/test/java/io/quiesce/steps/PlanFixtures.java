@@ -3,6 +3,7 @@ package io.quiesce.steps;
 import io.quiesce.Stacks;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.InventoryFile;
+import io.quiesce.lease.Lease;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedAct;
 import io.quiesce.runbooks.rules.DrawnAct;
@@ -10,9 +11,9 @@ import io.quiesce.work.Assignment;
 import io.quiesce.work.Outcome;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.RuntimeService;
 import org.springframework.beans.factory.ObjectProvider;
@@ -63,7 +64,12 @@ final class PlanFixtures {
     }
 
     static RunScope whole(Cluster cluster) {
-        return new RunScope(cluster, Optional.empty(), LeaveOut.of(""));
+        return scope(cluster, Map.of());
+    }
+
+    static RunScope scope(Cluster cluster, Map<String, String> settings) {
+        return new RunScope(
+                new Lease(cluster.name(), "run", "runbook", "olga", "a test", settings, Instant.EPOCH), cluster);
     }
 
     /** Returns an engine that knows only the process variable {@code planHash}. */

@@ -41,11 +41,11 @@ class PowerChangeTest {
                     machines.get(i) == Machine.SERVES ? NodePresence.UP : NodePresence.DOWN,
                     Optional.empty(),
                     "bmc" + controllers.get(i),
-                    Optional.of(
+                    Optional.of(new ControllerAnswer(
                             machines.get(controllers.get(i)) == Machine.OFF
                                     ? new PowerState.Off()
-                                    : new PowerState.On()),
-                    Optional.empty(),
+                                    : new PowerState.On(),
+                            Optional.empty())),
                     false));
         }
         return PowerChange.byNode(nodes);

@@ -61,6 +61,9 @@ class RunCommandIT {
     @Autowired
     RunValues values;
 
+    @Autowired
+    ChosenNodes chosen;
+
     private final List<String> started = new ArrayList<>();
 
     /** The run's start settings, as the lease stores them. */
@@ -243,7 +246,7 @@ class RunCommandIT {
 
         runs.awaitTask(run, "Task_After");
         assertThat(runtime.getVariable(run, "osds")).isEqualTo("0 3 4");
-        assertThat(values.of(run)).containsEntry("osds", List.of("0", "3 4"));
+        assertThat(values.of(chosen.scope(run))).containsEntry("osds", List.of("0", "3 4"));
         assertThat(asked("count --json"))
                 .extracting(asked -> asked.target().node())
                 .containsExactly("n1", "n2");
@@ -260,7 +263,7 @@ class RunCommandIT {
 
         runs.awaitTask(run, next);
         assertThat(runtime.getVariable(run, "osds")).isEqualTo("");
-        assertThat(values.of(run)).containsEntry("osds", List.of());
+        assertThat(values.of(chosen.scope(run))).containsEntry("osds", List.of());
     }
 
     @Test
