@@ -34,12 +34,13 @@ public final class Alarm {
      */
     public boolean raise(String subject, String run, String cluster, String what, String detail) {
         Instant now = Instant.now(clock);
-        Optional<Matter> matter = matters.recordOnce(NoticeKind.ALARM, "alarm-" + subject, run, now);
+        String key = "alarm-" + subject;
+        Optional<Matter> matter = matters.recordOnce(NoticeKind.ALARM, key, run, now);
         if (matter.isEmpty()) {
             return false;
         }
         String link = run.isEmpty() ? home.ofFrontPage() : home.ofRun(run);
-        Notice notice = Notice.alarm(matter.get(), cluster, what, detail, now, link);
+        Notice notice = Notice.news(NoticeKind.ALARM, run, key, cluster, what, detail, now, link);
         outbox.queue(matter.get(), settings.groups().keySet(), notice);
         return true;
     }

@@ -40,22 +40,7 @@ public final class Appeal {
     public void ask(String subject, String group, String cluster, String question, String detail, String page) {
         Instant now = Instant.now(clock);
         Matter matter = rows.recordAppeal(subject, now);
-        Notice notice = new Notice(
-                NoticeKind.QUESTION,
-                NoticeStage.FIRST,
-                "",
-                subject,
-                cluster,
-                "",
-                "",
-                question,
-                question,
-                detail,
-                List.of(group),
-                "",
-                now,
-                now,
-                home.ofPage(page));
+        Notice notice = Notice.appeal(subject, cluster, question, detail, List.of(group), now, home.ofPage(page));
         outbox.queue(matter, List.of(group), notice);
     }
 

@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Queues a message from a runbook for the groups that it names. The same message is queued only once. */
@@ -26,13 +25,13 @@ final class Bulletin implements Messenger {
             Outbox outbox,
             RunWordings runs,
             HomeAddress home,
-            PlatformTransactionManager transactions,
+            TransactionTemplate transaction,
             Clock clock) {
         this.matters = matters;
         this.outbox = outbox;
         this.runs = runs;
         this.home = home;
-        this.transaction = new TransactionTemplate(transactions);
+        this.transaction = transaction;
         this.clock = clock;
     }
 

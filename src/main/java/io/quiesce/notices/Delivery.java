@@ -51,7 +51,7 @@ final class Delivery implements DisposableBean {
     private final Set<Optional<Webhook>> busy = ConcurrentHashMap.newKeySet();
 
     private volatile boolean ready;
-    private boolean hasTakenBack;
+    private boolean requeuedAfterStart;
 
     Delivery(
             Matters matters,
@@ -81,16 +81,16 @@ final class Delivery implements DisposableBean {
             return;
         }
         try {
-            if (!hasTakenBack) {
+            if (!requeuedAfterStart) {
                 rows.takeBack(engine);
-                hasTakenBack = true;
+                requeuedAfterStart = true;
             }
             matters.look();
             rows.takeOver();
             Map<Optional<Webhook>, List<QueuedNotice>> due = rows.due(Instant.now(clock)).stream()
                     .collect(Collectors.groupingBy(
                             notice -> receivers.webhook(notice.route()), LinkedHashMap::new, Collectors.toList()));
-            due.forEach(this::begin);
+            due.forEach(this::sendUnlessBusy);
         } catch (RuntimeException e) {
             // work.Chores already logs a database outage, once
             if (DatabaseTrouble.of(e).isEmpty()) {
@@ -99,7 +99,7 @@ final class Delivery implements DisposableBean {
         }
     }
 
-    private void begin(Optional<Webhook> receiver, List<QueuedNotice> notices) {
+    private void sendUnlessBusy(Optional<Webhook> receiver, List<QueuedNotice> notices) {
         if (!busy.add(receiver)) {
             return;
         }

@@ -10,7 +10,6 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Tries to send queued notices, and records the result of each try in the queue and in the run. */
@@ -35,14 +34,14 @@ final class DeliveryTries {
             Transcript transcript,
             NoticeSettings settings,
             WorkSettings work,
-            PlatformTransactionManager transactions,
+            TransactionTemplate transaction,
             Clock clock) {
         this.rows = rows;
         this.courier = courier;
         this.transcript = transcript;
         this.settings = settings;
         this.engine = work.engine();
-        this.transaction = new TransactionTemplate(transactions);
+        this.transaction = transaction;
         this.clock = clock;
     }
 
@@ -80,7 +79,9 @@ final class DeliveryTries {
 
     private void recordFailure(QueuedNotice queued, String sentence, String why) {
         int tries = queued.tries() + 1;
-        Duration pause = pauseAfter(tries);
+        List<Duration> pauses = settings.backOff();
+        // the last pause of the list repeats
+        Duration pause = pauses.get(Math.min(tries, pauses.size()) - 1);
         log.warn("run {}: {} could not be told: {}", queued.notice().run(), queued.route(), why);
         transaction.executeWithoutResult(status -> {
             if (tries >= MOST_TRIES) {
@@ -97,11 +98,5 @@ final class DeliveryTries {
         if (!queued.notice().run().isEmpty()) {
             transcript.note(queued.notice().run(), text);
         }
-    }
-
-    /** The last pause of the list repeats. */
-    private Duration pauseAfter(int tries) {
-        List<Duration> pauses = settings.backOff();
-        return pauses.get(Math.min(tries, pauses.size()) - 1);
     }
 }

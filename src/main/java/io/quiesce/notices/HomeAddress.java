@@ -3,6 +3,7 @@ package io.quiesce.notices;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
@@ -14,7 +15,8 @@ public final class HomeAddress {
 
     HomeAddress(@Value("${quiesce.address:}") String address) {
         this.address = address.strip().replaceFirst("/+$", "");
-        if (!this.address.isEmpty() && !isWebAddress(this.address)) {
+        if (!this.address.isEmpty()
+                && webAddress(this.address).filter(HomeAddress::isBare).isEmpty()) {
             throw new NoticeFaults(
                     List.of("quiesce.address is '%s', expected an address such as https://quiesce.example.org"
                             .formatted(address)));
@@ -45,20 +47,18 @@ public final class HomeAddress {
         return isSet() ? address + "/" + page : "";
     }
 
-    private static boolean isWebAddress(String address) {
-        try {
-            URI uri = new URI(address);
-            return isWeb(uri)
-                    && uri.getRawQuery() == null
-                    && uri.getRawFragment() == null
-                    && uri.getRawUserInfo() == null;
-        } catch (URISyntaxException e) {
-            return false;
-        }
+    private static boolean isBare(URI uri) {
+        return uri.getRawQuery() == null && uri.getRawFragment() == null && uri.getRawUserInfo() == null;
     }
 
-    static boolean isWeb(URI uri) {
-        return uri.getHost() != null
-                && ("https".equalsIgnoreCase(uri.getScheme()) || "http".equalsIgnoreCase(uri.getScheme()));
+    /** Returns empty unless the text is an HTTP or HTTPS address with a host. */
+    static Optional<URI> webAddress(String text) {
+        try {
+            URI uri = new URI(text);
+            boolean isHttp = "https".equalsIgnoreCase(uri.getScheme()) || "http".equalsIgnoreCase(uri.getScheme());
+            return isHttp && uri.getHost() != null ? Optional.of(uri) : Optional.empty();
+        } catch (URISyntaxException e) {
+            return Optional.empty();
+        }
     }
 }

@@ -108,6 +108,8 @@ final class MatterNotices {
                 takenBy,
                 matter.since(),
                 now,
-                link);
+                link,
+                "",
+                "");
     }
 }

@@ -5,7 +5,6 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -82,10 +81,8 @@ final class MatterRows {
     }
 
     Optional<Matter> of(String subject) {
-        return jdbc.sql("select * from matter where subject = ?")
-                .param(subject)
-                .query(MatterRows::matter)
-                .optional();
+        String sql = "select * from matter where subject = ?";
+        return jdbc.sql(sql).param(subject).query(MatterRows::matter).optional();
     }
 
     /** Records a matter for each new question, incident and stuck clean-up. */
@@ -97,12 +94,11 @@ final class MatterRows {
 
     private void recordNew(NoticeKind kind, String query, Instant now) {
         record NewMatter(String run, String subject, Instant since) {}
-        for (NewMatter found : jdbc.sql(query)
+        List<NewMatter> matters = jdbc.sql(query)
                 .query((row, index) -> new NewMatter(
-                        row.getString("run"),
-                        row.getString("subject"),
-                        row.getTimestamp("since").toInstant()))
-                .list()) {
+                        row.getString(1), row.getString(2), row.getTimestamp(3).toInstant()))
+                .list();
+        for (NewMatter found : matters) {
             try {
                 insert(kind, found.run(), found.subject(), found.since(), now, null);
             } catch (DuplicateKeyException anotherEngineWasFaster) {
@@ -118,7 +114,7 @@ final class MatterRows {
                 insert into matter (root_id, kind, subject, since, times_told, due_at, over_at)
                 values (?, ?, ?, ?, 0, ?, ?)""";
         jdbc.sql(sql)
-                .params(Arrays.asList(run, kind.name(), subject, time(since), timeOrNull(due), timeOrNull(over)))
+                .params(run, kind.name(), subject, time(since), time(due), time(over))
                 .update();
     }
 
@@ -129,10 +125,8 @@ final class MatterRows {
 
     /** Returns the matters for which a notice is due, oldest first. */
     List<Matter> due(Instant now) {
-        return jdbc.sql("select * from matter where due_at <= ? order by since, no")
-                .param(time(now))
-                .query(MatterRows::matter)
-                .list();
+        String sql = "select * from matter where due_at <= ? order by since, no";
+        return jdbc.sql(sql).param(time(now)).query(MatterRows::matter).list();
     }
 
     /** Counts one notification and sets the time of the next. Returns false if another engine was faster. */
@@ -141,18 +135,13 @@ final class MatterRows {
                 """
                 update matter set times_told = times_told + 1, due_at = ?
                 where no = ? and times_told = ? and due_at is not null""";
-        return jdbc.sql(sql)
-                        .params(Arrays.asList(timeOrNull(next), matter.no(), matter.timesTold()))
-                        .update()
-                == 1;
+        return jdbc.sql(sql).params(time(next), matter.no(), matter.timesTold()).update() == 1;
     }
 
     /** Marks the matter as over. Returns false if it was already closed, for example by another engine. */
     boolean close(Matter matter, Instant now) {
-        return jdbc.sql("update matter set over_at = ?, due_at = null where no = ? and over_at is null")
-                        .params(time(now), matter.no())
-                        .update()
-                == 1;
+        String sql = "update matter set over_at = ?, due_at = null where no = ? and over_at is null";
+        return jdbc.sql(sql).params(time(now), matter.no()).update() == 1;
     }
 
     /**
@@ -165,12 +154,9 @@ final class MatterRows {
     Optional<UnansweredTask> question(String task) {
         String sql =
                 """
-                select coalesce(NAME_, TASK_DEF_KEY_, ''), coalesce(ASSIGNEE_, '') from ACT_RU_TASK
-                where ID_ = ?""";
-        return jdbc.sql(sql)
-                .param(task)
-                .query((row, index) -> new UnansweredTask(row.getString(1), row.getString(2)))
-                .optional();
+                select coalesce(NAME_, TASK_DEF_KEY_, '') as name, coalesce(ASSIGNEE_, '') as takenBy
+                from ACT_RU_TASK where ID_ = ?""";
+        return jdbc.sql(sql).param(task).query(UnansweredTask.class).optional();
     }
 
     List<String> candidateGroups(String task) {
@@ -217,13 +203,10 @@ final class MatterRows {
 
     /** Returns a sentence with the person and the choice; empty if the question closed without an answer. */
     Optional<String> answer(String task) {
-        return jdbc
-                .sql("select person, choice from decision where task_id = ? order by no desc")
+        return jdbc.sql("select person, choice from decision where task_id = ? order by no desc limit 1")
                 .param(task)
                 .query((row, index) -> (row.getString(1) + " answered: " + row.getString(2)).strip())
-                .list()
-                .stream()
-                .findFirst();
+                .optional();
     }
 
     private static Matter matter(ResultSet row, int index) throws SQLException {
@@ -236,11 +219,7 @@ final class MatterRows {
                 row.getInt("times_told"));
     }
 
-    private static OffsetDateTime time(Instant moment) {
-        return moment.atOffset(ZoneOffset.UTC);
-    }
-
-    private static @Nullable OffsetDateTime timeOrNull(@Nullable Instant moment) {
-        return moment == null ? null : time(moment);
+    private static @Nullable OffsetDateTime time(@Nullable Instant moment) {
+        return moment == null ? null : moment.atOffset(ZoneOffset.UTC);
     }
 }

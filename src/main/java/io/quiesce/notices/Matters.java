@@ -5,7 +5,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Follows each matter from its first notice through its reminders to the all-clear. */
@@ -26,14 +25,14 @@ final class Matters {
             MatterNotices drafts,
             Outbox outbox,
             NoticeSettings settings,
-            PlatformTransactionManager transactions,
+            TransactionTemplate transaction,
             Clock clock) {
         this.rows = rows;
         this.notices = notices;
         this.drafts = drafts;
         this.outbox = outbox;
         this.settings = settings;
-        this.transaction = new TransactionTemplate(transactions);
+        this.transaction = transaction;
         this.clock = clock;
     }
 

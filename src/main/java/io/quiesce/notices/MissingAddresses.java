@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RepositoryService;
@@ -50,61 +49,26 @@ public final class MissingAddresses {
         this.identity = identity;
     }
 
-    /**
-     * The settings that are missing. All of them are optional.
-     *
-     * @param isOn whether any group has an address
-     * @param hasHome whether {@code quiesce.address} is set, which notices need for their links
-     * @param withoutMail groups without a mail address
-     * @param withoutWebhook groups without a webhook
-     * @param untold groups without either
-     */
-    public record Missing(
-            boolean isOn, boolean hasHome, List<String> withoutMail, List<String> withoutWebhook, List<String> untold) {
-
-        public Missing {
-            withoutMail = List.copyOf(withoutMail);
-            withoutWebhook = List.copyOf(withoutWebhook);
-            untold = List.copyOf(untold);
+    /** Returns one sentence for each gap; empty if every group has an address and notices have links. */
+    public List<String> sentences() {
+        if (!settings.isOn()) {
+            return List.of("Nobody is told by mail or webhook when a run needs a person.");
         }
-
-        /** Returns one sentence for each gap; empty if every group has an address and notices have links. */
-        public List<String> sentences() {
-            if (!isOn) {
-                return List.of("Nobody is told by mail or webhook when a run needs a person.");
-            }
-            List<String> sentences = new ArrayList<>();
-            if (!untold.isEmpty()) {
-                sentences.add("These groups have no mail address and no webhook, and are told nothing: %s."
-                        .formatted(String.join(", ", untold)));
-            }
-            if (!hasHome) {
-                sentences.add("Notices have no links, since quiesce.address is not set.");
-            }
-            return sentences;
+        List<String> sentences = new ArrayList<>();
+        List<String> untold = receivers.groupsWithoutAddress(askedGroups());
+        if (!untold.isEmpty()) {
+            sentences.add("These groups have no mail address and no webhook, and are told nothing: %s."
+                    .formatted(String.join(", ", untold)));
         }
+        if (!home.isSet()) {
+            sentences.add("Notices have no links, since quiesce.address is not set.");
+        }
+        return sentences;
     }
 
-    /** Checks the settings for operators, approvers and the candidate groups of each diagram's newest version. */
-    public Missing now() {
-        Set<String> groups = new TreeSet<>(ALWAYS);
-        candidatesOfNewestDiagrams().forEach(groups::addAll);
-        Predicate<String> mail = receivers::hasMail;
-        Predicate<String> webhook = receivers::hasWebhook;
-        return new Missing(
-                settings.isOn(),
-                home.isSet(),
-                without(mail, groups),
-                without(webhook, groups),
-                without(mail.or(webhook), groups));
-    }
-
-    private static List<String> without(Predicate<String> address, Set<String> groups) {
-        return groups.stream().filter(address.negate()).toList();
-    }
-
-    /** Queries without authentication, because a visitor of the front page may lack the right to read diagrams. */
-    private List<Set<String>> candidatesOfNewestDiagrams() {
+    /** Returns the operators, the approvers and the candidate groups of each diagram's newest version. */
+    Set<String> askedGroups() {
+        // a visitor of the front page may lack the right to read diagrams
         Authentication visitor = identity.getCurrentAuthentication();
         identity.clearAuthentication();
         try {
@@ -112,9 +76,9 @@ public final class MissingAddresses {
                     .map(ProcessDefinition::getId)
                     .toList();
             candidates.keySet().retainAll(ids);
-            return ids.stream()
-                    .map(id -> candidates.computeIfAbsent(id, this::candidatesIn))
-                    .toList();
+            Set<String> groups = new TreeSet<>(ALWAYS);
+            ids.forEach(id -> groups.addAll(candidates.computeIfAbsent(id, this::candidatesIn)));
+            return groups;
         } finally {
             if (visitor != null) {
                 identity.setAuthentication(visitor);

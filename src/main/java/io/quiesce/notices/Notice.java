@@ -1,10 +1,13 @@
 package io.quiesce.notices;
 
+import static io.quiesce.notices.NoticeKind.QUESTION;
+import static io.quiesce.notices.NoticeStage.FIRST;
+import static io.quiesce.notices.NoticeStage.OVER;
+
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
 
 /**
  * The content of a message, the same for all groups and for mail and webhook. Users, diagrams and hosts supply its
@@ -53,39 +56,16 @@ record Notice(
         reason = Wording.cut(reason, LONGEST);
     }
 
-    /** Creates a notice that does not say who started the run or why. */
-    Notice(
-            NoticeKind kind,
-            NoticeStage stage,
-            String run,
-            String subject,
-            String cluster,
-            String node,
-            String runbook,
-            String what,
-            String question,
-            String detail,
-            List<String> mayAnswer,
-            String takenBy,
-            Instant since,
-            Instant at,
-            String link) {
-        this(
-                kind, stage, run, subject, cluster, node, runbook, what, question, detail, mayAnswer, takenBy, since,
-                at, link, "", "");
+    /** Creates a question that belongs to no run. */
+    static Notice appeal(
+            String key, String cluster, String question, String detail, List<String> groups, Instant now, String link) {
+        return new Notice(
+                QUESTION, FIRST, "", key, cluster, "", "", question, question, detail, groups, "", now, now, link, "",
+                "");
     }
 
-    static Notice alarm(Matter matter, String cluster, String what, String detail, Instant now, String link) {
-        return news(NoticeKind.ALARM, matter.run(), matter.subject(), cluster, what, detail, now, link);
-    }
-
-    static Notice test(String person, Instant now, String link) {
-        String what = "This is a test of the notices of Quiesce";
-        String detail = "%s asked for it. Nobody has to do anything.".formatted(person);
-        return news(NoticeKind.TEST, "", UUID.randomUUID().toString(), "", what, detail, now, link);
-    }
-
-    private static Notice news(
+    /** Creates a notice that needs no answer, and names no node or runbook. */
+    static Notice news(
             NoticeKind kind,
             String run,
             String key,
@@ -95,28 +75,13 @@ record Notice(
             Instant now,
             String link) {
         return new Notice(
-                kind, NoticeStage.FIRST, run, key, cluster, "", "", what, "", detail, List.of(), "", now, now, link);
+                kind, FIRST, run, key, cluster, "", "", what, "", detail, List.of(), "", now, now, link, "", "");
     }
 
     /** Returns a copy that says that the matter is over. */
     Notice allClear(String how, Instant now) {
         return new Notice(
-                kind,
-                NoticeStage.OVER,
-                run,
-                subject,
-                cluster,
-                node,
-                runbook,
-                what,
-                question,
-                how,
-                List.of(),
-                "",
-                since,
-                now,
-                link,
-                startedBy,
-                reason);
+                kind, OVER, run, subject, cluster, node, runbook, what, question, how, List.of(), "", since, now, link,
+                startedBy, reason);
     }
 }

@@ -69,48 +69,35 @@ final class NoticeRows {
                     select 1 from notice earlier
                     where earlier.matter_no = notice.matter_no and earlier.way = notice.way
                       and earlier.to_groups = notice.to_groups and earlier.no < notice.no and earlier.state = 'SENDING')""";
-        return jdbc.sql(sql).params(engine, notice.no()).update() == 1;
+        return update(sql, engine, notice.no()) == 1;
     }
 
     /** Marks the message as sent. Returns false if another engine has taken it over. */
     boolean markSent(QueuedNotice notice, String engine) {
-        return jdbc.sql("update notice set state = 'SENT' where no = ? and state = 'SENDING' and engine = ?")
-                        .params(notice.no(), engine)
-                        .update()
-                == 1;
+        String sql = "update notice set state = 'SENT' where no = ? and state = 'SENDING' and engine = ?";
+        return update(sql, notice.no(), engine) == 1;
     }
 
     /** Schedules a retry of a failed message. Drops the message if its question or incident is already over. */
     boolean putOff(QueuedNotice notice, String engine, Instant until) {
-        String sql =
-                """
-                update notice set due_at = ?, state = %s
-                where no = ? and state = 'SENDING' and engine = ?"""
-                        .formatted(REQUEUED);
-        return jdbc.sql(sql)
-                        .params(until.atOffset(ZoneOffset.UTC), notice.no(), engine)
-                        .update()
-                == 1;
+        String sql = "update notice set due_at = ?, state = %s where no = ? and state = 'SENDING' and engine = ?";
+        return update(sql.formatted(REQUEUED), until.atOffset(ZoneOffset.UTC), notice.no(), engine) == 1;
     }
 
     void giveUp(QueuedNotice notice, String engine) {
-        jdbc.sql("update notice set state = 'DROPPED' where no = ? and state = 'SENDING' and engine = ?")
-                .params(notice.no(), engine)
-                .update();
+        String sql = "update notice set state = 'DROPPED' where no = ? and state = 'SENDING' and engine = ?";
+        update(sql, notice.no(), engine);
     }
 
     /** Drops the unsent messages about a matter, because they are out of date. */
     void dropWaiting(Matter matter) {
-        jdbc.sql("update notice set state = 'DROPPED' where matter_no = ? and state = 'WAITING'")
-                .param(matter.no())
-                .update();
+        update("update notice set state = 'DROPPED' where matter_no = ? and state = 'WAITING'", matter.no());
     }
 
     /** Requeues the messages that this engine was sending when it stopped. They may or may not have arrived. */
     int takeBack(String engine) {
-        return jdbc.sql("update notice set state = %s where state = 'SENDING' and engine = ?".formatted(REQUEUED))
-                .param(engine)
-                .update();
+        String sql = "update notice set state = %s where state = 'SENDING' and engine = ?";
+        return update(sql.formatted(REQUEUED), engine);
     }
 
     /** Requeues messages that any engine claimed over five minutes ago (database clock). No send takes that long. */
@@ -125,10 +112,7 @@ final class NoticeRows {
 
     /** Returns the groups whose webhook was called about this matter, successfully or not. */
     Set<String> calledGroups(Matter matter) {
-        String sql =
-                """
-                select distinct to_groups from notice
-                where matter_no = ? and way = 'WEBHOOK' and tries > 0""";
+        String sql = "select distinct to_groups from notice where matter_no = ? and way = 'WEBHOOK' and tries > 0";
         return groups(sql, matter.no());
     }
 
@@ -144,21 +128,18 @@ final class NoticeRows {
     }
 
     Optional<Notice> last(Matter matter) {
-        return jdbc.sql("select body from notice where matter_no = ? order by no desc fetch first 1 rows only")
-                .param(matter.no())
-                .query(String.class)
-                .optional()
-                .map(this::read);
+        String sql = "select body from notice where matter_no = ? order by no desc fetch first 1 rows only";
+        return jdbc.sql(sql).param(matter.no()).query(String.class).optional().map(this::read);
+    }
+
+    private int update(String sql, Object... values) {
+        return jdbc.sql(sql).params(values).update();
     }
 
     private QueuedNotice queued(ResultSet row, int index) throws SQLException {
-        return new QueuedNotice(
-                row.getLong("no"),
-                NoticeRoute.of(
-                        NoticeChannel.valueOf(row.getString("way")),
-                        List.of(row.getString("to_groups").split(","))),
-                read(row.getString("body")),
-                row.getInt("tries"));
+        List<String> groups = List.of(row.getString("to_groups").split(","));
+        NoticeRoute route = NoticeRoute.of(NoticeChannel.valueOf(row.getString("way")), groups);
+        return new QueuedNotice(row.getLong("no"), route, read(row.getString("body")), row.getInt("tries"));
     }
 
     private Notice read(String body) {

@@ -3,6 +3,7 @@ package io.quiesce.notices;
 import io.quiesce.transcript.Transcript;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
@@ -38,7 +39,11 @@ final class Outbox {
 
     /** Notes in the run which of these groups have no address. */
     void noteUntold(Matter matter, Collection<String> groups, Notice notice) {
-        Wording.untoldNote(receivers.groupsWithoutAddress(groups), notice)
-                .ifPresent(note -> transcript.note(matter.run(), note));
+        List<String> untold = receivers.groupsWithoutAddress(groups);
+        if (!untold.isEmpty()) {
+            String note = "Nobody told %s: %s No mail address and no webhook is set for them."
+                    .formatted(String.join(", ", untold), Wording.withFullStop(Wording.sentence(notice)));
+            transcript.note(matter.run(), note);
+        }
     }
 }

@@ -4,7 +4,6 @@ import io.quiesce.notices.NoticeSettings.GroupAddresses;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.annotation.Value;
@@ -30,6 +30,7 @@ final class Receivers {
 
     /** @throws NoticeFaults if the settings are invalid; the message lists every fault */
     Receivers(NoticeSettings settings, @Value("${spring.mail.host:}") String mailServer) {
+        this.groups = settings.groups();
         List<String> faults = new ArrayList<>();
         checkPositive(faults, "remind-after", settings.remindAfter());
         checkPositive(faults, "answer-within", settings.answerWithin());
@@ -37,8 +38,7 @@ final class Receivers {
         if (settings.backOff().isEmpty()) {
             faults.add(PREFIX + "back-off is empty, expected one duration or more, such as 10s,1m,1h");
         }
-        boolean mails = settings.groups().values().stream()
-                .anyMatch(group -> !group.mail().isEmpty());
+        boolean mails = groups.values().stream().anyMatch(group -> !group.mail().isEmpty());
         if (mails && mailServer.isBlank()) {
             faults.add("spring.mail.host is not set, expected the mail server that sends to the groups under " + PREFIX
                     + "groups");
@@ -48,11 +48,10 @@ final class Receivers {
                     + "from is '%s', expected the sender of mails, such as quiesce@example.org"
                             .formatted(settings.from()));
         }
-        new TreeSet<>(settings.groups().keySet()).forEach(name -> check(faults, name, settings.groups()));
+        new TreeMap<>(groups).forEach((name, group) -> checkGroup(faults, name, group));
         if (!faults.isEmpty()) {
             throw new NoticeFaults(faults);
         }
-        this.groups = settings.groups();
     }
 
     private static void checkPositive(List<String> faults, String setting, Duration value) {
@@ -61,14 +60,14 @@ final class Receivers {
         }
     }
 
-    private static void check(List<String> faults, String name, Map<String, GroupAddresses> groups) {
-        GroupAddresses group = Objects.requireNonNull(groups.get(name));
+    private void checkGroup(List<String> faults, String name, GroupAddresses group) {
         String prefix = PREFIX + "groups." + name;
         group.mail().stream()
                 .filter(address -> !isMailAddress(address))
                 .forEach(address -> faults.add(
                         prefix + ".mail has '%s', expected addresses such as storage@example.org".formatted(address)));
-        if (group.hasWebhook() && !isWebhook(String.valueOf(group.webhook()))) {
+        String webhook = String.valueOf(group.webhook()).strip();
+        if (group.hasWebhook() && HomeAddress.webAddress(webhook).isEmpty()) {
             faults.add(prefix + ".webhook is no web address, expected one that begins with https:// or http://;"
                     + " it may be a secret, so it is not shown");
         }
@@ -83,14 +82,6 @@ final class Receivers {
             new InternetAddress(address, true).validate();
             return address.indexOf('@') > 0;
         } catch (AddressException e) {
-            return false;
-        }
-    }
-
-    private static boolean isWebhook(String address) {
-        try {
-            return HomeAddress.isWeb(new URI(address.strip()));
-        } catch (URISyntaxException e) {
             return false;
         }
     }
@@ -114,9 +105,8 @@ final class Receivers {
         for (String name : new TreeSet<>(names)) {
             GroupAddresses group = groups.get(name);
             if (group != null && group.hasWebhook()) {
-                byAddress
-                        .computeIfAbsent(String.valueOf(group.webhook()), address -> new TreeSet<>())
-                        .add(name);
+                String address = String.valueOf(group.webhook());
+                byAddress.computeIfAbsent(address, any -> new TreeSet<>()).add(name);
             }
         }
         byAddress.values().forEach(sharing -> routes.add(NoticeRoute.of(NoticeChannel.WEBHOOK, sharing)));

@@ -3,6 +3,7 @@ package io.quiesce.notices;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.stereotype.Component;
 
@@ -52,10 +53,12 @@ public final class TestNotice {
      * @return one result for each message; empty if no group has an address
      */
     public List<Result> send(String person) {
-        Notice notice = Notice.test(person, Instant.now(clock), home.ofFrontPage());
-        List<CompletableFuture<Result>> results = receivers
-                .routes(settings.groups().keySet())
-                .stream()
+        String key = UUID.randomUUID().toString();
+        String what = "This is a test of the notices of Quiesce";
+        String detail = "%s asked for it. Nobody has to do anything.".formatted(person);
+        Notice notice = Notice.news(NoticeKind.TEST, "", key, "", what, detail, Instant.now(clock), home.ofFrontPage());
+        List<NoticeRoute> routes = receivers.routes(settings.groups().keySet());
+        List<CompletableFuture<Result>> results = routes.stream()
                 .map(route -> CompletableFuture.supplyAsync(() -> result(route, notice), delivery::execute))
                 .toList();
         return results.stream().map(CompletableFuture::join).toList();

@@ -85,6 +85,6 @@ record Webhook(URI address, WebhookForm form) {
     /** Masks the secret address. */
     @Override
     public String toString() {
-        return form.word() + " ****";
+        return WebhookForm.lower(form) + " ****";
     }
 }

@@ -175,12 +175,7 @@ enum WebhookForm {
 
     abstract JsonNode body(Notice notice);
 
-    /** Returns the name of this format as it is written in the settings. */
-    String word() {
-        return lower(this);
-    }
-
-    private static String lower(Enum<?> value) {
+    static String lower(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
     }
 }

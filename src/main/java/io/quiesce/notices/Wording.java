@@ -1,10 +1,8 @@
 package io.quiesce.notices;
 
 import io.quiesce.plan.Moments;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Builds the sentences of a notice. The caller must escape them as the receiver requires. */
@@ -72,15 +70,7 @@ final class Wording {
         return facts;
     }
 
-    /** Returns a transcript note saying that these groups have no address; empty if there are no groups. */
-    static Optional<String> untoldNote(Collection<String> groups, Notice notice) {
-        return groups.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Nobody told %s: %s No mail address and no webhook is set for them."
-                        .formatted(String.join(", ", groups), withFullStop(sentence(notice))));
-    }
-
-    /** The facts, one a line. */
+    /** Returns the facts, one per line. */
     static String lines(Notice notice) {
         return facts(notice).entrySet().stream()
                 .map(fact -> fact.getKey() + ": " + fact.getValue())

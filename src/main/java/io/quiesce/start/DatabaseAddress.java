@@ -89,10 +89,8 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
         StringBuilder all = new StringBuilder(url);
         settings.forEach((name, value) -> {
             if (!url.matches(".*[?&]" + name + "=.*")) {
-                all.append(all.indexOf("?") < 0 ? '?' : '&')
-                        .append(name)
-                        .append('=')
-                        .append(value);
+                String separator = all.indexOf("?") < 0 ? "?" : "&";
+                all.append(separator + name + "=" + value);
             }
         });
         return all.toString();

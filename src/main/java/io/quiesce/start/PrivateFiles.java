@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -32,8 +31,7 @@ final class PrivateFiles implements ApplicationContextInitializer<ConfigurableAp
     /** The folder of Quiesce, relative to the working directory. */
     private static final Path OURS = Path.of("data");
 
-    private static final Set<PosixFilePermission> OF_OWNER = EnumSet.of(
-            PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE);
+    private static final Set<PosixFilePermission> OF_OWNER = PosixFilePermissions.fromString("rwx------");
 
     /** Captures the path that follows the schemes in an H2 file URL. A single letter is a Windows drive. */
     private static final Pattern H2_FILE =
@@ -50,14 +48,9 @@ final class PrivateFiles implements ApplicationContextInitializer<ConfigurableAp
                 }
             }
         } catch (IOException | UnsupportedOperationException e) {
-            log.warn(
-                    "Other users of this machine may read the database, because its rights cannot be set: {}",
-                    reason(e));
+            String reason = e instanceof UnsupportedOperationException ? "this file system has none" : e.toString();
+            log.warn("Other users of this machine may read the database, because its rights cannot be set: {}", reason);
         }
-    }
-
-    private static String reason(Exception e) {
-        return e instanceof UnsupportedOperationException ? "this file system has none" : e.toString();
     }
 
     /** Returns the H2 database file for this JDBC URL; empty if the URL names no local H2 file. */
@@ -86,13 +79,12 @@ final class PrivateFiles implements ApplicationContextInitializer<ConfigurableAp
 
     static void closeFolder(Path folder) throws IOException {
         restrictToOwner(folder);
-        List<Path> files;
         try (Stream<Path> inside = Files.list(folder)) {
-            files = inside.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-                    .toList();
-        }
-        for (Path file : files) {
-            restrictToOwner(file);
+            for (Path file : inside.toList()) {
+                if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                    restrictToOwner(file);
+                }
+            }
         }
     }
 

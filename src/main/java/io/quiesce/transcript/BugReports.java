@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -28,9 +27,9 @@ public final class BugReports {
     private final Transcript transcript;
     private final Clock clock;
 
-    BugReports(JdbcClient jdbc, PlatformTransactionManager transactions, Transcript transcript, Clock clock) {
+    BugReports(JdbcClient jdbc, TransactionTemplate transaction, Transcript transcript, Clock clock) {
         this.jdbc = jdbc;
-        this.transaction = new TransactionTemplate(transactions);
+        this.transaction = transaction;
         this.transcript = transcript;
         this.clock = clock;
     }
@@ -47,12 +46,10 @@ public final class BugReports {
      */
     public void keep(
             String rootId, Instant begun, BugReportText asItIs, BugReportText masked, IntFunction<String> note) {
+        String count = "select count(*) from bug_report where root_id = ? and begun_at = ?";
+        OffsetDateTime begunAt = begun.atOffset(ZoneOffset.UTC);
         transaction.executeWithoutResult(status -> {
-            int stored = jdbc.sql("select count(*) from bug_report where root_id = ? and begun_at = ?")
-                    .params(rootId, begun.atOffset(ZoneOffset.UTC))
-                    .query(Integer.class)
-                    .single();
-            if (stored == 0) {
+            if (jdbc.sql(count).params(rootId, begunAt).query(Integer.class).single() == 0) {
                 List<BugReportSummary> newestFirst = of(rootId);
                 int number = newestFirst.isEmpty() ? 1 : newestFirst.get(0).number() + 1;
                 insert(rootId, number, false, begun, asItIs);
@@ -64,10 +61,11 @@ public final class BugReports {
 
     private void insert(String rootId, int number, boolean masked, Instant begun, BugReportText form) {
         String title = form.title().substring(0, Math.min(form.title().length(), LONGEST_TITLE));
-        jdbc.sql(
-                        """
-                        insert into bug_report (root_id, no, masked, begun_at, made_at, title, markdown)
-                        values (?, ?, ?, ?, ?, ?, ?)""")
+        String sql =
+                """
+                insert into bug_report (root_id, no, masked, begun_at, made_at, title, markdown)
+                values (?, ?, ?, ?, ?, ?, ?)""";
+        jdbc.sql(sql)
                 .params(rootId, number, masked, begun.atOffset(ZoneOffset.UTC))
                 .params(Instant.now(clock).atOffset(ZoneOffset.UTC), title, Transcript.storable(form.markdown()))
                 .update();
@@ -79,16 +77,11 @@ public final class BugReports {
 
     /** The reports of a run, the newest first. */
     public List<BugReportSummary> of(String rootId) {
-        return jdbc.sql(
-                        """
-                        select no, made_at, title from bug_report
-                        where root_id = ? and not masked order by no desc""")
-                .param(rootId)
-                .query((row, index) -> new BugReportSummary(
-                        row.getInt("no"),
-                        row.getObject("made_at", OffsetDateTime.class).toInstant(),
-                        row.getString("title")))
-                .list();
+        String sql =
+                """
+                select no as number, made_at as at, title from bug_report
+                where root_id = ? and not masked order by no desc""";
+        return jdbc.sql(sql).param(rootId).query(BugReportSummary.class).list();
     }
 
     /** A report of a run in one of its forms; empty if there is no such report. */

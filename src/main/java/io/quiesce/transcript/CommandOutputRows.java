@@ -5,7 +5,6 @@ import io.quiesce.command.Output;
 import io.quiesce.command.Target;
 import io.quiesce.transcript.LastAnswers.FullOutput;
 import io.quiesce.transcript.LastAnswers.ReadKey;
-import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -68,11 +67,12 @@ final class CommandOutputRows {
     }
 
     private void insert(String stream, String text, Output output, @Nullable Long repeats) {
-        jdbc.sql(
-                        """
-                        insert into command_output (command_no, stream, text, bytes, sha256, repeats)
-                        values (?, ?, ?, ?, ?, ?)""")
-                .params(Arrays.asList(number, stream, text, output.bytes(), output.sha256(), repeats))
+        String sql =
+                """
+                insert into command_output (command_no, stream, text, bytes, sha256, repeats)
+                values (?, ?, ?, ?, ?, ?)""";
+        jdbc.sql(sql)
+                .params(number, stream, text, output.bytes(), output.sha256(), repeats)
                 .update();
     }
 

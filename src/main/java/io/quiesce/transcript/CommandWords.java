@@ -52,13 +52,10 @@ final class CommandWords implements SmartLifecycle {
 
     private record QueuedCommand(long no, long command) {}
 
-    private record IndexedLine(String rootId, String node, String line) {}
-
     /** Queues a command for indexing, in the caller's transaction. */
     static void queue(JdbcClient jdbc, long command) {
-        jdbc.sql("insert into unread_command (command_no) values (?)")
-                .param(command)
-                .update();
+        String sql = "insert into unread_command (command_no) values (?)";
+        jdbc.sql(sql).param(command).update();
     }
 
     private void indexAll() {
@@ -80,15 +77,13 @@ final class CommandWords implements SmartLifecycle {
 
     /** Indexes one batch of queued commands. Returns whether there may be more. */
     boolean indexBatch() {
+        String sql =
+                """
+                select no, command_no as command from unread_command
+                order by no fetch first %s rows only for update skip locked"""
+                        .formatted(AT_ONCE);
         return Boolean.TRUE.equals(transaction.execute(status -> {
-            List<QueuedCommand> batch = jdbc.sql(
-                            """
-                            select no, command_no from unread_command
-                            order by no fetch first %s rows only
-                            for update skip locked"""
-                                    .formatted(AT_ONCE))
-                    .query((row, index) -> new QueuedCommand(row.getLong(1), row.getLong(2)))
-                    .list();
+            List<QueuedCommand> batch = jdbc.sql(sql).query(QueuedCommand.class).list();
             if (batch.isEmpty()) {
                 return false;
             }
@@ -105,20 +100,21 @@ final class CommandWords implements SmartLifecycle {
     private void collectWords(long command, Map<String, Set<String>> byRun) {
         jdbc.sql("select root_id, node, line from command where no = ?")
                 .param(command)
-                .query((row, index) -> new IndexedLine(row.getString(1), row.getString(2), row.getString(3)))
-                .optional()
-                .ifPresent(sent -> {
-                    Set<String> ofRun = byRun.computeIfAbsent(sent.rootId(), run -> new LinkedHashSet<>());
-                    ofRun.add(Words.node(sent.node()));
-                    ofRun.addAll(Words.of(sent.line()));
-                    jdbc.sql("select text, repeats from command_output where command_no = ?")
-                            .param(command)
-                            .query(row -> {
-                                String text = row.getString(1);
-                                // the repeated lines are indexed with the earlier output
-                                ofRun.addAll(Words.of(row.getObject(2) == null ? text : Repetition.differing(text)));
-                            });
+                .query(row -> {
+                    Set<String> ofRun = byRun.computeIfAbsent(row.getString("root_id"), run -> new LinkedHashSet<>());
+                    ofRun.add(Words.node(row.getString("node")));
+                    ofRun.addAll(Words.of(row.getString("line")));
+                    outputs(command).forEach(text -> ofRun.addAll(Words.of(text)));
                 });
+    }
+
+    /** Leaves out the repeated lines, which are indexed with the earlier output. */
+    private List<String> outputs(long command) {
+        return jdbc.sql("select text, repeats from command_output where command_no = ?")
+                .param(command)
+                .query((row, index) ->
+                        row.getObject("repeats") == null ? row.getString(1) : Repetition.differing(row.getString(1)))
+                .list();
     }
 
     @Override

@@ -30,24 +30,20 @@ public final class Debts {
     }
 
     public void keep(String rootId, Debt debt) {
+        String things = debt.things().stream()
+                .map(thing -> Transcript.storable(thing).replace('\n', ' '))
+                .collect(Collectors.joining("\n"));
         transcript.write(() -> {
             clear(rootId, debt.kind());
             jdbc.sql("insert into debt (root_id, kind, number, things) values (?, ?, ?, ?)")
-                    .params(
-                            rootId,
-                            debt.kind().name(),
-                            debt.number(),
-                            debt.things().stream()
-                                    .map(thing -> Transcript.storable(thing).replace('\n', ' '))
-                                    .collect(Collectors.joining("\n")))
+                    .params(rootId, debt.kind().name(), debt.number(), things)
                     .update();
         });
     }
 
     private void clear(String rootId, DebtKind kind) {
-        transcript.write(() -> jdbc.sql("delete from debt where root_id = ? and kind = ?")
-                .params(rootId, kind.name())
-                .update());
+        String sql = "delete from debt where root_id = ? and kind = ?";
+        transcript.write(() -> jdbc.sql(sql).params(rootId, kind.name()).update());
     }
 
     /** Maps each run's id to its debts, ordered by kind. Runs without debts have no entry. */
@@ -57,11 +53,10 @@ public final class Debts {
             jdbc.sql("select root_id, kind, number, things from debt where root_id in (:ids)")
                     .param("ids", rootIds)
                     .query(row -> {
+                        List<String> things = List.of(row.getString("things").split("\n", -1));
+                        Debt debt = new Debt(DebtKind.valueOf(row.getString("kind")), row.getInt("number"), things);
                         debts.computeIfAbsent(row.getString("root_id"), run -> new ArrayList<>())
-                                .add(new Debt(
-                                        DebtKind.valueOf(row.getString("kind")),
-                                        row.getInt("number"),
-                                        List.of(row.getString("things").split("\n", -1))));
+                                .add(debt);
                     });
         }
         debts.values().forEach(ofRun -> ofRun.sort(Comparator.comparing(Debt::kind)));

@@ -32,9 +32,7 @@ public final class ForceToConfirm {
 
     /** Empty if nothing waits for a confirmation. */
     public Optional<ForcefulDecision> of(String rootId) {
-        return jdbc.sql("select person, text from force_to_confirm where root_id = ?")
-                .param(rootId)
-                .query((row, index) -> new ForcefulDecision(row.getString("person"), row.getString("text")))
-                .optional();
+        String sql = "select person, text from force_to_confirm where root_id = ?";
+        return jdbc.sql(sql).param(rootId).query(ForcefulDecision.class).optional();
     }
 }

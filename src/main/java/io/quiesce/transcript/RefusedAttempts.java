@@ -2,7 +2,6 @@ package io.quiesce.transcript;
 
 import java.time.Clock;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -51,12 +50,7 @@ public final class RefusedAttempts {
 
     /** Returns the latest attempts that belong to no run, the newest first. */
     public List<RefusedAttempt> latest(int atMost) {
-        String sql = "select refused_at, person, text from refused_attempt order by no desc fetch first %s rows only";
-        return jdbc.sql(sql.formatted(atMost))
-                .query((row, index) -> new RefusedAttempt(
-                        row.getObject("refused_at", OffsetDateTime.class).toInstant(),
-                        row.getString("person"),
-                        row.getString("text")))
-                .list();
+        String sql = "select refused_at as at, person, text from refused_attempt order by no desc limit %s";
+        return jdbc.sql(sql.formatted(atMost)).query(RefusedAttempt.class).list();
     }
 }

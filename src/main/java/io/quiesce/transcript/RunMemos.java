@@ -2,7 +2,6 @@ package io.quiesce.transcript;
 
 import java.time.Clock;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
@@ -31,10 +30,8 @@ public final class RunMemos {
 
     /** The text of a run; empty before the first change. */
     public Optional<String> of(MemoKind kind, String rootId) {
-        return jdbc.sql("select body from %s where root_id = ?".formatted(kind.table))
-                .param(rootId)
-                .query(String.class)
-                .optional();
+        String sql = "select body from %s where root_id = ?".formatted(kind.table);
+        return jdbc.sql(sql).param(rootId).query(String.class).optional();
     }
 
     /**
@@ -54,10 +51,8 @@ public final class RunMemos {
 
     private void changeUnderLock(
             MemoKind kind, String rootId, String cluster, String initial, UnaryOperator<String> change) {
-        Optional<String> body = jdbc.sql("select body from %s where root_id = ? for update".formatted(kind.table))
-                .param(rootId)
-                .query(String.class)
-                .optional();
+        String sql = "select body from %s where root_id = ? for update".formatted(kind.table);
+        Optional<String> body = jdbc.sql(sql).param(rootId).query(String.class).optional();
         if (body.isPresent()) {
             jdbc.sql("update %s set body = ? where root_id = ?".formatted(kind.table))
                     .params(change.apply(body.get()), rootId)
@@ -74,23 +69,17 @@ public final class RunMemos {
 
     /** Returns the clusters that have memos of this kind. */
     public List<String> clusters(MemoKind kind) {
-        return jdbc.sql("select distinct cluster from %s order by cluster".formatted(kind.table))
-                .query(String.class)
-                .list();
+        String sql = "select distinct cluster from %s order by cluster".formatted(kind.table);
+        return jdbc.sql(sql).query(String.class).list();
     }
 
     /** Returns the latest memos of a cluster, the newest first. */
     public List<DatedMemo> latest(MemoKind kind, String cluster, int atMost) {
-        return jdbc.sql(
-                        """
-                        select root_id, made_at, body from %s
-                        where cluster = ? order by made_at desc fetch first %s rows only"""
-                                .formatted(kind.table, atMost))
-                .param(cluster)
-                .query((row, index) -> new DatedMemo(
-                        row.getString("root_id"),
-                        row.getObject("made_at", OffsetDateTime.class).toInstant(),
-                        row.getString("body")))
-                .list();
+        String sql =
+                """
+                select root_id as rootId, made_at as madeAt, body from %s
+                where cluster = ? order by made_at desc fetch first %s rows only"""
+                        .formatted(kind.table, atMost);
+        return jdbc.sql(sql).param(cluster).query(DatedMemo.class).list();
     }
 }

@@ -4,9 +4,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -66,24 +67,22 @@ public final class SentCommands {
                         .param("root", rootId)
                         .param("step", step)
                         .param("nodes", List.copyOf(nodes))
-                        .query((row, index) -> command(row))
+                        .query(SentCommands::command)
                         .list();
     }
 
-    private static Sent command(ResultSet row) throws SQLException {
-        List<String> printed = new ArrayList<>();
-        for (String text : List.of(standardOutput(row), row.getString("complained"))) {
-            if (!text.isBlank()) {
-                printed.add(text.stripTrailing());
-            }
-        }
+    private static Sent command(ResultSet row, int index) throws SQLException {
+        String printed = Stream.of(standardOutput(row), row.getString("complained"))
+                .filter(text -> !text.isBlank())
+                .map(String::stripTrailing)
+                .collect(Collectors.joining("\n"));
         return new Sent(
                 row.getLong("no"),
                 row.getObject("sent_at", OffsetDateTime.class).toInstant(),
                 row.getString("node"),
                 row.getString("line"),
                 ending(row),
-                String.join("\n", printed));
+                printed);
     }
 
     private static String standardOutput(ResultSet row) throws SQLException {

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +31,7 @@ public final class TranscribingRunner implements CommandRunner {
     private final CommandRunner wire;
     private final Transcript transcript;
     private final Origin origin;
-    private final Map<String, AtomicInteger> timesSent = new ConcurrentHashMap<>();
+    private final Map<String, Integer> timesSent = new ConcurrentHashMap<>();
     private final BooleanSupplier maySend;
     private volatile boolean cancelled;
 
@@ -69,7 +68,7 @@ public final class TranscribingRunner implements CommandRunner {
         if (command.kind().isAct()) {
             return id;
         }
-        int turn = timesSent.computeIfAbsent(id, key -> new AtomicInteger()).incrementAndGet();
+        int turn = timesSent.merge(id, 1, Integer::sum);
         return turn == 1 ? id : id + "." + turn;
     }
 
@@ -102,16 +101,12 @@ public final class TranscribingRunner implements CommandRunner {
         if (acts.isEmpty()) {
             return Set.of();
         }
-        boolean tried = false;
         try {
-            Set<Target> stillBusy = stopAll(acts, everywhere);
-            tried = true;
-            return stillBusy;
-        } finally {
-            if (!tried) {
-                // for example a database outage: the repeated step must try these acts again
-                acts.values().forEach(alreadyTried::removeAll);
-            }
+            return stopAll(acts, everywhere);
+        } catch (RuntimeException | Error e) {
+            // for example a database outage: the repeated step must try these acts again
+            acts.values().forEach(alreadyTried::removeAll);
+            throw e;
         }
     }
 

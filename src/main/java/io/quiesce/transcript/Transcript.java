@@ -14,7 +14,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -135,11 +134,12 @@ public final class Transcript {
     private long insertLine(Origin origin, Target target, Command command, @Nullable String stopPrefix) {
         String kind = stopPrefix == null ? command.kind().name().toLowerCase(Locale.ROOT) : "stop";
         GeneratedKeyHolder key = new GeneratedKeyHolder();
-        jdbc.sql(
-                        """
-                        insert into command (command_id, root_id, work_id, step, person, cluster, node, kind, line,
-                            input, kept, sent_at, stop_prefix)
-                        values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""")
+        String sql =
+                """
+                insert into command (command_id, root_id, work_id, step, person, cluster, node, kind, line,
+                    input, kept, sent_at, stop_prefix)
+                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+        jdbc.sql(sql)
                 .params(command.id(), origin.rootId(), origin.workId(), origin.step(), origin.person())
                 .params(target.cluster(), target.node(), kind, command.line(), command.input())
                 .params(command.kind() == Command.Kind.ACT, now())
@@ -157,13 +157,11 @@ public final class Transcript {
 
     /** Returns the distinct command lines of a run's acts that may have reached a node. */
     public Set<ActLine> actLines(String rootId) {
-        return jdbc.sql(
-                        """
-                        select distinct step, line from command
-                        where root_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started')""")
-                .param(rootId)
-                .query((row, index) -> new ActLine(row.getString("step"), row.getString("line")))
-                .set();
+        String sql =
+                """
+                select distinct step as task, line from command
+                where root_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started')""";
+        return jdbc.sql(sql).param(rootId).query(ActLine.class).set();
     }
 
     /** An act whose files a node may still keep. */
@@ -216,21 +214,16 @@ public final class Transcript {
     /** Records that the nodes no longer keep files of these acts. */
     public void markRemoved(Collection<String> ids) {
         if (!ids.isEmpty()) {
+            String sql = "update command set kept = false where kept = true and command_id in (:ids)";
             atOnce.executeWithoutResult(
-                    status -> jdbc.sql("update command set kept = false where kept = true and command_id in (:ids)")
-                            .param("ids", ids)
-                            .update());
+                    status -> jdbc.sql(sql).param("ids", ids).update());
         }
     }
 
     /** Records that a node no longer keeps files of any act of this run. */
     void markRemoved(String rootId, Target target) {
-        atOnce.executeWithoutResult(status -> jdbc.sql(
-                        """
-                        update command set kept = false
-                        where kept = true and root_id = ? and cluster = ? and node = ?""")
-                .params(rootId, target.cluster(), target.node())
-                .update());
+        String sql = "update command set kept = false where kept = true and root_id = ? and cluster = ? and node = ?";
+        atOnce.executeWithoutResult(status -> update(sql, rootId, target.cluster(), target.node()));
     }
 
     void recordEnd(Origin origin, Target target, Command command, long number, CommandResult result) {
@@ -258,9 +251,8 @@ public final class Transcript {
     }
 
     private void end(long number, String outcome, @Nullable Integer code, String detail) {
-        jdbc.sql("update command set ended_at = ?, outcome = ?, exit_code = ?, detail = ? where no = ?")
-                .params(Arrays.asList(now(), outcome, code, cut(detail), number))
-                .update();
+        String sql = "update command set ended_at = ?, outcome = ?, exit_code = ?, detail = ? where no = ?";
+        update(sql, now(), outcome, code, cut(detail), number);
     }
 
     /** Adds a measurement to a drain of a run. */
@@ -277,10 +269,11 @@ public final class Transcript {
 
     /** The measurements of a drain, oldest first; empty before the first one. */
     public List<Sample> samples(String rootId, String drain) {
-        return jdbc.sql(
-                        """
-                        select taken_at, remaining, total, unit, rest from sample
-                        where root_id = ? and drain = ? order by no""")
+        String sql =
+                """
+                select taken_at, remaining, total, unit, rest from sample
+                where root_id = ? and drain = ? order by no""";
+        return jdbc.sql(sql)
                 .params(rootId, drain)
                 .query((row, index) -> new Sample(
                         row.getObject("taken_at", OffsetDateTime.class).toInstant(),
@@ -298,61 +291,46 @@ public final class Transcript {
      */
     public void recordDecision(
             String rootId, String taskId, String task, String person, String choice, String comment, String shown) {
-        jdbc.sql(
-                        """
-                        insert into decision (root_id, task_id, task, person, decided_at, choice, comment_text, shown)
-                        values (?, ?, ?, ?, ?, ?, ?, ?)""")
-                .params(rootId, taskId, task, person, now(), choice, cut(comment), shown)
-                .update();
+        String sql =
+                """
+                insert into decision (root_id, task_id, task, person, decided_at, choice, comment_text, shown)
+                values (?, ?, ?, ?, ?, ?, ?, ?)""";
+        update(sql, rootId, taskId, task, person, now(), choice, cut(comment), shown);
         words.keep(rootId, Words.withNumbers(comment));
     }
 
     /** The last decisions of a run, the latest first. */
     public List<RecordedDecision> lastDecisions(String rootId, int atMost) {
-        return jdbc.sql(
-                        """
-                        select decided_at, task, person, choice, comment_text from decision
-                        where root_id = ? order by no desc limit %s"""
-                                .formatted(atMost))
-                .param(rootId)
-                .query((row, index) -> new RecordedDecision(
-                        row.getObject("decided_at", OffsetDateTime.class).toInstant(),
-                        row.getString("task"),
-                        row.getString("person"),
-                        row.getString("choice"),
-                        row.getString("comment_text")))
-                .list();
+        String sql =
+                """
+                select decided_at as at, task, person, choice, comment_text as comment from decision
+                where root_id = ? order by no desc limit %s"""
+                        .formatted(atMost);
+        return jdbc.sql(sql).param(rootId).query(RecordedDecision.class).list();
     }
 
     /** Returns the data shown by each task of the run that was answered with this choice, as JSON. */
     public List<String> shownWhen(String rootId, String choice) {
-        return jdbc.sql("select shown from decision where root_id = ? and choice = ? order by no")
-                .params(rootId, choice)
-                .query(String.class)
-                .list();
+        String sql = "select shown from decision where root_id = ? and choice = ? order by no";
+        return jdbc.sql(sql).params(rootId, choice).query(String.class).list();
     }
 
     /** Like {@link #shownWhen(String, String)}, but only for the answers of one person. */
     public List<String> shownWhen(String rootId, String choice, String person) {
-        return jdbc.sql("select shown from decision where root_id = ? and choice = ? and person = ? order by no")
-                .params(rootId, choice, person)
-                .query(String.class)
-                .list();
+        String sql = "select shown from decision where root_id = ? and choice = ? and person = ? order by no";
+        return jdbc.sql(sql).params(rootId, choice, person).query(String.class).list();
     }
 
     /** Returns the data shown at the run's latest decision, as JSON; empty before the first decision. */
     public Optional<String> lastShown(String rootId) {
-        return jdbc.sql("select shown from decision where root_id = ? order by no desc limit 1")
-                .param(rootId)
-                .query(String.class)
-                .optional();
+        String sql = "select shown from decision where root_id = ? order by no desc limit 1";
+        return jdbc.sql(sql).param(rootId).query(String.class).optional();
     }
 
     /** Writes down that a sequence flow was taken, in the caller's transaction. */
     public void recordFlow(String rootId, String instanceId, String runbook, String flow) {
-        jdbc.sql("insert into path (root_id, instance_id, runbook, flow, taken_at) values (?, ?, ?, ?, ?)")
-                .params(rootId, instanceId, runbook, flow, now())
-                .update();
+        String sql = "insert into path (root_id, instance_id, runbook, flow, taken_at) values (?, ?, ?, ?, ?)";
+        update(sql, rootId, instanceId, runbook, flow, now());
     }
 
     /** An irreversible request that a run has sent to a node. */
@@ -362,34 +340,25 @@ public final class Transcript {
     public void passesPointOfNoReturn(String rootId, String node) {
         write(() -> {
             clearPointOfNoReturn(rootId);
-            jdbc.sql("insert into point_of_no_return (root_id, node, since) values (?, ?, ?)")
-                    .params(rootId, node, now())
-                    .update();
+            update("insert into point_of_no_return (root_id, node, since) values (?, ?, ?)", rootId, node, now());
         });
     }
 
     /** Clears the point of no return, because the node did not accept the request. */
     public void clearPointOfNoReturn(String rootId) {
-        write(() -> jdbc.sql("delete from point_of_no_return where root_id = ?")
-                .param(rootId)
-                .update());
+        write(() -> update("delete from point_of_no_return where root_id = ?", rootId));
     }
 
     /** Empty as long as there is a way back. */
     public Optional<PointOfNoReturn> pointOfNoReturn(String rootId) {
-        return jdbc.sql("select node, since from point_of_no_return where root_id = ?")
-                .param(rootId)
-                .query((row, index) -> new PointOfNoReturn(
-                        row.getString("node"), row.getTimestamp("since").toInstant()))
-                .optional();
+        String sql = "select node, since from point_of_no_return where root_id = ?";
+        return jdbc.sql(sql).param(rootId).query(PointOfNoReturn.class).optional();
     }
 
     /** Adds a sentence to a run, in the caller's transaction if there is one. */
     public void note(String rootId, String text) {
         write(() -> {
-            jdbc.sql("insert into note (root_id, noted_at, text) values (?, ?, ?)")
-                    .params(rootId, now(), cut(text))
-                    .update();
+            update("insert into note (root_id, noted_at, text) values (?, ?, ?)", rootId, now(), cut(text));
             words.keep(rootId, Words.withNumbers(text));
         });
     }
@@ -409,18 +378,16 @@ public final class Transcript {
     /** Maps each node to the time of the run's latest power-off request. Ignores unsent and refused requests. */
     public Map<String, Instant> powerOffRequests(String rootId) {
         Map<String, Instant> asked = new TreeMap<>();
-        jdbc.sql(
-                        """
-                        select node, max(sent_at) as latest from command
-                        where root_id = ? and kind = 'last_act'
-                          and (outcome is null or outcome <> 'not started')
-                          and (exit_code is null or exit_code = 0) group by node""")
-                .param(rootId)
-                .query(row -> {
-                    asked.put(
-                            row.getString("node"),
-                            row.getObject("latest", OffsetDateTime.class).toInstant());
-                });
+        String sql =
+                """
+                select node, max(sent_at) as latest from command
+                where root_id = ? and kind = 'last_act'
+                  and (outcome is null or outcome <> 'not started')
+                  and (exit_code is null or exit_code = 0) group by node""";
+        jdbc.sql(sql).param(rootId).query(row -> {
+            OffsetDateTime latest = row.getObject("latest", OffsetDateTime.class);
+            asked.put(row.getString("node"), latest.toInstant());
+        });
         return asked;
     }
 
@@ -430,11 +397,12 @@ public final class Transcript {
      * @param since acts sent before this time are ignored
      */
     public Optional<Instant> lastRequest(String rootId, String step, Instant since) {
-        return jdbc.sql(
-                        """
-                        select max(first) from (
-                            select min(sent_at) as first from command
-                            where root_id = ? and step = ? and kind = 'act' and sent_at >= ? group by command_id) as acts""")
+        String sql =
+                """
+                select max(first) from (
+                    select min(sent_at) as first from command
+                    where root_id = ? and step = ? and kind = 'act' and sent_at >= ? group by command_id) as acts""";
+        return jdbc.sql(sql)
                 .params(rootId, step, OffsetDateTime.ofInstant(since, ZoneOffset.UTC))
                 .query((row, index) -> Optional.ofNullable(row.getObject(1, OffsetDateTime.class))
                         .map(OffsetDateTime::toInstant))
@@ -443,10 +411,8 @@ public final class Transcript {
 
     /** The nodes to which a run has sent anything, each once. */
     public List<Target> targets(String rootId) {
-        return jdbc.sql("select distinct cluster, node from command where root_id = ? order by cluster, node")
-                .params(rootId)
-                .query(Transcript::target)
-                .list();
+        String sql = "select distinct cluster, node from command where root_id = ? order by cluster, node";
+        return jdbc.sql(sql).params(rootId).query(Target.class).list();
     }
 
     /**
@@ -467,16 +433,16 @@ public final class Transcript {
                 .param("root", rootId)
                 .param("allOfRun", Origin.runPrefix(rootId))
                 .param("none", NOTHING_LEFT + "\n")
-                .query(Transcript::target)
+                .query(Target.class)
                 .list());
     }
 
-    private static ActOnNode act(ResultSet row, int index) throws SQLException {
-        return new ActOnNode(target(row, index), row.getString("command_id"));
+    private void update(String sql, @Nullable Object... values) {
+        jdbc.sql(sql).params(values).update();
     }
 
-    private static Target target(ResultSet row, int index) throws SQLException {
-        return new Target(row.getString("cluster"), row.getString("node"));
+    private static ActOnNode act(ResultSet row, int index) throws SQLException {
+        return new ActOnNode(new Target(row.getString("cluster"), row.getString("node")), row.getString("command_id"));
     }
 
     private OffsetDateTime now() {

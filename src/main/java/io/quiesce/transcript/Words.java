@@ -76,9 +76,7 @@ public final class Words {
         while (paths.find()) {
             List<String> names = new ArrayList<>();
             Matcher found = NAME.matcher(paths.group().toLowerCase(Locale.ROOT));
-            while (found.find()) {
-                names.add(cut(found.group(), 0));
-            }
+            found.results().forEach(name -> names.add(cut(name.group(), 0)));
             if (!names.stream().allMatch(Words::isNumber)) {
                 names.removeIf(Words::isNumber);
             }

@@ -2,7 +2,6 @@ package io.quiesce.work;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -27,13 +26,8 @@ final class EngineRows {
     record SignOfLife(String incarnation, String place, Instant heartbeat) {}
 
     Optional<SignOfLife> of(String name) {
-        return jdbc.sql("select incarnation, place, heartbeat from engine where name = ?")
-                .param(name)
-                .query((row, index) -> new SignOfLife(
-                        row.getString("incarnation"),
-                        row.getString("place"),
-                        row.getObject("heartbeat", OffsetDateTime.class).toInstant()))
-                .optional();
+        String sql = "select incarnation, place, heartbeat from engine where name = ?";
+        return jdbc.sql(sql).param(name).query(SignOfLife.class).optional();
     }
 
     /** Registers this incarnation under the name, which locks out any earlier incarnation. */
@@ -54,16 +48,13 @@ final class EngineRows {
 
     /** Records a heartbeat. Returns false if another incarnation has taken the name. */
     boolean beat(String name, String incarnation) {
-        return jdbc.sql("update engine set heartbeat = current_timestamp where name = ? and incarnation = ?")
-                        .params(name, incarnation)
-                        .update()
-                == 1;
+        String sql = "update engine set heartbeat = current_timestamp where name = ? and incarnation = ?";
+        return jdbc.sql(sql).params(name, incarnation).update() == 1;
     }
 
     void leave(String name, String incarnation) {
-        jdbc.sql("delete from engine where name = ? and incarnation = ?")
-                .params(name, incarnation)
-                .update();
+        String sql = "delete from engine where name = ? and incarnation = ?";
+        jdbc.sql(sql).params(name, incarnation).update();
     }
 
     /** Returns an SQL expression for a time in the past, valid in both H2 and PostgreSQL. */

@@ -47,20 +47,9 @@ public record Failure(
         notDown = notDown == null ? List.of() : List.copyOf(notDown);
     }
 
-    public Failure(
-            String step,
-            String node,
-            String command,
-            String output,
-            String text,
-            String whatSkipMeans,
-            List<String> objects) {
-        this(step, node, command, output, text, whatSkipMeans, objects, List.of(), List.of(), List.of());
-    }
-
     /** A failure that concerns no particular node or command. */
     public static Failure of(String step, String text) {
-        return new Failure(step, "", "", "", text, "", List.of());
+        return new Failure(step, "", "", "", text, "", List.of(), List.of(), List.of(), List.of());
     }
 
     /** Returns a copy that concerns these nodes. They are also its {@link #objects}. */

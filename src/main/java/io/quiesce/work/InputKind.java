@@ -19,21 +19,14 @@ public enum InputKind {
             "[A-Za-z0-9][A-Za-z0-9._-]*( *, *[A-Za-z0-9][A-Za-z0-9._-]*)*",
             "is not 'all', 'node', a role, or names of nodes separated by commas");
 
-    private final String pattern;
-    private final String message;
+    /** The regex for a whole literal value, in the syntax that Java and the Modeler share. Empty allows anything. */
+    final String pattern;
+
+    final String message;
 
     InputKind(String pattern, String message) {
         this.pattern = pattern;
         this.message = message;
-    }
-
-    /** The regex for a whole literal value, in the syntax that Java and the Modeler share. Empty allows anything. */
-    String pattern() {
-        return pattern;
-    }
-
-    String message() {
-        return message;
     }
 
     /** Whether the engine may compute the value. */

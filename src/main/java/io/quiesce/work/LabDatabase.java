@@ -47,12 +47,11 @@ public final class LabDatabase {
     /** Records whether the database belongs to a lab. Call it after the migrations. */
     public void recordOwner(boolean lab) {
         jdbc.sql("delete from lab_database where lab <> ?").param(lab).update();
-        jdbc.sql(
-                        """
-                        insert into lab_database (lab)
-                        select cast(? as boolean) where not exists (select 1 from lab_database)""")
-                .param(lab)
-                .update();
+        String sql =
+                """
+                insert into lab_database (lab)
+                select cast(? as boolean) where not exists (select 1 from lab_database)""";
+        jdbc.sql(sql).param(lab).update();
     }
 
     private DatabasePast past() {

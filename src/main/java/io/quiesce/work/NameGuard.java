@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.jdbc.support.JdbcUtils;
 
 /**
  * Reserves an engine's name with an advisory lock in a dedicated PostgreSQL session. The server releases the lock when
@@ -113,18 +114,16 @@ final class NameGuard implements AutoCloseable {
     }
 
     private boolean isOpen() {
-        Connection open = session;
         try {
-            return open != null && open.isValid(SECONDS_TO_ANSWER);
+            return session != null && session.isValid(SECONDS_TO_ANSWER);
         } catch (SQLException e) {
             return false;
         }
     }
 
     private Connection openSession() throws SQLException {
-        Connection open = session;
-        if (open != null && isOpen()) {
-            return open;
+        if (session != null && isOpen()) {
+            return session;
         }
         close();
         // the new session holds no locks: they belonged to the old one
@@ -168,14 +167,7 @@ final class NameGuard implements AutoCloseable {
     @Override
     public synchronized void close() {
         held = false;
-        Connection open = session;
+        JdbcUtils.closeConnection(session);
         session = null;
-        if (open != null) {
-            try {
-                open.close();
-            } catch (SQLException e) {
-                log.debug("a session that was broken already could not be closed", e);
-            }
-        }
     }
 }

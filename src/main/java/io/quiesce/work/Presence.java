@@ -60,14 +60,10 @@ public final class Presence implements DisposableBean {
         this.name = settings.engine();
         this.takeOver = settings.takeOver();
         this.rows = new EngineRows(JdbcClient.create(pool));
-        this.guard = address.getJdbcUrl().startsWith("jdbc:postgresql:")
-                ? new NameGuard(
-                        new DriverManagerDataSource(
-                                address.getJdbcUrl(),
-                                Objects.toString(address.getUsername(), ""),
-                                Objects.toString(address.getPassword(), "")),
-                        name)
-                : null;
+        String url = address.getJdbcUrl();
+        String user = Objects.toString(address.getUsername(), "");
+        DataSource unpooled = new DriverManagerDataSource(url, user, Objects.toString(address.getPassword(), ""));
+        this.guard = url.startsWith("jdbc:postgresql:") ? new NameGuard(unpooled, name) : null;
     }
 
     /**

@@ -8,22 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.beans.BeanUtils;
 
 /**
- * The description of one step, read from {@link Described}.
+ * The description of one step, read from {@link Described}, which explains the parts of the same name.
  *
  * @param bean the name that a diagram calls the step by
- * @param version the version of its element template, from 1
- * @param name its label: verb and object
- * @param text its description for editors
  * @param inputs its inputs, in the order in which the editor sees them
- * @param check validates the inputs in combination
  * @param sets the variables that it may set, each with its meaning
- * @param destructive whether it acts on hosts, so that the run must hold the lease of the cluster
- * @param raisesStepFailed whether it may raise the BPMN error {@code StepFailed}
- * @param refusesOnly whether it fails only by refusing an unapproved plan, which needs no boundary event
- * @param order its constraints on the steps before and after it
  */
 public record StepDescription(
         String bean,
@@ -91,13 +84,9 @@ public record StepDescription(
     }
 
     private static void add(
-            Described.Input[] read, Described.Sets[] set, List<StepInput> inputs, Map<String, String> sets) {
-        for (Described.Input input : read) {
-            inputs.add(StepInput.of(input));
-        }
-        for (Described.Sets variable : set) {
-            sets.put(variable.name(), variable.text());
-        }
+            Described.Input[] read, Described.Sets[] written, List<StepInput> inputs, Map<String, String> sets) {
+        Stream.of(read).map(StepInput::of).forEach(inputs::add);
+        Stream.of(written).forEach(variable -> sets.put(variable.name(), variable.text()));
     }
 
     /** The id of its element template. */

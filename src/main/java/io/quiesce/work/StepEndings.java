@@ -51,11 +51,8 @@ final class StepEndings {
     Optional<Duration> settleThrown(WorkItem item, Throwable problem) {
         boolean outage = DatabaseTrouble.of(problem).isPresent();
         if (outage || (TransientErrors.isTransient(problem) && hasTriesLeft(item))) {
-            log.warn(
-                    "step {} of run {} is tried again: {}",
-                    item.step(),
-                    item.rootId(),
-                    DatabaseTrouble.describe(problem));
+            String why = DatabaseTrouble.describe(problem);
+            log.warn("step {} of run {} is tried again: {}", item.step(), item.rootId(), why);
             // an outage is not the step's fault: it uses up no try, so no person is asked
             return outage ? putOff(item, settings.heartbeat(), item.tries()) : backOff(item);
         }
@@ -65,7 +62,7 @@ final class StepEndings {
 
     private void markBroken(WorkItem item, Throwable problem) {
         log.error("step {} of run {} is broken", item.step(), item.rootId(), problem);
-        if (tokens.markBroken(item, problem) && !item.movesToken()) {
+        if (tokens.markStuck(item, WorkState.RUNNING, problem) && !item.movesToken()) {
             // this work has no task in the diagram that could show an incident
             transcript.note(
                     item.rootId(),

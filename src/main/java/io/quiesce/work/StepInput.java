@@ -5,17 +5,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * One input of a step, as an editor gives it.
+ * One input of a step, read from {@link Described.Input}, which explains the parts of the same name.
  *
- * @param name the input parameter or process variable
- * @param group the heading under which the Modeler's panel shows the input
- * @param variable true for a variable that the run or an earlier step sets, which has no template field; false for a
- *     parameter of the task
  * @param pattern the regex that a literal value must match in full; empty allows anything
- * @param message the error message for a value that does not match
- * @param defaultValue the template's initial value, or empty
- * @param choices the allowed values of a choice; empty for other kinds
- * @param ofCall whether the call of the step's phase supplies the input if the task does not
+ * @param defaultValue the template's initial value, which may be an empty text
  */
 public record StepInput(
         String name,
@@ -46,22 +39,6 @@ public record StepInput(
         }
     }
 
-    /** Creates an input that a call activity cannot supply. */
-    public StepInput(
-            String name,
-            String label,
-            String text,
-            InputKind kind,
-            String group,
-            boolean required,
-            boolean variable,
-            String pattern,
-            String message,
-            String defaultValue,
-            List<String> choices) {
-        this(name, label, text, kind, group, required, variable, pattern, message, defaultValue, choices, false);
-    }
-
     static StepInput of(Described.Input input) {
         return new StepInput(
                 input.name(),
@@ -71,8 +48,8 @@ public record StepInput(
                 input.group(),
                 input.required(),
                 input.variable(),
-                input.pattern().isEmpty() ? input.kind().pattern() : input.pattern(),
-                input.message().isEmpty() ? input.kind().message() : input.message(),
+                input.pattern().isEmpty() ? input.kind().pattern : input.pattern(),
+                input.message().isEmpty() ? input.kind().message : input.message(),
                 input.defaultValue(),
                 List.of(input.choices()),
                 input.ofCall());

@@ -25,9 +25,6 @@ public record StepOrder(
         String inOrder,
         String doneWhen) {
 
-    /** No constraints: the step may appear anywhere. */
-    public static final StepOrder ANY = new StepOrder(false, "", List.of(), Set.of(), Set.of(), "", "");
-
     /** The prefix of an entry in {@link #needs} that names a confirmed choice instead of a step. */
     public static final String FORCE = "force:";
 

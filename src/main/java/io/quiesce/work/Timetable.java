@@ -56,14 +56,11 @@ final class Timetable {
         if (presence.beat()) {
             rows.heartbeat();
         } else {
-            giveUp();
+            // the engine that has taken the name also owns all rows under that name
+            workers.giveUp();
+            String why = "Another engine was started under the name '%s' while this one was cut off."
+                    .formatted(settings.engine());
+            events.publishEvent(new NameLost(why));
         }
-    }
-
-    /** Stops all work. Another engine has taken this engine's name, and with it all rows under that name. */
-    private void giveUp() {
-        workers.giveUp();
-        events.publishEvent(new NameLost("Another engine was started under the name '%s' while this one was cut off."
-                .formatted(settings.engine())));
     }
 }

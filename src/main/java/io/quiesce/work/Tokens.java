@@ -6,12 +6,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.runtime.ActivityInstance;
-import org.camunda.bpm.engine.runtime.Incident;
+import org.camunda.bpm.engine.runtime.IncidentQuery;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -37,11 +36,11 @@ final class Tokens {
     Tokens(
             WorkRows rows,
             ObjectProvider<RuntimeService> runtime,
-            PlatformTransactionManager transactions,
+            TransactionTemplate transaction,
             WorkSettings settings) {
         this.rows = rows;
         this.runtime = runtime;
-        this.transaction = new TransactionTemplate(transactions);
+        this.transaction = transaction;
         this.settings = settings;
     }
 
@@ -54,10 +53,8 @@ final class Tokens {
         } catch (RuntimeException e) {
             if (TransientErrors.isTransient(e)) {
                 // the outcome is stored, and the next poll tries again
-                log.warn(
-                        "the token of work {} could not be moved yet: {}",
-                        id,
-                        DatabaseTrouble.of(e).orElse(String.valueOf(e.getMessage())));
+                String why = DatabaseTrouble.of(e).orElse(String.valueOf(e.getMessage()));
+                log.warn("the token of work {} could not be moved yet: {}", id, why);
                 return;
             }
             log.error("the outcome of work {} could not be used", id, e);
@@ -102,12 +99,8 @@ final class Tokens {
         runtime.getObject().signal(execution.get(), null, KeptOutcome.read(outcome), null);
     }
 
-    /** Marks a step that threw as stuck, without an outcome. Returns false if this engine no longer runs the step. */
-    boolean markBroken(WorkItem item, Throwable problem) {
-        return markStuck(item, WorkState.RUNNING, problem);
-    }
-
-    private boolean markStuck(WorkItem item, WorkState from, Throwable problem) {
+    /** Marks the work as stuck, with an incident. Returns false if it has left that state or another engine runs it. */
+    boolean markStuck(WorkItem item, WorkState from, Throwable problem) {
         String text = problem.getMessage() == null ? problem.toString() : problem.getMessage();
         AtomicBoolean stuck = new AtomicBoolean();
         commitWithRetries(() -> {
@@ -127,13 +120,10 @@ final class Tokens {
             if (!rows.unstick(id)) {
                 return false;
             }
-            for (Incident incident : runtime.getObject()
-                    .createIncidentQuery()
-                    .incidentType(INCIDENT)
-                    .configuration(id)
-                    .list()) {
-                runtime.getObject().resolveIncident(incident.getId());
-            }
+            RuntimeService engine = runtime.getObject();
+            IncidentQuery ofWork =
+                    engine.createIncidentQuery().incidentType(INCIDENT).configuration(id);
+            ofWork.list().forEach(incident -> engine.resolveIncident(incident.getId()));
             return true;
         }));
     }

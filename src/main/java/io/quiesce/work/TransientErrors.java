@@ -4,9 +4,7 @@ import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
-import java.util.regex.Pattern;
 import org.camunda.bpm.engine.OptimisticLockingException;
-import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.RecoverableDataAccessException;
 import org.springframework.dao.TransientDataAccessException;
@@ -20,7 +18,10 @@ import org.springframework.transaction.TransactionSystemException;
 public final class TransientErrors {
 
     /** SQLSTATEs: rollback (class 40), foreign key (23503, and H2's 23506), lock not acquired (HYT00, 55P03). */
-    private static final Pattern RACE = Pattern.compile("40...|23503|23506|HYT00|55P03");
+    private static final String RACE = "40...|23503|23506|HYT00|55P03";
+
+    /** SQLSTATE 08 and 57P: the connection or server is gone. 40: rolled back in favour of another transaction. */
+    private static final String GONE_OR_ROLLED_BACK = "(08|57P|40).*";
 
     private TransientErrors() {}
 
@@ -40,7 +41,8 @@ public final class TransientErrors {
                 || cause instanceof SQLTransientException
                 || cause instanceof SQLRecoverableException
                 || cause instanceof SQLNonTransientConnectionException
-                || (cause instanceof SQLException sql && (isTransientState(sql.getSQLState()) || isClosed(sql)));
+                || hasState(cause, GONE_OR_ROLLED_BACK)
+                || (cause instanceof SQLException sql && isClosed(sql));
     }
 
     /**
@@ -49,14 +51,8 @@ public final class TransientErrors {
      * same time, a foreign key violation is the only symptom.
      */
     public static boolean isRace(Throwable problem) {
-        for (Throwable cause : DatabaseTrouble.withCauses(problem)) {
-            if (cause instanceof OptimisticLockingException
-                    || (cause instanceof SQLException sql
-                            && RACE.matcher(String.valueOf(sql.getSQLState())).matches())) {
-                return true;
-            }
-        }
-        return false;
+        return DatabaseTrouble.withCauses(problem).stream()
+                .anyMatch(cause -> cause instanceof OptimisticLockingException || hasState(cause, RACE));
     }
 
     /** The pool throws this error, without an SQLSTATE, when a caller keeps using a broken connection. */
@@ -64,8 +60,8 @@ public final class TransientErrors {
         return problem.getSQLState() == null && "Connection is closed".equals(problem.getMessage());
     }
 
-    /** SQLSTATE 08 and 57P: the connection or server is gone. 40: rolled back in favour of another transaction. */
-    private static boolean isTransientState(@Nullable String state) {
-        return state != null && (state.startsWith("08") || state.startsWith("40") || state.startsWith("57P"));
+    private static boolean hasState(Throwable cause, String regex) {
+        return cause instanceof SQLException sql
+                && String.valueOf(sql.getSQLState()).matches(regex);
     }
 }

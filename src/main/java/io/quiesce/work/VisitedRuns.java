@@ -30,11 +30,7 @@ final class VisitedRuns {
         return Set.copyOf(tried.keySet());
     }
 
-    /**
-     * Forgets the runs that have ended.
-     *
-     * @param goingOn filters a set of run ids down to the active runs
-     */
+    /** Forgets the runs that have ended. {@code goingOn} filters a set of run ids down to the active runs. */
     void forgetWhatIsOver(UnaryOperator<Set<String>> goingOn) {
         Set<String> over = new HashSet<>(tried.keySet());
         over.removeAll(goingOn.apply(Set.copyOf(over)));

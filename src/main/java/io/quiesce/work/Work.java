@@ -12,7 +12,6 @@ import org.camunda.bpm.engine.impl.context.Context;
 import org.camunda.bpm.engine.impl.identity.Authentication;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.HistoricProcessInstanceEntity;
-import org.camunda.bpm.engine.impl.pvm.delegate.ActivityExecution;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -62,11 +61,6 @@ public final class Work {
         return new StepBehavior(bean, catalogue.literals(bean), catalogue.ofCall(bean), this);
     }
 
-    /** Queues a piece of work in Camunda's transaction. The work starts after the commit. */
-    void begin(ActivityExecution execution, String bean, Map<String, String> inputs) {
-        begin((ExecutionEntity) execution, execution.getActivityInstanceId(), bean, inputs);
-    }
-
     /**
      * Queues work that runs while a user task is open, and moves no token. The work must check for itself whether the
      * task has been answered.
@@ -77,8 +71,8 @@ public final class Work {
         begin(question, null, bean, inputs);
     }
 
-    private void begin(
-            ExecutionEntity entity, @Nullable String activityInstanceId, String bean, Map<String, String> inputs) {
+    /** Queues a piece of work in Camunda's transaction. The work starts after the commit. */
+    void begin(ExecutionEntity entity, @Nullable String activityInstanceId, String bean, Map<String, String> inputs) {
         String rootId = entity.getRootProcessInstanceId();
         WorkItem item = new WorkItem(
                 UUID.randomUUID().toString(),

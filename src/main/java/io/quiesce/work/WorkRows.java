@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +46,7 @@ final class WorkRows {
                     person, inputs, state, due_at, round, created_at)
                 values (?, ?, ?, ?, ?, ?, ?, ?, ?, 'QUEUED', ?, 0, ?)""";
         jdbc.sql(sql)
-                .params(Arrays.asList(item.id(), item.rootId(), item.instanceId(), item.activityInstanceId()))
+                .params(item.id(), item.rootId(), item.instanceId(), item.activityInstanceId())
                 .params(item.runbook(), item.step(), item.bean(), item.person())
                 .params(Json.write(item.inputs()), created, created)
                 .update();
@@ -70,10 +69,7 @@ final class WorkRows {
 
     /** Whether the work is still this engine's. Cancelled work counts, since it may still record what it did. */
     boolean isOurs(String id) {
-        String sql =
-                """
-                select count(*) from work
-                where id = ? and state in ('RUNNING', 'CANCELLED') and owner = ?""";
+        String sql = "select count(*) from work where id = ? and state in ('RUNNING', 'CANCELLED') and owner = ?";
         return countsAny(unlessReplaced(sql, id, owner));
     }
 
@@ -166,9 +162,8 @@ final class WorkRows {
     }
 
     Optional<WorkItem> find(String id) {
-        return statement("select * from work where id = ?", id)
-                .query(this::read)
-                .optional();
+        String sql = "select * from work where id = ?";
+        return statement(sql, id).query(this::read).optional();
     }
 
     /** Whether the run has unfinished work for this bean outside its diagram. Stuck work counts as unfinished. */
@@ -217,10 +212,7 @@ final class WorkRows {
         if (ids.isEmpty()) {
             return List.of();
         }
-        String sql =
-                """
-                select id from work
-                where id in (:ids) and (state in ('CANCELLED', 'QUEUED') or owner <> :owner)""";
+        String sql = "select id from work where id in (:ids) and (state in ('CANCELLED', 'QUEUED') or owner <> :owner)";
         return jdbc.sql(sql)
                 .param("ids", ids)
                 .param("owner", owner)
@@ -230,9 +222,7 @@ final class WorkRows {
 
     List<WorkRound> runningHere() {
         String sql = "select id, round from work where owner = ? and state = 'RUNNING'";
-        return statement(sql, owner)
-                .query((row, index) -> new WorkRound(row.getString("id"), row.getInt("round")))
-                .list();
+        return statement(sql, owner).query(WorkRound.class).list();
     }
 
     /** Requeues work that this engine has stopped running. Returns false if the row has changed meanwhile. */

@@ -30,6 +30,8 @@ final class Notices {
                 "bob",
                 THREE,
                 THREE.plusSeconds(60),
-                "https://quiesce.example.org/?a=1&task=t1");
+                "https://quiesce.example.org/?a=1&task=t1",
+                "",
+                "");
     }
 }

@@ -110,6 +110,9 @@ class NoticesIT {
     MissingAddresses missing;
 
     @Autowired
+    Receivers receivers;
+
+    @Autowired
     JdbcClient jdbc;
 
     @LocalServerPort
@@ -380,9 +383,11 @@ class NoticesIT {
     void theFrontPageCanSayWhoIsToldNothing() {
         runs.deploy(asking("nightShift", "Switch it on", "operator,night-shift"));
 
-        assertThat(missing.now().untold()).containsExactly("night-shift");
-        assertThat(missing.now().withoutMail()).containsExactly("approver", "night-shift");
-        assertThat(missing.now().sentences())
+        assertThat(receivers.groupsWithoutAddress(missing.askedGroups())).containsExactly("night-shift");
+        assertThat(missing.askedGroups())
+                .filteredOn(group -> !receivers.hasMail(group))
+                .containsExactly("approver", "night-shift");
+        assertThat(missing.sentences())
                 .containsExactly(
                         "These groups have no mail address and no webhook, and are told nothing: night-shift.");
     }

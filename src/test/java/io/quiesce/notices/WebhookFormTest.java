@@ -87,6 +87,8 @@ class WebhookFormTest {
                 "",
                 THREE,
                 THREE,
+                "",
+                "",
                 "");
 
         assertThat(WebhookForm.SLACK.body(bare).get("blocks")).hasSize(1);

@@ -11,7 +11,16 @@ import org.junit.jupiter.api.Test;
 class KeptOutcomeTest {
 
     private final Failure failure = new Failure(
-            "Stop services", "n1", "service x stop", "", "It did not stop.", "It goes on.", List.of("x", "y"));
+            "Stop services",
+            "n1",
+            "service x stop",
+            "",
+            "It did not stop.",
+            "It goes on.",
+            List.of("x", "y"),
+            List.of(),
+            List.of(),
+            List.of());
 
     @Test
     void aFailureIsReadAsItWasKept() {

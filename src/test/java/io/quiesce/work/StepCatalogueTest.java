@@ -96,7 +96,8 @@ class StepCatalogueTest {
     }
 
     private static StepInput input(String name, InputKind kind, String pattern, String initial, String... choices) {
-        return new StepInput(name, "", "", kind, "", false, false, pattern, "is wrong", initial, List.of(choices));
+        return new StepInput(
+                name, "", "", kind, "", false, false, pattern, "is wrong", initial, List.of(choices), false);
     }
 
     private static Optional<String> refusal(String input, String value) {
