@@ -27,8 +27,8 @@ final class AgreedUse {
 
     /** Returns the current holders that the consent does not cover; all of them if the leave is not forced. */
     List<DrainRow> uncoveredHolders(String rootId, LeaveRecord record, List<DrainRow> holders) {
-        List<String> requests = transcript.shownWhen(rootId, "offline-anyway");
-        if (!record.isForced() || requests.isEmpty()) {
+        List<String> requests = record.isForced() ? transcript.shownWhen(rootId, "offline-anyway") : List.of();
+        if (requests.isEmpty()) {
             return holders;
         }
         JsonNode drain =
