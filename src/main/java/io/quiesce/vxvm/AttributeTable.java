@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The table that {@code hagrp -state}, {@code hagrp -display} and {@code hares -display} print: object, attribute,
@@ -39,10 +40,6 @@ record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
             "UNABLE_TO_OFFLINE",
             "ADMIN_WAIT");
 
-    AttributeTable {
-        rows = List.copyOf(rows);
-    }
-
     /** One row; {@code system} is {@code global} for an attribute that is the same on all systems. */
     record AttributeRow(String object, String attribute, String system, String value, String line) {}
 
@@ -59,7 +56,7 @@ record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
             String value = row.group(4) == null ? "" : row.group(4);
             rows.add(new AttributeRow(row.group(1), row.group(2), row.group(3), value, line));
         }
-        return new AttributeTable(printed, rows);
+        return new AttributeTable(printed, List.copyOf(rows));
     }
 
     List<AttributeRow> of(String object, String attribute) {
@@ -77,6 +74,26 @@ record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
         return found.get(0).value();
     }
 
+    Set<String> objects() {
+        return rows.stream().map(AttributeRow::object).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    String requiredValue(String object, String attribute) {
+        String value = value(object, attribute);
+        if (value.isEmpty()) {
+            throw printed.lacks("a value of " + attribute + " of " + object);
+        }
+        return value;
+    }
+
+    boolean isOn(String object, String attribute) {
+        return switch (value(object, attribute)) {
+            case "0" -> false;
+            case "1" -> true;
+            default -> throw printed.lacks(attribute + " of " + object + " as 0 or 1");
+        };
+    }
+
     /**
      * The flags of a value such as {@code |ONLINE|}, {@code ONLINE|STOPPING} or {@code UNABLE TO OFFLINE}, with an
      * underscore for each blank.
@@ -84,7 +101,7 @@ record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
     Set<String> flags(AttributeRow row) {
         String value = row.value();
         boolean framed = value.startsWith("|");
-        if ((framed && (value.length() < 2 || !value.endsWith("|"))) || (!framed && value.endsWith("|"))) {
+        if (framed != value.endsWith("|") || value.equals("|")) {
             throw printed.refuse(row.line(), "flags between bars on both sides");
         }
         Set<String> flags = new TreeSet<>();

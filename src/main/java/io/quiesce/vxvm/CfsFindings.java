@@ -92,9 +92,9 @@ final class CfsFindings {
     }
 
     private String nodeOf(String host) {
-        return answers.entrySet().stream()
-                .filter(entry -> entry.getValue().host().equals(host))
-                .map(Map.Entry::getKey)
+        return answers.values().stream()
+                .filter(member -> member.host().equals(host))
+                .map(Member::node)
                 .findFirst()
                 .orElse(host);
     }

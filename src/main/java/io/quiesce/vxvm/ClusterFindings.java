@@ -22,14 +22,12 @@ import java.util.TreeSet;
 /** Finds obstacles to any leave or join: silent or disagreeing members, a reconfiguration, work on volumes. */
 final class ClusterFindings {
 
-    /** The number of members needed to confirm that a node has joined. */
-    private static final int WITNESSES_OF_JOIN = 2;
-
     private final Cluster cluster;
     private final String node;
     private final boolean leaving;
     private final Map<String, Member> answers = new LinkedHashMap<>();
     private final Map<String, String> silent = new LinkedHashMap<>();
+    private final List<Witness> joined = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
 
     /**
@@ -47,7 +45,11 @@ final class ClusterFindings {
             } else if (look instanceof NotRead<Member> failed) {
                 silent.put(each.name(), failed.why());
             } else {
-                answers.put(each.name(), look.orElseThrow());
+                Member member = look.orElseThrow();
+                answers.put(each.name(), member);
+                if (member.membership().isMember()) {
+                    joined.add(new Witness(each.name(), member));
+                }
             }
         }
     }
@@ -61,23 +63,16 @@ final class ClusterFindings {
         }
         checkSilentNodes();
         checkSameMembers();
-        joined().forEach(this::checkOwnName);
+        joined.forEach(this::checkOwnName);
         checkSameMaster();
         answers.forEach(this::checkOutsiderIsNotCounted);
         findings.addAll(new CfsFindings(cluster.name(), node, leaving, answers).all());
         answers.forEach(this::checkQuiet);
         answers.forEach(this::checkConfigd);
         checkJeopardy();
-        answers.forEach(this::checkTasks);
+        joined.forEach(witness -> witness.view().tasks().forEach(task -> checkTask(witness.name(), task)));
         checkVolumeStates();
         return findings;
-    }
-
-    private List<Witness> joined() {
-        return answers.entrySet().stream()
-                .filter(entry -> entry.getValue().membership().isMember())
-                .map(entry -> new Witness(entry.getKey(), entry.getValue()))
-                .toList();
     }
 
     /** Reports the members that could not be probed, and the silent nodes that no member counts. */
@@ -85,22 +80,21 @@ final class ClusterFindings {
         Map<String, String> unseen = unseenHosts();
         Map<String, String> uncounted = new TreeMap<>(silent);
         uncounted.remove(node);
-        for (Map.Entry<String, String> each : silent.entrySet()) {
-            Optional<String> host = unseen.keySet().stream()
-                    .filter(it -> isHostOf(it, each.getKey()))
-                    .findFirst();
+        silent.forEach((name, why) -> {
+            Optional<String> host =
+                    unseen.keySet().stream().filter(it -> isHostOf(it, name)).findFirst();
             if (host.isPresent()) {
                 unseen.remove(host.get());
-                uncounted.remove(each.getKey());
-                if (!each.getKey().equals(node)) {
-                    findings.add(silentMemberFinding(each.getKey(), each.getValue()));
+                uncounted.remove(name);
+                if (!name.equals(node)) {
+                    findings.add(silentMemberFinding(name, why));
                 }
             }
-        }
+        });
         unseen.forEach(
                 (host, witness) -> findings.add(blocks(cluster.name(), CvmSentences.unknownMember(witness, host))));
         uncounted.forEach((name, why) -> findings.add(
-                unseen.isEmpty() && !joined().isEmpty()
+                unseen.isEmpty() && !joined.isEmpty()
                         ? informs(name, CvmSentences.outsiderIsSilent(why))
                         : blocks(name, CvmSentences.possibleMemberIsSilent(why))));
     }
@@ -108,14 +102,13 @@ final class ClusterFindings {
     /** Maps each member host that matches no probed node to the first node that counts that host. */
     private Map<String, String> unseenHosts() {
         Map<String, String> hosts = new TreeMap<>();
-        TreeSet<Integer> own = new TreeSet<>();
-        joined().forEach(witness -> witness.view().membership().nodeId().ifPresent(own::add));
-        for (Witness witness : joined()) {
+        Set<Integer> seenIds = new TreeSet<>();
+        joined.forEach(witness -> witness.view().membership().nodeId().ifPresent(seenIds::add));
+        List<String> seenHosts = answers.values().stream().map(Member::host).toList();
+        for (Witness witness : joined) {
             for (int id : witness.view().membership().members()) {
-                String host = witness.hosts(List.of(id));
-                boolean seenHost = answers.values().stream()
-                        .anyMatch(member -> member.host().equals(host));
-                if (!own.contains(id) && !seenHost) {
+                String host = witness.hostOf(id);
+                if (!seenIds.contains(id) && !seenHosts.contains(host)) {
                     hosts.putIfAbsent(host, witness.name());
                 }
             }
@@ -125,28 +118,24 @@ final class ClusterFindings {
 
     private boolean isHostOf(String host, String name) {
         String address = cluster.node(name).map(Node::address).orElse(name);
-        return withoutDomain(host).equals(withoutDomain(name)) || host.equals(address);
-    }
-
-    private static String withoutDomain(String host) {
-        return host.replaceFirst("\\..*", "");
+        return VeritasNames.withoutDomain(host).equals(VeritasNames.withoutDomain(name)) || host.equals(address);
     }
 
     private Finding silentMemberFinding(String name, String why) {
         String text = CvmSentences.memberIsSilent(why);
-        return leaving || joined().size() < WITNESSES_OF_JOIN
+        return leaving || joined.size() < Witnesses.NEEDED
                 ? blocks(name, text)
                 : needsConsent(name, text).ofKind("silent");
     }
 
     private void checkSameMembers() {
-        Witnesses.disagreement(joined())
+        Witnesses.disagreement(joined)
                 .ifPresent(views -> findings.add(blocks(cluster.name(), CvmSentences.differentMembers(views))));
     }
 
     private void checkSameMaster() {
         Map<String, String> masters = new TreeMap<>();
-        for (Witness witness : joined()) {
+        for (Witness witness : joined) {
             OptionalInt masterId = witness.view().membership().masterId();
             masters.put(witness.name(), witness.hosts(masterId.stream().boxed().toList()));
         }
@@ -157,12 +146,9 @@ final class ClusterFindings {
 
     private void checkOutsiderIsNotCounted(String name, Member member) {
         Membership membership = member.membership();
-        Optional<String> countedBy = joined().stream()
-                .filter(witness -> witness.counts(member.host()))
-                .map(Witness::name)
-                .findFirst();
-        if (!membership.isMember() && countedBy.isPresent()) {
-            findings.add(blocks(name, CvmSentences.outsiderIsCounted(membership.stateText(), countedBy.get())));
+        List<String> countedBy = Witness.names(joined, witness -> witness.counts(member.host()));
+        if (!membership.isMember() && !countedBy.isEmpty()) {
+            findings.add(blocks(name, CvmSentences.outsiderIsCounted(membership.stateText(), countedBy.get(0))));
         }
     }
 
@@ -199,7 +185,7 @@ final class ClusterFindings {
         if (member.membership().isMember() && !member.mode().hasRole()) {
             findings.add(blocks(name, CvmSentences.ROLE_NOT_SETTLED));
         }
-        List<String> unusable = member.disabledSharedGroups();
+        List<String> unusable = DiskGroup.disabledSharedNames(member.groups());
         if (!unusable.isEmpty()) {
             String text = CvmSentences.groupsDisabled(unusable);
             findings.add(name.equals(node) ? blocks(name, text) : needsConsent(name, text));
@@ -208,32 +194,25 @@ final class ClusterFindings {
 
     /** In jeopardy, one more fault leaves the cluster unable to tell a dead node from a dead link. */
     private void checkJeopardy() {
-        List<String> witnesses = joined().stream()
-                .filter(witness -> witness.view().ports().jeopardy())
-                .map(Witness::name)
-                .toList();
+        List<String> witnesses =
+                Witness.names(joined, witness -> witness.view().ports().jeopardy());
         if (!witnesses.isEmpty()) {
             findings.add(needsConsent(cluster.name(), CvmSentences.jeopardy(witnesses))
                     .ofKind("jeopardy"));
         }
     }
 
-    private void checkTasks(String name, Member member) {
-        if (member.membership().isMember()) {
-            member.tasks().forEach(task -> findings.add(taskFinding(name, task)));
-        }
-    }
-
-    private Finding taskFinding(String name, RecoveryTask task) {
-        return leaving
-                ? blocks(name, CvmSentences.taskDelaysLeave(task))
-                : needsConsent(name, CvmSentences.taskDelaysJoin(task)).ofKind("task " + task.id());
+    private void checkTask(String name, RecoveryTask task) {
+        findings.add(
+                leaving
+                        ? blocks(name, CvmSentences.taskDelaysLeave(task))
+                        : needsConsent(name, CvmSentences.taskDelaysJoin(task)).ofKind("task " + task.id()));
     }
 
     private void checkVolumeStates() {
         Map<String, Set<String>> recovering = new TreeMap<>();
         Map<String, Set<String>> detached = new TreeMap<>();
-        joined().stream().flatMap(witness -> witness.view().volumes().stream()).forEach(volume -> {
+        joined.stream().flatMap(witness -> witness.view().volumes().stream()).forEach(volume -> {
             if (volume.needsRecovery()) {
                 recovering.computeIfAbsent(volume.key(), key -> new TreeSet<>()).add(volume.state());
             }

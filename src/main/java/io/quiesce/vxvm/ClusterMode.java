@@ -11,28 +11,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads {@code vxdctl -c mode} and {@code vxdctl protocolversion}. The Veritas Volume Manager Administrator's Guide
- * shows both outputs.
+ * The output of {@code vxdctl -c mode}. Also reads {@code vxdctl protocolversion}. The Veritas Volume Manager
+ * Administrator's Guide shows both outputs.
  *
  * <p>A disabled vxconfigd prints nothing about the cluster, and perhaps nothing at all. This means that the cluster's
  * state is unknown, not that there is no cluster. The modes other than {@code enabled} are unconfirmed.
+ *
+ * @param configd whether vxconfigd is enabled; if not, the node cannot report on the cluster
+ * @param master the master's host name
+ * @param activity the line {@code state:}, such as {@code joining}
  */
-final class ClusterMode {
+public record ClusterMode(boolean configd, CvmRole role, Optional<String> master, Optional<String> activity) {
 
-    private static final String PROGRAM = "vxdctl -c mode";
-    private static final String PROTOCOL = "vxdctl protocolversion";
     private static final Pattern MODE = Pattern.compile("\\s*mode:\\s+(enabled|disabled|booted|not-running)"
             + "(?::?\\s+cluster (?:(inactive)|active\\s+-\\s+(\\S.*?)))?\\s*");
     private static final Pattern DETAIL = Pattern.compile("\\s*(master|primary|state|reconfig):\\s*(\\S|\\S.*\\S)\\s*");
     private static final Pattern VERSION = Pattern.compile("\\s*Cluster running at protocol (\\d{1,6})\\s*");
 
-    private ClusterMode() {}
-
-    static Mode read(Section section) {
-        VeritasOutput printed = VeritasOutput.ascii(PROGRAM, section.lines());
+    static ClusterMode read(Section section) {
+        VeritasOutput printed = VeritasOutput.ascii("vxdctl -c mode", section.lines());
         List<String> filled = printed.filledLines();
         if (filled.isEmpty() && section.ok()) {
-            return new Mode(false, CvmRole.OUT, Optional.empty(), Optional.empty());
+            return new ClusterMode(false, CvmRole.OUT, Optional.empty(), Optional.empty());
         }
         Matcher mode = MODE.matcher(filled.isEmpty() ? "" : filled.get(0));
         if (!mode.matches()) {
@@ -48,7 +48,7 @@ final class ClusterMode {
         if (role != CvmRole.OUT && !details.containsKey("master")) {
             throw printed.lacks("'master: …' where the cluster is active");
         }
-        return new Mode(
+        return new ClusterMode(
                 enabled, role, Optional.ofNullable(details.get("master")), Optional.ofNullable(details.get("state")));
     }
 
@@ -75,7 +75,7 @@ final class ClusterMode {
 
     /** Returns the cluster protocol version; empty if {@code vxdctl} fails or prints nothing. */
     static OptionalInt protocol(Section section) {
-        VeritasOutput printed = VeritasOutput.ascii(PROTOCOL, section.lines());
+        VeritasOutput printed = VeritasOutput.ascii("vxdctl protocolversion", section.lines());
         List<String> filled = printed.filledLines();
         if (!section.ok() || filled.isEmpty()) {
             return OptionalInt.empty();
@@ -85,5 +85,9 @@ final class ClusterMode {
             throw printed.lacks("'Cluster running at protocol NN'");
         }
         return OptionalInt.of(Integer.parseInt(version.group(1)));
+    }
+
+    boolean hasRole() {
+        return role == CvmRole.MASTER || role == CvmRole.SLAVE;
     }
 }

@@ -77,7 +77,7 @@ public final class Clustering {
     /** Runs {@code vxclustadm setmaster HOST}. The target must be the current master. */
     public Reading<ActReceipt> handMasterTo(Target on, String host) {
         String line = CommandLine.of("vxclustadm", "setmaster", VeritasNames.host(host));
-        return act(on, Label.of("set-master", host), line, DEADLINE);
+        return act(on, Label.of("set-master", host), line);
     }
 
     /**
@@ -114,7 +114,7 @@ public final class Clustering {
                 String script = joinUnderVcs(VeritasNames.group(group), VeritasNames.system(system));
                 yield ActReceipt.by(runner, on, Command.longAct(JOIN, VeritasPath.with(script), LAUNCH_DEADLINE));
             }
-            case NONE -> act(on, JOIN, CommandLine.of("vxclustadm", "-m", "vcs", "-t", "gab", "startnode"), DEADLINE);
+            case NONE -> act(on, JOIN, CommandLine.of("vxclustadm", "-m", "vcs", "-t", "gab", "startnode"));
             case SERVICEGUARD, UNCLEAR -> throw wrongActor("join", on, actor);
         };
     }
@@ -131,16 +131,12 @@ public final class Clustering {
     private static String joinUnderVcs(String group, String system) {
         String state = CommandLine.of("timeout", "-s", "KILL", "10", "hasys", "-state", system);
         String groupState = CommandLine.of("timeout", "-s", "KILL", "10", "hagrp", "-state", group, "-sys", system);
-        return JOIN_UNDER_VCS.formatted(
-                state,
-                CommandLine.leavingDaemon("hastart"),
-                TRIES,
-                groupState,
-                CommandLine.of("hagrp", "-online", group, "-sys", system));
+        String online = CommandLine.of("hagrp", "-online", group, "-sys", system);
+        return JOIN_UNDER_VCS.formatted(state, CommandLine.leavingDaemon("hastart"), TRIES, groupState, online);
     }
 
-    private Reading<ActReceipt> act(Target on, String id, String script, Duration deadline) {
-        return ActReceipt.by(runner, on, Command.act(id, VeritasPath.with(script), deadline));
+    private Reading<ActReceipt> act(Target on, String id, String script) {
+        return ActReceipt.by(runner, on, Command.act(id, VeritasPath.with(script), DEADLINE));
     }
 
     private static IllegalArgumentException wrongActor(String verb, Target on, Actor actor) {

@@ -22,6 +22,10 @@ final class CvmSentences {
 
     private CvmSentences() {}
 
+    static String firstFew(Collection<String> names) {
+        return Naming.firstFew(names, NAMED);
+    }
+
     static String nodeIsSilent(String reason) {
         return "The node could not be looked at: %s.".formatted(reason);
     }
@@ -62,7 +66,7 @@ final class CvmSentences {
 
     static String groupsDisabled(Collection<String> groups) {
         return "Shared disk groups are disabled here, so vxconfigd has lost its master: %s."
-                .formatted(Naming.firstFew(groups, NAMED));
+                .formatted(firstFew(groups));
     }
 
     static String jeopardy(Collection<String> witnesses) {

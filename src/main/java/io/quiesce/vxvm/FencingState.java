@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
  */
 final class FencingState {
 
-    private static final String PROGRAM = "vxfenadm -d";
     private static final String TITLE = "I/O Fencing Cluster Information:";
     private static final Pattern MEMBER = Pattern.compile("\\s*\\*?\\s*(\\d+)\\s+\\([^()]+\\)\\s*");
     private static final Pattern STATE =
@@ -24,7 +23,7 @@ final class FencingState {
 
     /** Whether any member is not {@code running}, for example because it is being fenced out or is still starting. */
     static boolean isUnsettled(List<String> lines) {
-        VeritasOutput printed = VeritasOutput.ascii(PROGRAM, lines);
+        VeritasOutput printed = VeritasOutput.ascii("vxfenadm -d", lines);
         Set<String> members = new TreeSet<>();
         Set<String> withState = new TreeSet<>();
         boolean unsettled = false;

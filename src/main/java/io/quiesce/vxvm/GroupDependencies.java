@@ -14,7 +14,6 @@ import java.util.regex.Pattern;
  */
 final class GroupDependencies {
 
-    private static final String PROGRAM = "hagrp -dep";
     private static final String NONE = "V-16-1-50035 No Group dependencies are configured";
     private static final Pattern HEADER = Pattern.compile("#?Parent\\s+Child\\s+Relationship\\s*");
     private static final Pattern ROW = Pattern.compile(
@@ -24,7 +23,7 @@ final class GroupDependencies {
 
     /** Maps each group to its children, the groups that must be online first. */
     static Map<String, Set<String>> read(List<String> lines) {
-        VeritasOutput printed = VeritasOutput.ascii(PROGRAM, lines);
+        VeritasOutput printed = VeritasOutput.ascii("hagrp -dep", lines);
         List<String> filled = printed.filledLines();
         if (filled.size() == 1 && filled.get(0).strip().endsWith(NONE)) {
             return Map.of();

@@ -8,6 +8,7 @@ import io.quiesce.plan.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Makes the VCS findings for a leave, from service groups, stuck resources and cluster attributes. */
 final class GroupFindings {
@@ -20,10 +21,10 @@ final class GroupFindings {
     private final Vcs vcs;
     private final List<Finding> findings = new ArrayList<>();
 
-    GroupFindings(LeaveSurvey survey, LeavePlan plan, Member member, Vcs vcs) {
+    GroupFindings(LeaveSurvey survey, LeavePlan plan, Vcs vcs) {
         this.survey = survey;
         this.plan = plan;
-        this.host = member.host();
+        this.host = plan.host();
         this.vcs = vcs;
     }
 
@@ -116,16 +117,14 @@ final class GroupFindings {
     }
 
     private boolean canMove(ServiceGroup group) {
-        List<String> members = Member.joinedAmong(survey.others()).entrySet().stream()
-                .filter(entry -> plan.survivors().contains(entry.getKey()))
-                .map(entry -> entry.getValue().host())
+        List<String> members = Member.joinedAmong(survey.others()).values().stream()
+                .filter(member -> plan.survivors().contains(member.node()))
+                .map(Member::host)
                 .toList();
         return new GroupOrder(vcs, host).successor(group, members).isPresent();
     }
 
     private String flagsText(ServiceGroup group) {
-        return group.flags(host).isEmpty()
-                ? "no state"
-                : String.join("|", group.flags(host).stream().sorted().toList());
+        return group.flags(host).isEmpty() ? "no state" : String.join("|", new TreeSet<>(group.flags(host)));
     }
 }

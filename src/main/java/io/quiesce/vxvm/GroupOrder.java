@@ -17,7 +17,7 @@ final class GroupOrder {
     private final Vcs vcs;
     private final String host;
     private final List<ServiceGroup> halted;
-    private final Set<String> late;
+    private final Set<String> late = new HashSet<>();
 
     GroupOrder(Vcs vcs, String host) {
         this.vcs = vcs;
@@ -26,7 +26,17 @@ final class GroupOrder {
                 .filter(group -> !group.isCvm() && group.mayRunOn(host) && !group.isOffline(host))
                 .sorted(Comparator.comparing(ServiceGroup::name))
                 .toList();
-        this.late = lateGroups();
+        halted.stream()
+                .filter(group -> group.mounts() && !group.mixesProgramsAndMounts())
+                .forEach(this::markLate);
+    }
+
+    private void markLate(ServiceGroup group) {
+        if (late.add(group.name())) {
+            halted.stream()
+                    .filter(child -> group.requires().contains(child.name()))
+                    .forEach(this::markLate);
+        }
     }
 
     List<ServiceGroup> inOrder() {
@@ -59,28 +69,6 @@ final class GroupOrder {
                         .flatMap(child -> vcs.group(child).stream())
                         .allMatch(child -> child.isOnline(system)))
                 .findFirst();
-    }
-
-    private Set<String> lateGroups() {
-        Set<String> names = new HashSet<>();
-        halted.stream()
-                .filter(group -> group.mounts() && !group.mixesProgramsAndMounts())
-                .forEach(group -> names.add(group.name()));
-        boolean grown = true;
-        while (grown) {
-            grown = false;
-            for (ServiceGroup group : halted) {
-                grown |= names.contains(group.name()) && names.addAll(requiredOf(group));
-            }
-        }
-        return names;
-    }
-
-    private List<String> requiredOf(ServiceGroup group) {
-        return halted.stream()
-                .map(ServiceGroup::name)
-                .filter(group.requires()::contains)
-                .toList();
     }
 
     /** A cycle, which VCS does not allow, is cut at the first name. */

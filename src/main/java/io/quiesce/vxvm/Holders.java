@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  */
 final class Holders {
 
-    private static final Pattern DEVICE = Pattern.compile("/dev/vx/r?dsk/([^/:]+)/([^/: ]+)");
+    private static final Pattern DEVICE = Pattern.compile("/dev/vx/r?dsk/([^/:]+/[^/: ]+)");
 
     private static final String ODM = "/dev/odm/";
 
@@ -34,7 +34,9 @@ final class Holders {
     Holders(MountTable mounts, Map<String, Set<String>> volumes) {
         this.mounts = mounts;
         this.volumes = Map.copyOf(volumes);
-        mounts.rows().forEach(row -> add(volumesBehind(row.key()), Holder.of(row.mount(""))));
+        mounts.rows().stream()
+                .filter(row -> row.volume().isPresent())
+                .forEach(row -> add(volumesBehind(row), Holder.of(row.mount(""))));
     }
 
     void addExports(List<Export> exports) {
@@ -44,7 +46,7 @@ final class Holders {
             if (export.crossing()) {
                 mounts.rows().stream()
                         .filter(row -> MountTable.isBelow(row.point(), export.path()))
-                        .forEach(row -> add(volumesBehind(row.key()), holder));
+                        .forEach(row -> add(volumesBehind(row), holder));
             }
         }
     }
@@ -89,11 +91,11 @@ final class Holders {
     private Set<String> volumesOf(String path) {
         Matcher device = DEVICE.matcher(path);
         return device.lookingAt()
-                ? volumesBehind(device.group(1) + "/" + device.group(2))
-                : mounts.mountOf(path).map(row -> volumesBehind(row.key())).orElse(Set.of());
+                ? volumes.getOrDefault(device.group(1), Set.of())
+                : mounts.mountOf(path).map(this::volumesBehind).orElse(Set.of());
     }
 
-    private Set<String> volumesBehind(String device) {
-        return volumes.getOrDefault(device, Set.of());
+    private Set<String> volumesBehind(MountTable.MountRow mount) {
+        return mount.volume().map(volumes::get).orElse(Set.of());
     }
 }

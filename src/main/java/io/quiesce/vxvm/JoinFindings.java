@@ -7,7 +7,7 @@ import io.quiesce.command.Reading;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.plan.Finding;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
@@ -15,13 +15,12 @@ import java.util.Map;
 public final class JoinFindings {
 
     private final String node;
-    private final boolean somethingIsToBePutBack;
-    private final Map<String, Member> members = new LinkedHashMap<>();
+    private final Collection<Member> members;
     private final List<Finding> findings = new ArrayList<>();
 
-    private JoinFindings(String node, boolean somethingIsToBePutBack) {
+    private JoinFindings(String node, Collection<Member> members) {
         this.node = node;
-        this.somethingIsToBePutBack = somethingIsToBePutBack;
+        this.members = members;
     }
 
     /**
@@ -33,24 +32,22 @@ public final class JoinFindings {
      */
     public static List<Finding> of(
             Cluster cluster, String node, Map<String, Reading<Member>> looks, boolean somethingIsToBePutBack) {
-        JoinFindings rules = new JoinFindings(node, somethingIsToBePutBack);
+        Map<String, Member> members = Member.joinedAmong(looks);
+        members.keySet()
+                .removeIf(name -> name.equals(node) || cluster.node(name).isEmpty());
+        JoinFindings rules = new JoinFindings(node, members.values());
         rules.findings.addAll(new ClusterFindings(cluster, node, false, looks).all());
-        Member.joinedAmong(looks).forEach((name, member) -> {
-            if (!name.equals(node) && cluster.node(name).isPresent()) {
-                rules.members.put(name, member);
-            }
-        });
-        if (rules.members.isEmpty()) {
+        if (members.isEmpty()) {
             rules.findings.add(blocks(cluster.name(), JoinSentences.NO_MEMBER));
         }
         if (looks.get(node) instanceof Reading.Read<Member> own) {
-            rules.checkNode(own.value());
+            rules.checkNode(own.value(), somethingIsToBePutBack);
         }
         rules.findings.add(informs(cluster.name(), JoinSentences.DISKS_PAUSE));
         return rules.findings.stream().sorted().distinct().toList();
     }
 
-    private void checkNode(Member member) {
+    private void checkNode(Member member, boolean somethingIsToBePutBack) {
         Membership membership = member.membership();
         if (membership.isMember()) {
             // VCS joins a node automatically at boot, but does not undo the other changes of the leave
@@ -64,15 +61,15 @@ public final class JoinFindings {
             findings.add(informs(node, JoinSentences.lastReason(membership.reason())));
         }
         findings.add(actorFinding(member));
-        members.values().stream().flatMap(other -> other.vcs().stream()).forEach(vcs -> checkVcs(vcs, member.host()));
+        members.stream().flatMap(other -> other.vcs().stream()).forEach(vcs -> checkVcs(vcs, member.host()));
     }
 
     private Finding actorFinding(Member member) {
-        return switch (Actor.forJoin(member, members.values())) {
+        return switch (Actor.forJoin(member, members)) {
             case VCS ->
                 informs(node, member.actor() == Actor.VCS ? JoinSentences.BY_VCS : JoinSentences.VCS_STARTS_FIRST);
             case NONE ->
-                members.values().stream().anyMatch(other -> other.actor() != Actor.NONE)
+                members.stream().anyMatch(other -> other.actor() != Actor.NONE)
                         ? blocks(node, JoinSentences.MONITOR_ONLY_ON_MEMBERS)
                         : informs(node, JoinSentences.WITHOUT_MONITOR);
             case SERVICEGUARD -> blocks(node, JoinSentences.SERVICEGUARD);

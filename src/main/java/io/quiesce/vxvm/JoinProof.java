@@ -2,7 +2,6 @@ package io.quiesce.vxvm;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
-import io.quiesce.plan.Naming;
 import io.quiesce.vxvm.JoinProof.JoinVerdict.JoinPending;
 import io.quiesce.vxvm.JoinProof.JoinVerdict.JoinUnproven;
 import io.quiesce.vxvm.JoinProof.JoinVerdict.Joined;
@@ -20,8 +19,6 @@ public final class JoinProof {
 
     /** The only abort reason that goes away without intervention. */
     public static final String RECOVERY_IN_PROGRESS = "recovery in progress";
-
-    private static final int NAMED = 5;
 
     private JoinProof() {}
 
@@ -62,10 +59,12 @@ public final class JoinProof {
             return new JoinUnproven("The node could not be read: " + failed.why());
         }
         Member view = node.orElseThrow();
+        String state = "the node is " + view.membership().stateText();
+        Optional<String> activity = view.mode().activity().map(" (%s)"::formatted);
         return switch (view.membership().state()) {
             case MEMBER -> ofMember(host, view, Witnesses.of(others));
-            case JOINING, ABORTING ->
-                new JoinPending("the node is " + view.membership().stateText() + activitySuffix(view));
+            case JOINING -> new JoinPending(state + activity.orElse(""));
+            case ABORTING -> new JoinPending(state);
             case OUT -> ofOut(host, view, reasonBefore);
         };
     }
@@ -75,13 +74,6 @@ public final class JoinProof {
         return node.state() == MembershipState.OUT && node.reason().equals(RECOVERY_IN_PROGRESS);
     }
 
-    private static String activitySuffix(Member view) {
-        Optional<String> activity = view.mode().activity();
-        return view.membership().state() == MembershipState.JOINING && activity.isPresent()
-                ? " (" + activity.get() + ")"
-                : "";
-    }
-
     private static JoinVerdict ofOut(String host, Member view, String reasonBefore) {
         String reason = view.membership().reason();
         Optional<ServiceGroup> cvm = view.cvmGroup();
@@ -89,13 +81,8 @@ public final class JoinProof {
             return new JoinPending("VCS is at the group " + cvm.get().name());
         }
         if (cvm.filter(group -> group.flags(host).contains("FAULTED")).isPresent()) {
-            return new NotAdmitted("%sVCS calls the group %s faulted here until a person clears that"
-                    .formatted(reason.isEmpty() ? "" : reason + "; ", cvm.get().name()));
+            return new NotAdmitted(JoinSentences.cvmFaulted(reason, cvm.get().name()));
         }
-        return ofReason(reason, reasonBefore);
-    }
-
-    private static JoinVerdict ofReason(String reason, String reasonBefore) {
         if (reason.equals(RECOVERY_IN_PROGRESS)) {
             return new JoinPending(RECOVERY_IN_PROGRESS);
         }
@@ -108,7 +95,7 @@ public final class JoinProof {
     private static JoinVerdict ofMember(String host, Member view, Witnesses others) {
         int members = view.membership().members().size() - 1;
         if (!others.suffice(members)) {
-            return new JoinUnproven("The node says that it is a member, and " + others.shortfall(members));
+            return new JoinUnproven(JoinSentences.SAYS_MEMBER + ", and " + others.shortfall(members));
         }
         Optional<String> seeJoining =
                 others.subjectAndVerb(witness -> witness.seesJoining(host), "still sees", "still see");
@@ -117,7 +104,7 @@ public final class JoinProof {
         }
         Optional<String> denying = others.subjectAndVerb(witness -> !witness.counts(host), "does", "do");
         if (denying.isPresent()) {
-            return new JoinUnproven("The node says that it is a member; " + denying.get() + " not count it");
+            return new JoinUnproven(JoinSentences.SAYS_MEMBER + "; " + denying.get() + " not count it");
         }
         Optional<String> delay = reasonToWait(host, view).or(others::unrest);
         return delay.isPresent() ? new JoinPending(delay.get()) : ofSettledMember(host, view, others);
@@ -129,17 +116,17 @@ public final class JoinProof {
             // VCS refuses to start dependent groups until the CVM group is online
             return Optional.of("VCS is still at the group " + cvm.get().name());
         }
-        Mode mode = view.mode();
+        ClusterMode mode = view.mode();
         if (!mode.configd()) {
             return Optional.of("vxconfigd is disabled on the node");
         }
         if (!mode.hasRole() || mode.activity().isPresent()) {
             return Optional.of("the node's role is not settled yet");
         }
-        List<String> unusable = view.disabledSharedGroups();
+        List<String> unusable = DiskGroup.disabledSharedNames(view.groups());
         return unusable.isEmpty()
                 ? Optional.empty()
-                : Optional.of("shared disk groups cannot be used on the node yet: " + Naming.firstFew(unusable, NAMED));
+                : Optional.of("shared disk groups cannot be used on the node yet: " + CvmSentences.firstFew(unusable));
     }
 
     private static JoinVerdict ofSettledMember(String host, Member view, Witnesses others) {
@@ -149,14 +136,7 @@ public final class JoinProof {
         if (disagreement.isPresent()) {
             return new JoinUnproven("The members disagree about who is one: " + disagreement.get());
         }
-        List<String> denying = all.stream()
-                .filter(witness -> witness.showsNoCvmOn(host))
-                .map(Witness::name)
-                .toList();
-        return denying.isEmpty()
-                ? new Joined()
-                : new JoinUnproven(
-                        "The node says that it is a member; cfscluster on %s says that CVM does not run on it"
-                                .formatted(String.join(", ", denying)));
+        List<String> denying = Witness.names(all, witness -> witness.showsNoCvmOn(host));
+        return denying.isEmpty() ? new Joined() : new JoinUnproven(JoinSentences.cvmDoesNotRun(denying));
     }
 }

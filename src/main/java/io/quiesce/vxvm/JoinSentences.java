@@ -1,6 +1,8 @@
 package io.quiesce.vxvm;
 
-/** The sentences of {@link JoinFindings}. */
+import java.util.List;
+
+/** The sentences of {@link JoinFindings} and {@link JoinProof}. */
 final class JoinSentences {
 
     static final String DISKS_PAUSE =
@@ -10,6 +12,7 @@ final class JoinSentences {
     static final String JOINED_BY_ITSELF =
             "The node has joined by itself: what is left to do is to put back what was taken.";
     static final String MEMBER_ALREADY = "The node is a member already.";
+    static final String SAYS_MEMBER = "The node says that it is a member";
     static final String BY_VCS = "VCS controls CVM here: it is asked to bring its group online.";
     static final String VCS_STARTS_FIRST =
             "VCS does not run here: it is started first, and brings online what its AutoStartLists name.";
@@ -33,5 +36,14 @@ final class JoinSentences {
 
     static String notInSystemList(String host) {
         return "The group may not run on %s: it is not in its list of systems.".formatted(host);
+    }
+
+    static String cvmFaulted(String reason, String group) {
+        return "%sVCS calls the group %s faulted here until a person clears that"
+                .formatted(reason.isEmpty() ? "" : reason + "; ", group);
+    }
+
+    static String cvmDoesNotRun(List<String> witnesses) {
+        return SAYS_MEMBER + "; cfscluster on " + String.join(", ", witnesses) + " says that CVM does not run on it";
     }
 }

@@ -10,7 +10,6 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.plan.Finding;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 
 /** Makes the findings that the operator reads before a node leaves. Has no side effects. */
 public final class LeaveFindings {
@@ -20,11 +19,13 @@ public final class LeaveFindings {
 
     private final LeaveSurvey survey;
     private final LeavePlan plan;
+    private final String node;
     private final List<Finding> findings = new ArrayList<>();
 
     private LeaveFindings(LeaveSurvey survey, LeavePlan plan) {
         this.survey = survey;
         this.plan = plan;
+        this.node = plan.node();
     }
 
     /** All findings, the gravest first. */
@@ -39,15 +40,15 @@ public final class LeaveFindings {
 
     private void checkNode(Member member) {
         if (!member.membership().isMember()) {
-            findings.add(blocks(
-                    plan.node(), LeaveSentences.notAMember(member.membership().stateText())));
+            findings.add(
+                    blocks(node, LeaveSentences.notAMember(member.membership().stateText())));
             return;
         }
         checkSurvivors(member);
         findings.add(actorFinding(member));
         checkMaster(member);
-        member.vcs().ifPresent(vcs -> findings.addAll(new GroupFindings(survey, plan, member, vcs).all()));
-        findings.addAll(new VolumeFindings(survey, plan, member).all());
+        member.vcs().ifPresent(vcs -> findings.addAll(new GroupFindings(survey, plan, vcs).all()));
+        findings.addAll(new VolumeFindings(plan).all(member, survey.openness()));
     }
 
     /** A cluster is quiet if nothing changed between two looks. */
@@ -73,51 +74,48 @@ public final class LeaveFindings {
     private void checkSurvivors(Member member) {
         int others = member.membership().members().size() - 1;
         if (others <= 0) {
-            findings.add(blocks(plan.node(), LeaveSentences.LAST_MEMBER));
+            findings.add(blocks(node, LeaveSentences.LAST_MEMBER));
         } else if (others == 1) {
-            findings.add(needsConsent(plan.node(), LeaveSentences.ONE_SURVIVOR));
+            findings.add(needsConsent(node, LeaveSentences.ONE_SURVIVOR));
         }
     }
 
     private Finding actorFinding(Member member) {
         return switch (member.actor()) {
-            case VCS -> informs(plan.node(), LeaveSentences.byVcs(plan.cvmGroup()));
+            case VCS -> informs(node, LeaveSentences.byVcs(plan.cvmGroup()));
             case NONE -> findingWithoutMonitor();
-            case SERVICEGUARD -> blocks(plan.node(), LeaveSentences.SERVICEGUARD);
-            case UNCLEAR -> blocks(plan.node(), LeaveSentences.ACTOR_UNCLEAR);
+            case SERVICEGUARD -> blocks(node, LeaveSentences.SERVICEGUARD);
+            case UNCLEAR -> blocks(node, LeaveSentences.ACTOR_UNCLEAR);
         };
     }
 
     private Finding findingWithoutMonitor() {
-        for (String other : new TreeSet<>(survey.others().keySet())) {
-            if (survey.others().get(other) instanceof Reading.Read<Member> read
-                    && read.value().actor() != Actor.NONE) {
-                return blocks(plan.node(), LeaveSentences.monitorOnlyOn(other));
+        for (Member other : Member.answeredAmong(survey.others()).values()) {
+            if (other.actor() != Actor.NONE) {
+                return blocks(node, LeaveSentences.monitorOnlyOn(other.node()));
             }
         }
-        return informs(plan.node(), LeaveSentences.WITHOUT_MONITOR);
+        return informs(node, LeaveSentences.WITHOUT_MONITOR);
     }
 
     private void checkMaster(Member member) {
         boolean masterById =
                 member.membership().nodeId().equals(member.membership().masterId());
         if (masterById != member.isMaster() && member.mode().configd()) {
-            findings.add(blocks(plan.node(), LeaveSentences.MASTER_UNCLEAR));
+            findings.add(blocks(node, LeaveSentences.MASTER_UNCLEAR));
         } else if (!plan.newMaster().isEmpty()) {
-            findings.add(informs(plan.node(), LeaveSentences.handsMasterTo(plan.newMaster())));
+            findings.add(informs(node, LeaveSentences.handsMasterTo(plan.newMaster())));
         } else if (member.isMaster() && !LeavePlan.canHandMasterOn(member)) {
             String text = LeaveSentences.protocolTooOld(member.protocol().orElse(0), LeavePlan.MASTER_PROTOCOL);
-            findings.add(needsConsent(plan.node(), text).ofKind(LEAVES_AS_MASTER));
+            findings.add(needsConsent(node, text).ofKind(LEAVES_AS_MASTER));
         } else if (member.isMaster()) {
-            findings.add(blocks(plan.node(), LeaveSentences.NO_SUCCESSOR));
+            findings.add(blocks(node, LeaveSentences.NO_SUCCESSOR));
         }
     }
 
     private void checkApplications() {
-        plan.applications()
-                .forEach(name -> findings.add(informs(plan.node(), LeaveSentences.applicationIsHalted(name))));
+        plan.applications().forEach(name -> findings.add(informs(node, LeaveSentences.applicationIsHalted(name))));
         survey.unknown()
-                .forEach(
-                        (name, why) -> findings.add(blocks(plan.node(), LeaveSentences.applicationUnknown(name, why))));
+                .forEach((name, why) -> findings.add(blocks(node, LeaveSentences.applicationUnknown(name, why))));
     }
 }

@@ -3,16 +3,14 @@ package io.quiesce.vxvm;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Node;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.PlannedAct;
 import io.quiesce.plan.StackPlan;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -76,7 +74,7 @@ public record LeavePlan(
      * @param switchGroups whether to switch groups to another system where possible
      */
     public static LeavePlan of(Cluster cluster, LeaveSurvey survey, boolean switchGroups) {
-        Map<String, Member> survivors = survivors(cluster, survey);
+        List<Member> survivors = survivors(cluster, survey);
         Optional<Member> leaving = survey.leaving().asOptional();
         Optional<Vcs> vcs = leaving.flatMap(Member::vcs);
         String host = leaving.map(Member::host).orElse("");
@@ -84,12 +82,12 @@ public record LeavePlan(
         boolean handsMasterOn = leaving.isPresent() && canHandMasterOn(leaving.get());
         String newMaster = handsMasterOn ? successor(survivors).orElse("") : "";
         return new LeavePlan(
-                survey.cluster(),
+                cluster.name(),
                 survey.node(),
                 host,
                 leaving.map(Member::actor).orElse(Actor.UNCLEAR),
                 vcs.flatMap(Vcs::cvm).map(ServiceGroup::name).orElse(""),
-                vcs.map(it -> moves(it, host, survivors.values(), switchGroups)).orElse(List.of()),
+                vcs.map(it -> moves(it, host, survivors, switchGroups)).orElse(List.of()),
                 cluster.applications().stream()
                         .map(Application::name)
                         .filter(survey.running()::contains)
@@ -97,21 +95,17 @@ public record LeavePlan(
                 mountsOutsideVcs(mounts, vcs, host),
                 primaries(mounts, vcs, host, survivors, newMaster),
                 newMaster,
-                List.copyOf(survivors.keySet()),
+                survivors.stream().map(Member::node).toList(),
                 leaving.map(it -> it.membership().reason()).orElse(""),
                 recovering(survey));
     }
 
-    private static Map<String, Member> survivors(Cluster cluster, LeaveSurvey survey) {
-        Map<String, Member> survivors = new LinkedHashMap<>();
+    private static List<Member> survivors(Cluster cluster, LeaveSurvey survey) {
         Map<String, Member> joined = Member.joinedAmong(survey.others());
-        for (Node node : cluster.nodes()) {
-            Member member = joined.get(node.name());
-            if (member != null) {
-                survivors.put(node.name(), member);
-            }
-        }
-        return survivors;
+        return cluster.nodes().stream()
+                .map(node -> joined.get(node.name()))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** Treats a missing or zero protocol version as sufficient. If it is not, {@code setmaster} will report the error. */
@@ -120,14 +114,14 @@ public record LeavePlan(
         return member.isMaster() && (version == 0 || version >= MASTER_PROTOCOL);
     }
 
-    private static Optional<String> successor(Map<String, Member> survivors) {
-        return survivors.entrySet().stream()
-                .filter(entry -> entry.getValue().mode().configd())
-                .map(Map.Entry::getKey)
+    private static Optional<String> successor(List<Member> survivors) {
+        return survivors.stream()
+                .filter(member -> member.mode().configd())
+                .map(Member::node)
                 .findFirst();
     }
 
-    private static List<GroupMove> moves(Vcs vcs, String host, Collection<Member> survivors, boolean switchGroups) {
+    private static List<GroupMove> moves(Vcs vcs, String host, List<Member> survivors, boolean switchGroups) {
         List<String> members = survivors.stream().map(Member::host).toList();
         GroupOrder order = new GroupOrder(vcs, host);
         return order.inOrder().stream()
@@ -158,34 +152,27 @@ public record LeavePlan(
     }
 
     private static List<PrimaryMove> primaries(
-            List<ClusterMount> mounts,
-            Optional<Vcs> vcs,
-            String host,
-            Map<String, Member> survivors,
-            String newMaster) {
+            List<ClusterMount> mounts, Optional<Vcs> vcs, String host, List<Member> survivors, String newMaster) {
         List<PrimaryMove> primaries = new ArrayList<>();
         for (ClusterMount mount : mounts) {
             if (mount.isCheckpoint() || host.isEmpty() || !mount.primary().equals(host)) {
                 continue;
             }
             Optional<ServiceGroup> group = mountingGroup(mount.point(), vcs, host);
-            survivors.entrySet().stream()
-                    .filter(entry -> group.isEmpty()
-                            || group.get().isOnline(entry.getValue().host()))
-                    .map(Map.Entry::getKey)
+            survivors.stream()
+                    .filter(member -> group.isEmpty() || group.get().isOnline(member.host()))
+                    .map(Member::node)
                     .min(Comparator.comparing(name -> !name.equals(newMaster)))
                     .ifPresent(name -> primaries.add(new PrimaryMove(mount.point(), name)));
         }
-        return primaries.stream()
-                .sorted(Comparator.comparing(PrimaryMove::point))
-                .toList();
+        primaries.sort(Comparator.comparing(PrimaryMove::point));
+        return primaries;
     }
 
     private static List<String> recovering(LeaveSurvey survey) {
         TreeSet<String> keys = new TreeSet<>();
-        survey.looks().values().stream()
-                .flatMap(reading -> reading.asOptional().stream())
-                .forEach(member -> keys.addAll(Resync.of(member).keySet()));
+        Member.answeredAmong(survey.looks())
+                .forEach((name, member) -> keys.addAll(Resync.of(member).keySet()));
         return List.copyOf(keys);
     }
 

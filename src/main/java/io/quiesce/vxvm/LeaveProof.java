@@ -12,14 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Decides whether a node has left cleanly, from its own view and the survivors'. Has no side effects. */
 public final class LeaveProof {
-
-    private static final String SAYS_OUT = "The node says that it is out of the cluster";
 
     private final LeavePlan plan;
     private final Witnesses witnesses;
@@ -69,7 +65,7 @@ public final class LeaveProof {
 
     private LeaveVerdict ofSilentNode(String why) {
         String silence = "The node does not answer: " + why;
-        Optional<String> stillThere = countingClause().or(this::leavingClause).or(() -> cvmRunsClause(List.of()));
+        Optional<String> stillThere = countingClause().or(this::leavingClause).or(() -> cvmRunsClause(witnesses.fit()));
         if (stillThere.isPresent()) {
             return new NotLeft(silence + "; " + stillThere.get());
         }
@@ -100,9 +96,9 @@ public final class LeaveProof {
         }
         Optional<String> counting = countingClause();
         if (counting.isPresent()) {
-            return new LeaveUnproven(SAYS_OUT + "; " + counting.get());
+            return new LeaveUnproven(LeaveProofSentences.SAYS_OUT + "; " + counting.get());
         }
-        return hasEnoughWitnesses() ? ofConfirmedLeave(view) : ofTooFewWitnesses(SAYS_OUT);
+        return hasEnoughWitnesses() ? ofConfirmedLeave(view) : ofTooFewWitnesses(LeaveProofSentences.SAYS_OUT);
     }
 
     /** Node and survivors both report "out". Checks their other answers for an unfinished reconfiguration. */
@@ -111,8 +107,9 @@ public final class LeaveProof {
         if (doubt.isPresent()) {
             return new LeaveUnproven(doubt.get());
         }
-        Optional<String> remains =
-                openPortsClause(view).or(() -> cvmRunsClause(List.of(new Witness("the node", view))));
+        List<Witness> all = new ArrayList<>(witnesses.fit());
+        all.add(0, new Witness("the node", view));
+        Optional<String> remains = openPortsClause(all).or(() -> cvmRunsClause(all));
         if (remains.isPresent()) {
             return new NotLeft("The node is out of the cluster, but " + remains.get());
         }
@@ -149,36 +146,27 @@ public final class LeaveProof {
     }
 
     /** Describes the CVM ports, on the node and on the survivors, that still list a node that is not joined. */
-    private Optional<String> openPortsClause(Member node) {
+    private Optional<String> openPortsClause(List<Witness> asked) {
         Set<Integer> joined = witnesses.fit().stream()
-                .flatMap(witness -> witness.monitorIds().stream())
+                .flatMap(witness -> witness.view().ids().joined().stream())
+                .map(MappedNode::monitorId)
                 .collect(Collectors.toSet());
         List<String> open = new ArrayList<>();
-        addOpenPorts(open, "the node", node.ports(), joined);
-        for (Witness witness : witnesses.fit()) {
-            addOpenPorts(open, witness.name(), witness.view().ports(), joined);
+        for (Witness witness : asked) {
+            Map<String, Set<Integer>> ports =
+                    new TreeMap<>(witness.view().ports().members());
+            ports.keySet().retainAll(GabPorts.OF_CVM);
+            ports.values().removeIf(joined::containsAll);
+            if (!ports.isEmpty()) {
+                open.add(String.join(", ", ports.keySet()) + " on " + witness.name());
+            }
         }
         return open.isEmpty() ? Optional.empty() : Optional.of(LeaveProofSentences.portsOpen(open));
     }
 
-    private static void addOpenPorts(List<String> open, String where, GabPorts ports, Set<Integer> joined) {
-        Set<String> letters = new TreeSet<>();
-        ports.members().forEach((letter, ids) -> {
-            if (GabPorts.OF_CVM.contains(letter) && !joined.containsAll(ids)) {
-                letters.add(letter);
-            }
-        });
-        if (!letters.isEmpty()) {
-            open.add(String.join(", ", letters) + " on " + where);
-        }
-    }
-
     /** The leave is not over while cfscluster shows CVM on the node. It asks VCS, which lags behind the kernel. */
-    private Optional<String> cvmRunsClause(List<Witness> besides) {
-        List<String> names = Stream.concat(besides.stream(), witnesses.fit().stream())
-                .filter(witness -> witness.showsCvmOn(plan.host()))
-                .map(Witness::name)
-                .toList();
+    private Optional<String> cvmRunsClause(List<Witness> asked) {
+        List<String> names = Witness.names(asked, witness -> witness.showsCvmOn(plan.host()));
         return names.isEmpty() ? Optional.empty() : Optional.of(LeaveProofSentences.cvmStillRuns(names));
     }
 

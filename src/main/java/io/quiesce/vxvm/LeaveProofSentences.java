@@ -1,6 +1,5 @@
 package io.quiesce.vxvm;
 
-import io.quiesce.plan.Naming;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -8,19 +7,18 @@ import java.util.Map;
 /** The reasons in the verdicts of {@link LeaveProof}. */
 final class LeaveProofSentences {
 
+    static final String SAYS_OUT = "The node says that it is out of the cluster";
     static final String CONFIGD_DISABLED =
             "vxconfigd is disabled on the node: what it has left of the cluster cannot be seen";
     static final String CLUSTER_STILL_ACTIVE =
             "nodestate of the node says that it is out of the cluster, vxdctl that the cluster is active";
     static final String NO_PORTS = "The node shows no port of GAB, though VCS runs on it";
 
-    private static final int NAMED = 5;
-
     private LeaveProofSentences() {}
 
     static String stillImported(Collection<String> groups) {
         return "The node is out of the cluster, and still lists shared disk groups: %s"
-                .formatted(Naming.firstFew(groups, NAMED));
+                .formatted(CvmSentences.firstFew(groups));
     }
 
     static String notAtRest(String reconfiguration) {
@@ -47,7 +45,7 @@ final class LeaveProofSentences {
         List<String> volumes = stateByVolume.entrySet().stream()
                 .map(entry -> entry.getKey() + " (" + entry.getValue() + ")")
                 .toList();
-        return "The node has left, and a resynchronisation began: " + Naming.firstFew(volumes, NAMED);
+        return "The node has left, and a resynchronisation began: " + CvmSentences.firstFew(volumes);
     }
 
     static String unexpectedReason(String reason) {

@@ -18,7 +18,6 @@ import java.util.TreeMap;
  * @param unknown the applications whose status could not be read, each with the reason
  */
 public record LeaveSurvey(
-        String cluster,
         String node,
         Reading<Member> leaving,
         Reading<Openness> openness,

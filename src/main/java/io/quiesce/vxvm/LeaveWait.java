@@ -2,19 +2,15 @@ package io.quiesce.vxvm;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
-import io.quiesce.plan.Naming;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** Tells the operator why a leave has not finished. */
 public final class LeaveWait {
-
-    private static final int NAMED = 5;
 
     private LeaveWait() {}
 
@@ -27,8 +23,7 @@ public final class LeaveWait {
             reasons.add("the node does not answer: " + failed.why());
         }
         node.asOptional().ifPresent(member -> witnesses.add(new Witness(plan.node(), member)));
-        new TreeMap<>(survivors).forEach((name, reading) -> reading.asOptional()
-                .ifPresent(member -> witnesses.add(new Witness(name, member))));
+        Member.answeredAmong(survivors).forEach((name, member) -> witnesses.add(new Witness(name, member)));
         for (Witness witness : witnesses) {
             reconfiguration(plan, witness).ifPresent(reasons::add);
             witness.view().vcs().ifPresent(vcs -> addVcsTroubles(plan, vcs, reasons));
@@ -53,7 +48,7 @@ public final class LeaveWait {
                 .sorted()
                 .toList();
         if (!open.isEmpty()) {
-            reasons.add(Naming.firstFew(open, NAMED));
+            reasons.add(CvmSentences.firstFew(open));
         }
     }
 

@@ -26,8 +26,8 @@ public record Member(
         String node,
         String host,
         Membership membership,
-        NodeIds ids,
-        Mode mode,
+        IdMap ids,
+        ClusterMode mode,
         boolean fencing,
         OptionalInt protocol,
         List<DiskGroup> groups,
@@ -55,22 +55,17 @@ public record Member(
         return vcs.flatMap(Vcs::cvm);
     }
 
-    List<String> disabledSharedGroups() {
-        return groups.stream()
-                .filter(group -> group.shared() && !group.enabled())
-                .map(DiskGroup::name)
-                .toList();
-    }
-
     /** Returns the nodes that answered and say that they are members, sorted by name. */
     public static Map<String, Member> joinedAmong(Map<String, Reading<Member>> looks) {
-        Map<String, Member> joined = new TreeMap<>();
-        looks.forEach((name, look) -> {
-            if (look instanceof Reading.Read<Member> read
-                    && read.value().membership().isMember()) {
-                joined.put(name, read.value());
-            }
-        });
+        Map<String, Member> joined = answeredAmong(looks);
+        joined.values().removeIf(member -> !member.membership().isMember());
         return joined;
+    }
+
+    /** Returns the nodes that answered, sorted by name. */
+    public static Map<String, Member> answeredAmong(Map<String, Reading<Member>> looks) {
+        Map<String, Member> answered = new TreeMap<>();
+        looks.forEach((name, look) -> look.asOptional().ifPresent(member -> answered.put(name, member)));
+        return answered;
     }
 }

@@ -16,19 +16,19 @@ import java.util.stream.Collectors;
 
 /**
  * Builds a {@link Member} from the output of {@link MemberLook}. Disk groups, volumes and tasks are read only if
- * vxconfigd is enabled, see {@link Mode#configd}. Otherwise their empty lists mean "unknown", not "none".
+ * vxconfigd is enabled, see {@link ClusterMode#configd}. Otherwise their empty lists mean "unknown", not "none".
  */
 final class MemberAnswers {
 
-    private static final String WHAT = "the look at a member";
+    static final String WHAT = "the look at a member";
 
     /** The system states in which the VCS engine is running. */
     private static final Set<String> RUN_VCS = Set.of("RUNNING", "LEAVING");
 
     private final Sections sections;
     private final Membership membership;
-    private final NodeIds ids;
-    private final Mode mode;
+    private final IdMap ids;
+    private final ClusterMode mode;
 
     MemberAnswers(Sections sections) {
         this.sections = sections;
@@ -72,15 +72,13 @@ final class MemberAnswers {
     /** A failure of vxfenadm is ignored if the node is not a member or reports that fencing is off. */
     private boolean hasFencing() {
         Section fencing = part("fencing");
-        return !fencing.notInstalled()
-                && (fencing.ok()
-                        || (membership.isMember()
-                                && !NodeState.saysFencingIsOff(part("nodestate").lines())));
+        boolean isOff = NodeState.saysFencingIsOff(part("nodestate").lines());
+        return !fencing.notInstalled() && (fencing.ok() || (membership.isMember() && !isOff));
     }
 
     Member member(String node) {
-        Optional<Vcs> vcs = vcs();
-        List<DiskGroup> groups = mode.configd() ? GroupList.read(part("dgs").lines()) : List.of();
+        Optional<Vcs> vcs = part("summary").ok() ? Optional.of(VcsAnswers.read(sections)) : Optional.empty();
+        List<DiskGroup> groups = mode.configd() ? DiskGroup.readAll(part("dgs").lines()) : List.of();
         List<SharedVolume> volumes = new ArrayList<>();
         Map<String, Long> blocks = new TreeMap<>();
         if (mode.configd()) {
@@ -96,7 +94,7 @@ final class MemberAnswers {
                 membership.isMember() ? ClusterMode.protocol(part("protocol")) : OptionalInt.empty(),
                 groups,
                 volumes,
-                mode.configd() ? TaskList.read(part("tasks").lines()) : List.of(),
+                mode.configd() ? RecoveryTask.readAll(part("tasks").lines()) : List.of(),
                 blocks,
                 ports(),
                 actor(vcs),
@@ -105,7 +103,7 @@ final class MemberAnswers {
     }
 
     private void readGroups(List<DiskGroup> groups, List<SharedVolume> volumes, Map<String, Long> blocks) {
-        for (DiskGroupSections group : Probes.groups(sections, GroupList.readableNames(groups))) {
+        for (DiskGroupSections group : Probes.groups(sections, DiskGroup.readableNames(groups))) {
             volumes.addAll(group.volumes());
             group.every("recovery").forEach(part -> blocks.putAll(RecoveryCount.read(group.name(), part.lines())));
         }
@@ -113,7 +111,7 @@ final class MemberAnswers {
 
     private GabPorts ports() {
         Section ports = part("ports");
-        return ports.notInstalled() ? GabPorts.NONE : PortTable.read(ports.lines());
+        return ports.notInstalled() ? GabPorts.NONE : GabPorts.read(ports.lines());
     }
 
     /** Returns the host name with or without its domain, whichever form CVM and VCS use. */
@@ -122,16 +120,16 @@ final class MemberAnswers {
         if (name.isEmpty()) {
             throw new Unreadable("uname -n", part("hostname").text(), "a name");
         }
-        Set<String> known = new TreeSet<>();
-        ids.entries().forEach(entry -> known.add(entry.host()));
-        vcs.ifPresent(seen -> known.addAll(seen.systems().keySet()));
-        int dot = name.indexOf('.');
-        String shortName = dot < 0 ? name : name.substring(0, dot);
+        Set<String> known = knownHosts(vcs);
+        String shortName = VeritasNames.withoutDomain(name);
         return !known.contains(name) && known.contains(shortName) ? shortName : name;
     }
 
-    private Optional<Vcs> vcs() {
-        return part("summary").ok() ? Optional.of(VcsAnswers.read(sections, WHAT)) : Optional.empty();
+    private Set<String> knownHosts(Optional<Vcs> vcs) {
+        Set<String> known = new TreeSet<>();
+        ids.entries().forEach(entry -> known.add(entry.host()));
+        vcs.ifPresent(seen -> known.addAll(seen.systems().keySet()));
+        return known;
     }
 
     private Optional<CfsStatus> cfs(Optional<Vcs> vcs) {
@@ -159,8 +157,7 @@ final class MemberAnswers {
         vcs.cvm().ifPresent(cvm -> cvm.systems().stream()
                 .filter(system -> RUN_VCS.contains(vcs.systems().getOrDefault(system, "")))
                 .forEach(needed::add));
-        Set<String> known = new TreeSet<>(vcs.systems().keySet());
-        ids.entries().forEach(entry -> known.add(entry.host()));
+        Set<String> known = knownHosts(Optional.of(vcs));
         if (!listed.containsAll(needed) || !known.containsAll(listed)) {
             throw new Unreadable(
                     CfsCluster.PROGRAM, part("cfs").text(), "the nodes %s, and none but %s".formatted(needed, known));

@@ -1,5 +1,7 @@
 package io.quiesce.vxvm;
 
+import static io.quiesce.vxvm.MemberAnswers.WHAT;
+
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
@@ -30,7 +32,6 @@ public final class MemberLook {
 
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final Duration SHORT = Duration.ofSeconds(20);
-    private static final String WHAT = "the look at a member";
     private static final Probes MEMBERSHIP = new Probes().ask("nodestate", "vxclustadm -v nodestate");
     private static final Probes VCS = new Probes().vcs().endVcs();
     private static final Probes PROBES = new Probes()
@@ -110,15 +111,13 @@ public final class MemberLook {
                 VcsAnswers.requiredSections(Probes.only(sections, "the look at the service groups", "summary")));
         needed.add("summary");
         Optional<String> failure = VCS.firstFailure(sections, Set.of(), needed);
-        return Probes.readUnless(failure, exited, () -> VcsAnswers.read(sections, WHAT));
+        return Probes.readUnless(failure, exited, () -> VcsAnswers.read(sections));
     }
 
     private static Reading<Membership> membership(Exited exited) {
         Sections sections = Sections.read("vxclustadm -v nodestate", exited);
         Optional<String> failure = MEMBERSHIP.firstFailure(sections, Set.of("nodestate"), Set.of());
-        return Probes.readUnless(
-                failure,
-                exited,
-                () -> NodeState.read(Probes.only(sections, WHAT, "nodestate").lines()));
+        return Probes.readUnless(failure, exited, () -> Probes.only(sections, WHAT, "nodestate"))
+                .map(section -> NodeState.read(section.lines()));
     }
 }

@@ -15,33 +15,24 @@ import java.util.regex.Pattern;
  */
 record MountTable(List<MountRow> rows) {
 
-    private static final String PROGRAM = "/proc/mounts";
     private static final Pattern ROW = Pattern.compile("(\\S*) (\\S+) (\\S+) (\\S+) \\d+ \\d+");
-    private static final Pattern DEVICE = Pattern.compile("/dev/vx/dsk/([^/:]+)/([^/:]+)(?::(.+))?");
+    private static final Pattern DEVICE = Pattern.compile("/dev/vx/dsk/([^/:]+/[^/:]+)(?::(.+))?");
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
     private static final Pattern LOCK = Pattern.compile("(?:^|,)mntlock(?:=(?:\"([^\"]*)\"|([^,\"]*)))?(?=,|$)");
 
     private static final Pattern LOCK_OR_SECLABEL =
             Pattern.compile("(?:^|,)(?:seclabel|mntlock(?:=(?:\"[^\"]*\"|[^,\"]*))?)(?=,|$)");
 
-    MountTable {
-        rows = List.copyOf(rows);
-    }
-
     /**
      * One mount.
      *
-     * @param group the disk group of the volume; empty if it is no volume of VxVM
+     * @param volume {@code group/name}, if the device is a volume of VxVM
      * @param checkpoint empty for the file system itself
      */
-    record MountRow(String group, String volume, String point, String checkpoint, String options) {
+    record MountRow(Optional<String> volume, String point, String checkpoint, String options) {
 
-        boolean isVolume() {
-            return !group.isEmpty();
-        }
-
-        String key() {
-            return group + "/" + volume;
+        boolean isIn(DiskGroup group) {
+            return volume.isPresent() && volume.get().startsWith(group.name() + "/");
         }
 
         /** Whether a cluster file system is mounted here, by the option {@code cluster}. */
@@ -63,12 +54,12 @@ record MountTable(List<MountRow> rows) {
             Matcher lock = LOCK.matcher(options);
             boolean locked = lock.find();
             String key = locked ? lockKey(lock) : "";
-            return new ClusterMount(key(), point, checkpoint, locked, key, primary, withoutLock());
+            return new ClusterMount(volume.orElseThrow(), point, checkpoint, locked, key, primary, withoutLock());
         }
     }
 
     static MountTable read(List<String> lines) {
-        VeritasOutput printed = new VeritasOutput(PROGRAM, lines);
+        VeritasOutput printed = new VeritasOutput("/proc/mounts", lines);
         List<MountRow> rows = new ArrayList<>();
         for (String line : printed.filledLines()) {
             Matcher row = printed.match(ROW, line, "a device, a mount point, a type, options and two numbers");
@@ -77,16 +68,16 @@ record MountTable(List<MountRow> rows) {
         if (rows.isEmpty()) {
             throw printed.lacks("at least the root file system");
         }
-        return new MountTable(rows);
+        return new MountTable(List.copyOf(rows));
     }
 
     private static MountRow row(VeritasOutput printed, String line, String device, String point, String options) {
         Matcher volume = DEVICE.matcher(device);
         if (volume.matches()) {
-            String checkpoint = volume.group(3) == null ? "" : volume.group(3);
-            return new MountRow(volume.group(1), volume.group(2), point, checkpoint, options);
+            String checkpoint = volume.group(2) == null ? "" : volume.group(2);
+            return new MountRow(Optional.of(volume.group(1)), point, checkpoint, options);
         }
-        MountRow other = new MountRow("", "", point, "", options);
+        MountRow other = new MountRow(Optional.empty(), point, "", options);
         boolean vxvm = device.startsWith("/dev/vx/") && !device.startsWith("/dev/vx/dmp/");
         if (vxvm || (line.contains(" vxfs ") && other.isCluster())) {
             throw printed.refuse(line, "/dev/vx/dsk/GROUP/VOLUME as the device");
@@ -104,14 +95,9 @@ record MountTable(List<MountRow> rows) {
 
     /** Returns the mount that contains the path. The longest mount point wins; on a tie, the last mount does. */
     Optional<MountRow> mountOf(String path) {
-        MountRow best = null;
-        for (MountRow row : rows) {
-            if (isBelow(path, row.point())
-                    && (best == null || row.point().length() >= best.point().length())) {
-                best = row;
-            }
-        }
-        return Optional.ofNullable(best);
+        return rows.stream()
+                .filter(row -> isBelow(path, row.point()))
+                .reduce((best, row) -> row.point().length() >= best.point().length() ? row : best);
     }
 
     /** Whether a path is that directory or lies below it. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,7 +25,6 @@ import java.util.regex.Pattern;
  */
 final class NodeState {
 
-    private static final String PROGRAM = "vxclustadm -v nodestate";
     private static final Pattern STATEMENT = Pattern.compile("\\s*(state|reason|reconfig):\\s+(\\S|\\S.*\\S)\\s*");
     private static final Pattern FIELD = Pattern.compile("\\s*([A-Za-z_]+(?:\\[\\d{1,2}])?)=(\\S+)\\s*");
     private static final Pattern ID = Pattern.compile("-?\\d{1,4}");
@@ -46,7 +46,7 @@ final class NodeState {
 
     /** @throws io.quiesce.command.Unreadable if the output is incomplete or in an unknown format */
     static Membership read(List<String> lines) {
-        NodeState state = new NodeState(VeritasOutput.ascii(PROGRAM, lines));
+        NodeState state = new NodeState(VeritasOutput.ascii("vxclustadm -v nodestate", lines));
         state.printed.filledLines().forEach(state::take);
         return state.membership();
     }
@@ -80,9 +80,6 @@ final class NodeState {
         if (MASKS.contains(plain)) {
             // an indexed mask has 32 bits
             return HEX.matcher(value).matches() && (bracket < 0 || value.length() <= 10);
-        }
-        if (bracket >= 0) {
-            return false;
         }
         return (IDS.contains(name) && ID.matcher(value).matches())
                 || (name.equals("reconfig_seqnum") && HEX.matcher(value).matches())
@@ -138,12 +135,12 @@ final class NodeState {
         };
     }
 
+    private String field(String name) {
+        return Optional.ofNullable(fields.get(name)).orElseThrow(() -> printed.lacks(name + "=…"));
+    }
+
     private OptionalInt id(String name) {
-        String value = fields.get(name);
-        if (value == null) {
-            throw printed.lacks(name + "=…");
-        }
-        int id = Integer.parseInt(value);
+        int id = Integer.parseInt(field(name));
         return id < 0 ? OptionalInt.empty() : OptionalInt.of(id);
     }
 
@@ -158,23 +155,18 @@ final class NodeState {
             return ids;
         }
         for (int index = 0; index < maskCount(); index++) {
-            String part = fields.get(name + "[" + index + "]");
-            if (part == null) {
-                throw printed.lacks(name + "[" + index + "]=…");
-            }
-            addBits(ids, part, index);
+            addBits(ids, field(name + "[" + index + "]"), index);
         }
         return ids;
     }
 
     /** Returns the expected number of masks of each kind. It is at least one, so that a missing mask is reported. */
     private int maskCount() {
-        return 1
-                + fields.keySet().stream()
-                        .filter(key -> key.indexOf('[') >= 0)
-                        .mapToInt(key -> Integer.parseInt(key.substring(key.indexOf('[') + 1, key.length() - 1)))
-                        .max()
-                        .orElse(0);
+        return fields.keySet().stream()
+                .filter(key -> key.contains("["))
+                .mapToInt(key -> Integer.parseInt(key.replaceAll("\\D", "")) + 1)
+                .max()
+                .orElse(1);
     }
 
     private static void addBits(Set<Integer> ids, String hex, int index) {

@@ -19,35 +19,35 @@ import java.util.stream.Collectors;
  */
 final class OpenAnswers {
 
-    private static final String WHAT = "the look at open volumes";
+    static final String WHAT = "the look at open volumes";
     private static final String NO_FILE = "No such file or directory";
     private static final int NONE_FOUND = 1;
 
     private final Sections sections;
-    private final Membership membership;
-    private final Mode mode;
+    private final boolean isOut;
+    private final ClusterMode mode;
     private final MountTable mounts;
     private final List<DiskGroup> groups;
 
     OpenAnswers(Sections sections) {
         this.sections = sections;
-        this.membership = NodeState.read(part("nodestate").lines());
+        this.isOut = NodeState.read(part("nodestate").lines()).state() == MembershipState.OUT;
         this.mode = ClusterMode.read(part("mode"));
         this.mounts = MountTable.read(part("mounts").lines());
-        this.groups = part("dgs").ok() ? GroupList.read(part("dgs").lines()) : List.of();
+        this.groups = part("dgs").ok() ? DiskGroup.readAll(part("dgs").lines()) : List.of();
     }
 
     /** Explains why the node's list of volumes may be incomplete; empty if the list can be trusted. */
     Optional<String> doubt() {
         List<String> shared = DiskGroup.sharedNames(groups);
-        return isOut() ? doubtOutsideCluster(shared) : doubtInsideCluster(shared);
+        return isOut ? doubtOutsideCluster(shared) : doubtInsideCluster(shared);
     }
 
     private Optional<String> doubtOutsideCluster(List<String> shared) {
         if (mode.role() != CvmRole.OUT) {
             return Optional.of("vxclustadm says that the node is out of the cluster, vxdctl that it is in it");
         }
-        return GroupList.readableNames(groups).isEmpty()
+        return DiskGroup.readableNames(groups).isEmpty()
                 ? Optional.empty()
                 : Optional.of("the node is out of the cluster, and yet the shared disk groups "
                         + String.join(", ", shared) + " are imported");
@@ -60,10 +60,7 @@ final class OpenAnswers {
         if (mode.role() == CvmRole.OUT) {
             return Optional.of("vxclustadm says that the node is in the cluster, vxdctl that it is not");
         }
-        List<String> disabled = groups.stream()
-                .filter(group -> !group.enabled())
-                .map(DiskGroup::name)
-                .toList();
+        List<String> disabled = DiskGroup.disabledSharedNames(groups);
         if (!disabled.isEmpty()) {
             return Optional.of("the disk groups " + String.join(", ", disabled)
                     + " are disabled here, so nothing tells which of their volumes are open");
@@ -79,7 +76,7 @@ final class OpenAnswers {
         if (mounts.rows().stream().anyMatch(MountRow::isCluster)) {
             run.add("primary");
         }
-        if (!isOut() && sections.find("files").isPresent()) {
+        if (!isOut && sections.find("files").isPresent()) {
             run.addAll(Set.of("files", "odm", "exports", "swaps", "loops"));
         }
         return run;
@@ -91,16 +88,15 @@ final class OpenAnswers {
      * lsof exits with 1 when it finds no process.
      */
     Set<String> requiredSections() {
-        Set<String> needed = new HashSet<>();
-        if (isOut()) {
-            return needed;
+        if (isOut) {
+            return Set.of();
         }
-        needed.addAll(Set.of("dgs", "records", "volumes"));
+        Set<String> needed = new HashSet<>(Set.of("dgs", "records", "volumes"));
         sections.find("files").ifPresent(files -> {
             needed.addAll(Set.of("swaps", "loops"));
-            for (String absent : List.of("exports", "odm")) {
-                if (!part(absent).text().endsWith(NO_FILE)) {
-                    needed.add(absent);
+            for (String optional : List.of("exports", "odm")) {
+                if (!part(optional).text().endsWith(NO_FILE)) {
+                    needed.add(optional);
                 }
             }
             if (files.code() != NONE_FOUND) {
@@ -111,15 +107,15 @@ final class OpenAnswers {
     }
 
     Openness openness() {
-        if (isOut()) {
-            return new Openness(0, List.of(), mountsOf(possiblySharedMounts(), Map.of()), Map.of());
+        if (isOut) {
+            return new Openness(0, List.of(), possiblySharedMounts(Map.of()), Map.of());
         }
-        List<DiskGroupSections> read = Probes.groups(sections, GroupList.readableNames(groups));
+        List<DiskGroupSections> read = Probes.groups(sections, DiskGroup.readableNames(groups));
         List<SharedVolume> volumes =
                 read.stream().flatMap(group -> group.volumes().stream()).toList();
         Map<String, String> primaries = new HashMap<>();
         read.forEach(group -> addPrimaries(group, primaries));
-        List<ClusterMount> mounted = mountsOf(possiblySharedMounts(), primaries);
+        List<ClusterMount> mounted = possiblySharedMounts(primaries);
         Map<String, Set<String>> devices = devices(read, volumes);
         for (ClusterMount mount : mounted) {
             if (!devices.containsKey(mount.volume())) {
@@ -163,18 +159,10 @@ final class OpenAnswers {
     }
 
     /** Returns the mounts of all groups not known to be private. After an abort, a mount can outlast its group. */
-    private List<MountRow> possiblySharedMounts() {
-        Set<String> ofThisHost = groups.stream()
-                .filter(group -> !group.shared())
-                .map(DiskGroup::name)
-                .collect(Collectors.toSet());
+    private List<ClusterMount> possiblySharedMounts(Map<String, String> primaries) {
         return mounts.rows().stream()
-                .filter(row -> row.isVolume() && !ofThisHost.contains(row.group()))
-                .toList();
-    }
-
-    private static List<ClusterMount> mountsOf(List<MountRow> rows, Map<String, String> primaries) {
-        return rows.stream()
+                .filter(row -> row.volume().isPresent())
+                .filter(row -> groups.stream().filter(row::isIn).allMatch(DiskGroup::shared))
                 .map(row -> row.mount(primaries.getOrDefault(row.point(), "")))
                 .toList();
     }
@@ -193,7 +181,7 @@ final class OpenAnswers {
     }
 
     /** Returns the primary's host name; empty if fsclustadm fails, as it does for a non-cluster file system. */
-    static String primary(Section section) {
+    private static String primary(Section section) {
         if (!section.ok()) {
             return "";
         }
@@ -203,10 +191,6 @@ final class OpenAnswers {
 
     private Optional<List<String>> lines(String name) {
         return Optional.of(part(name)).filter(Section::ok).map(Section::lines);
-    }
-
-    private boolean isOut() {
-        return membership.state() == MembershipState.OUT;
     }
 
     private Section part(String name) {

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class OpenFiles {
 
-    private static final String PROGRAM = "lsof -w -F pcLn";
     private static final Pattern PROCESS = Pattern.compile("p\\d+");
     private static final Pattern NO_DEVICE =
             Pattern.compile("lsof: status error on /dev/vx/r?dsk/\\S+: No such file or directory");
@@ -30,23 +29,13 @@ final class OpenFiles {
     /**
      * A process with the files it holds.
      *
-     * @param user the login name; empty if lsof prints none
+     * @param name such as {@code pid 4242 (oracle, user oracle)}
      * @param files the names that lsof prints; for a process in a chroot they may not be valid paths on the host
      */
-    record HoldingProcess(String pid, String command, String user, List<String> files) {
-        HoldingProcess {
-            files = List.copyOf(files);
-        }
-
-        /** {@code pid 4242 (oracle, user oracle)}. */
-        String name() {
-            return "pid %s (%s, user %s)"
-                    .formatted(pid, command.isEmpty() ? "?" : command, user.isEmpty() ? "not known" : user);
-        }
-    }
+    record HoldingProcess(String pid, String name, List<String> files) {}
 
     static List<HoldingProcess> read(List<String> lines) {
-        OpenFiles open = new OpenFiles(new VeritasOutput(PROGRAM, lines));
+        OpenFiles open = new OpenFiles(new VeritasOutput("lsof -w -F pcLn", lines));
         open.printed.filledLines().stream()
                 .filter(line -> !NO_DEVICE.matcher(line).matches())
                 .forEach(open::take);
@@ -82,7 +71,9 @@ final class OpenFiles {
         if (files.isEmpty()) {
             throw printed.refuse("p" + pid, "at least one file of each process");
         }
-        processes.add(new HoldingProcess(pid, command, user, files));
+        String name = "pid %s (%s, user %s)"
+                .formatted(pid, command.isEmpty() ? "?" : command, user.isEmpty() ? "not known" : user);
+        processes.add(new HoldingProcess(pid, name, List.copyOf(files)));
         files.clear();
         command = "";
         user = "";

@@ -15,8 +15,6 @@ final class OpenVolumeSentences {
     static final String DETACH = "detach it (losetup -d) while the run drains.";
     static final String UNMOUNT = "unmount it while the run drains, or its file system cannot be unmounted.";
 
-    private static final int NAMED = 5;
-
     private OpenVolumeSentences() {}
 
     static String unreadable(String reason) {
@@ -31,8 +29,8 @@ final class OpenVolumeSentences {
         return "The volume is open: %s.".formatted(holders);
     }
 
-    static String releaseByHand(String holder, String advice) {
-        return "No run lets go of the %s: %s".formatted(holder, advice);
+    static String releaseByHand(Holder holder, String advice) {
+        return "No run lets go of the %s: %s".formatted(holder.description(), advice);
     }
 
     static String usedBy(List<String> programs) {
@@ -40,7 +38,7 @@ final class OpenVolumeSentences {
         String whoUses = count == 1 ? "A program uses" : count + " programs use";
         return ("%s the volume: %s. The node does not leave before %s let go. The run stops only the service groups and"
                         + " applications of this plan: stop any other program yourself.")
-                .formatted(whoUses, Naming.firstFew(programs, NAMED), Naming.verb(count, "it has", "they have"));
+                .formatted(whoUses, CvmSentences.firstFew(programs), Naming.verb(count, "it has", "they have"));
     }
 
     static String unmountedByRun(ClusterMount mount) {

@@ -22,7 +22,6 @@ import java.util.Set;
 public final class OpenVolumes {
 
     private static final Duration DEADLINE = Duration.ofMinutes(2);
-    private static final String WHAT = "the look at open volumes";
 
     /** Adds the block and raw devices of a group's open volumes to the arguments of lsof. */
     private static final String OPEN_DEVICES =
@@ -96,7 +95,7 @@ public final class OpenVolumes {
     }
 
     private static Reading<Openness> openness(Exited exited) {
-        Sections sections = Probes.withEmptyGroups(Sections.read(WHAT, exited));
+        Sections sections = Probes.withEmptyGroups(Sections.read(OpenAnswers.WHAT, exited));
         Optional<String> basicFailure = PROBES.firstFailure(sections, Set.of("nodestate", "mode"), Set.of("mounts"));
         if (basicFailure.isPresent()) {
             return new Reading.NotRead<>(basicFailure.get(), exited);

@@ -41,7 +41,7 @@ final class Probes {
             }
             """;
 
-    /** Loops over the groups that {@link GroupList#readableNames} returns, using the preceding {@code vxdg list}. */
+    /** Loops over the groups that {@link DiskGroup#readableNames} returns, using the preceding {@code vxdg list}. */
     private static final String EACH_GROUP =
             """
             for g in $(printf '%s\\n' "$out" | awk '$2 ~ /^enabled,/ && $2 ~ /,shared(,|$)/ {print $1}'); do

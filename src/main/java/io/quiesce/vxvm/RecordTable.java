@@ -23,12 +23,6 @@ record RecordTable(boolean named, Set<String> volumes, Set<String> logged, Map<S
     private static final Pattern RECORD = Pattern.compile("([a-z][a-z0-9]?)\\s+(\\S+)(?:\\s+(\\S.*))?");
     private static final Set<String> KERNEL_STATES = Set.of("ENABLED", "DETACHED", "DISABLED");
 
-    RecordTable {
-        volumes = Set.copyOf(volumes);
-        logged = Set.copyOf(logged);
-        sets = Map.copyOf(sets);
-    }
-
     static RecordTable read(String group, List<String> lines) {
         Reader reader = new Reader(group, VeritasOutput.ascii("vxprint -g " + group + " -ht", lines));
         reader.printed.filledLines().forEach(line -> reader.take(line.strip()));
@@ -108,7 +102,7 @@ record RecordTable(boolean named, Set<String> volumes, Set<String> logged, Map<S
                 }
                 sets.put(set, volumes);
             });
-            return new RecordTable(named, owners.keySet(), logged, sets);
+            return new RecordTable(named, Set.copyOf(owners.keySet()), Set.copyOf(logged), Map.copyOf(sets));
         }
     }
 }

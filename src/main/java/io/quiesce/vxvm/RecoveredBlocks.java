@@ -36,9 +36,8 @@ public final class RecoveredBlocks {
     }
 
     /**
-     * Looks at a node.
+     * Returns the blocks by shared disk group, since the counters were reset.
      *
-     * @return blocks by shared disk group, since the counters were reset
      * @throws io.quiesce.command.Unreadable if an answer has a form that is not known
      */
     public Reading<Map<String, Long>> look(Target target) {
@@ -52,15 +51,13 @@ public final class RecoveredBlocks {
         if (failure.isPresent()) {
             return new Reading.NotRead<>(failure.get(), exited);
         }
-        List<String> groups = GroupList.readableNames(
-                GroupList.read(Probes.only(sections, WHAT, "dgs").lines()));
+        List<String> groups = DiskGroup.readableNames(
+                DiskGroup.readAll(Probes.only(sections, WHAT, "dgs").lines()));
         Map<String, Long> blocks = new TreeMap<>();
         for (DiskGroupSections group : Probes.groups(sections, groups)) {
             for (Section counts : group.every("recovery")) {
                 Map<String, Long> volumes = RecoveryCount.read(group.name(), counts.lines());
-                blocks.put(
-                        group.name(),
-                        volumes.values().stream().mapToLong(Long::longValue).sum());
+                blocks.put(group.name(), volumes.values().stream().reduce(0L, Long::sum));
             }
         }
         return new Reading.Read<>(blocks);

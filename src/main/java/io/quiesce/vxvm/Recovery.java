@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.stream.DoubleStream;
 
 /**
  * The running and pending resynchronisations of a cluster, merged from the reports of its members.
@@ -31,10 +32,17 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silentNodes
      * @param log the log that shortens the resynchronisation, if any
      * @param percent the progress from the task list, if that covers shared groups; empty if no member reports it
      * @param blocks the blocks read and written so far, from {@code vxstat -f b}; 0 if no member reports them
-     * @param source the source of the progress: the task list, the recovery I/O, or only the volume's state
      */
-    public record Recovering(
-            String key, String state, VolumeLog log, OptionalDouble percent, long blocks, String source) {}
+    public record Recovering(String key, String state, VolumeLog log, OptionalDouble percent, long blocks) {
+
+        /** Names the best source of the progress. */
+        public String source() {
+            if (percent.isPresent()) {
+                return "task list";
+            }
+            return blocks > 0 ? "recovery I/O" : "volume state";
+        }
+    }
 
     /** Merges the members' reports. If they differ on a volume's state, SYNC wins, then REPLAY, then NEEDSYNC. */
     public static Recovery of(Map<String, Reading<Member>> members) {
@@ -62,7 +70,7 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silentNodes
             return Optional.of("vxconfigd is disabled there");
         }
         // a node reports no volumes for a disabled disk group, for example after the group's storage was lost
-        List<String> disabled = member.disabledSharedGroups();
+        List<String> disabled = DiskGroup.disabledSharedNames(member.groups());
         return disabled.isEmpty()
                 ? Optional.empty()
                 : Optional.of("disabled there, with all their volumes: " + String.join(", ", disabled));
@@ -74,35 +82,19 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silentNodes
                 .map(SharedVolume::log)
                 .findFirst()
                 .orElse(VolumeLog.NONE);
-        OptionalDouble percent = Resync.percent(member, key);
         long blocks = member.recoveryBlocks().getOrDefault(key, 0L);
-        return new Recovering(key, state, log, percent, blocks, source(percent, blocks));
+        return new Recovering(key, state, log, Resync.percent(member, key), blocks);
     }
 
     private static Recovering merge(Recovering one, Recovering other) {
-        OptionalDouble percent = one.percent().isEmpty()
-                ? other.percent()
-                : OptionalDouble.of(
-                        Math.max(one.percent().getAsDouble(), other.percent().orElse(0)));
-        long blocks = Math.max(one.blocks(), other.blocks());
-        return new Recovering(
-                one.key(),
-                rank(one.state()) >= rank(other.state()) ? one.state() : other.state(),
-                one.log() == VolumeLog.NONE ? other.log() : one.log(),
-                percent,
-                blocks,
-                source(percent, blocks));
+        String state = rank(one.state()) >= rank(other.state()) ? one.state() : other.state();
+        VolumeLog log = one.log() == VolumeLog.NONE ? other.log() : one.log();
+        DoubleStream percents = DoubleStream.concat(one.percent().stream(), other.percent().stream());
+        return new Recovering(one.key(), state, log, percents.max(), Math.max(one.blocks(), other.blocks()));
     }
 
     private static int rank(String state) {
         return List.of("NEEDSYNC", "REPLAY", "SYNC").indexOf(state);
-    }
-
-    private static String source(OptionalDouble percent, long blocks) {
-        if (percent.isPresent()) {
-            return "task list";
-        }
-        return blocks > 0 ? "recovery I/O" : "volume state";
     }
 
     /**

@@ -11,9 +11,6 @@ import java.util.function.Predicate;
 /** Derives the resynchronisation of shared volumes from one member's volume states and tasks. */
 final class Resync {
 
-    /** The task that reads one mirror and writes the others. */
-    private static final String MIRRORS = "RDWRBACK";
-
     private Resync() {}
 
     /**
@@ -28,7 +25,7 @@ final class Resync {
             }
         }
         for (RecoveryTask task : member.tasks()) {
-            if (isOfMirrors(task)) {
+            if (task.isResync()) {
                 List<SharedVolume> candidates = candidates(member, task);
                 candidates.forEach(volume -> states.putIfAbsent(volume.key(), volume.state()));
                 if (candidates.isEmpty()) {
@@ -42,7 +39,7 @@ final class Resync {
     /** Returns the progress of the member's tasks on a volume; empty if no task names the volume unambiguously. */
     static OptionalDouble percent(Member member, String key) {
         return member.tasks().stream()
-                .filter(Resync::isOfMirrors)
+                .filter(RecoveryTask::isResync)
                 .filter(task -> {
                     List<SharedVolume> candidates = candidates(member, task);
                     return candidates.isEmpty()
@@ -51,10 +48,6 @@ final class Resync {
                 })
                 .mapToDouble(RecoveryTask::percent)
                 .max();
-    }
-
-    static boolean isOfMirrors(RecoveryTask task) {
-        return task.type().equals(MIRRORS);
     }
 
     /**

@@ -73,15 +73,14 @@ public record ServiceGroup(
 
     /** Whether the group is fully offline on a system; false if the state is unknown. */
     public boolean isOffline(String system) {
-        Set<String> flags = flags(system);
-        return flags.contains("OFFLINE") && isSettled(flags);
+        return isFully("OFFLINE", system);
     }
 
     /** An unknown flag counts as unsettled, because it may stand for a transition. */
-    private static boolean isSettled(Set<String> flags) {
-        return !flags.contains("PARTIAL")
-                && flags.stream().noneMatch(MOVING::contains)
-                && flags.stream().allMatch(AttributeTable::isKnownFlag);
+    private boolean isFully(String state, String system) {
+        Set<String> flags = flags(system);
+        boolean settled = !isMoving(system) && flags.stream().allMatch(AttributeTable::isKnownFlag);
+        return settled && flags.contains(state) && !flags.contains("PARTIAL");
     }
 
     /** Whether the group is starting, stopping or migrating on a system. */
@@ -89,9 +88,7 @@ public record ServiceGroup(
         return flags(system).stream().anyMatch(MOVING::contains);
     }
 
-    /** Whether the group is fully online on a system. */
     public boolean isOnline(String system) {
-        Set<String> flags = flags(system);
-        return flags.contains("ONLINE") && isSettled(flags);
+        return isFully("ONLINE", system);
     }
 }

@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
  */
 final class SystemSummary {
 
-    private static final String PROGRAM = "hastatus -sum";
     private static final Pattern SYSTEM = Pattern.compile("A\\s+([A-Za-z0-9][A-Za-z0-9._-]*)\\s+([A-Z_]+)\\s+[01]\\s*");
     private static final Pattern GROUP = Pattern.compile("B\\s+\\S+\\s+\\S+\\s+[YN]\\s+[YN]\\s+\\S.*");
     private static final Pattern OTHER = Pattern.compile("[C-Z]\\s+\\S.*");
@@ -23,7 +22,7 @@ final class SystemSummary {
 
     /** The state by the system's name. */
     static Map<String, String> read(List<String> lines) {
-        VeritasOutput printed = VeritasOutput.ascii(PROGRAM, lines);
+        VeritasOutput printed = VeritasOutput.ascii("hastatus -sum", lines);
         Map<String, String> systems = new TreeMap<>();
         boolean titled = false;
         for (String line : printed.filledLines()) {

@@ -51,9 +51,9 @@ final class VcsAnswers {
     }
 
     /** Parses the VCS sections. The caller must have checked that VCS answered. */
-    static Vcs read(Sections sections, String what) {
+    static Vcs read(Sections sections) {
         Function<String, List<String>> lines =
-                part -> Probes.only(sections, what, part).lines();
+                part -> Probes.only(sections, MemberAnswers.WHAT, part).lines();
         Map<String, String> systems = SystemSummary.read(lines.apply("summary"));
         if (!SystemSummary.hasGroups(lines.apply("summary"))) {
             requireNoGroup(lines.apply("states"));
@@ -81,10 +81,10 @@ final class VcsAnswers {
                 .toList();
         List<ResourceTrouble> troubles = new ArrayList<>();
         List<String> deporting = new ArrayList<>();
-        for (String resource : objects(resources)) {
+        for (String resource : resources.objects()) {
             troubles.addAll(troubles(resource));
             if (!resources.of(resource, "CVMDeportOnOffline").isEmpty()
-                    && isOn(resources, resource, "CVMDeportOnOffline")) {
+                    && resources.isOn(resource, "CVMDeportOnOffline")) {
                 deporting.add(resource);
             }
         }
@@ -94,11 +94,11 @@ final class VcsAnswers {
     /** The resources of each group; a group without any has an empty list. */
     private Map<String, List<String>> resourcesByGroup() {
         Map<String, List<String>> byGroup = new TreeMap<>();
-        objects(groups).forEach(group -> byGroup.put(group, new ArrayList<>()));
-        if (!objects(states).equals(byGroup.keySet())) {
+        groups.objects().forEach(group -> byGroup.put(group, new ArrayList<>()));
+        if (!states.objects().equals(byGroup.keySet())) {
             throw states.printed().lacks("the groups " + byGroup.keySet());
         }
-        for (String resource : objects(resources)) {
+        for (String resource : resources.objects()) {
             List<String> siblings = byGroup.get(resources.value(resource, "Group"));
             if (siblings == null) {
                 throw resources.printed().lacks("known groups, such as " + byGroup.keySet());
@@ -119,16 +119,16 @@ final class VcsAnswers {
         Set<String> types = new TreeSet<>();
         Set<String> points = new TreeSet<>();
         for (String resource : ownResources) {
-            String type = requiredValue(resources, resource, "Type");
+            String type = resources.requiredValue(resource, "Type");
             types.add(type);
             if (type.equals("CFSMount")) {
-                points.add(requiredValue(resources, resource, "MountPoint"));
+                points.add(resources.requiredValue(resource, "MountPoint"));
             }
         }
         return new ServiceGroup(
                 name,
                 isParallel(name),
-                isOn(groups, name, "Frozen") | isOn(groups, name, "TFrozen"),
+                groups.isOn(name, "Frozen") | groups.isOn(name, "TFrozen"),
                 systems,
                 flags,
                 types,
@@ -191,26 +191,6 @@ final class VcsAnswers {
 
     private static Set<String> systemsOf(List<AttributeRow> rows) {
         return rows.stream().map(AttributeRow::system).collect(Collectors.toSet());
-    }
-
-    private static Set<String> objects(AttributeTable table) {
-        return table.rows().stream().map(AttributeRow::object).collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static String requiredValue(AttributeTable table, String object, String attribute) {
-        String value = table.value(object, attribute);
-        if (value.isEmpty()) {
-            throw table.printed().lacks("a value of " + attribute + " of " + object);
-        }
-        return value;
-    }
-
-    private static boolean isOn(AttributeTable table, String object, String attribute) {
-        return switch (table.value(object, attribute)) {
-            case "0" -> false;
-            case "1" -> true;
-            default -> throw table.printed().lacks(attribute + " of " + object + " as 0 or 1");
-        };
     }
 
     static String engineShutdown(List<String> lines) {

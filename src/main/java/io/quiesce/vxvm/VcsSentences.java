@@ -1,6 +1,5 @@
 package io.quiesce.vxvm;
 
-import io.quiesce.plan.Naming;
 import java.util.Collection;
 
 /** The sentences of the findings about VCS and its service groups. */
@@ -20,8 +19,6 @@ final class VcsSentences {
     static final String NOBODY_TAKES_OVER =
             "The group is taken offline here and runs nowhere then: no other member of its list can take it over.";
 
-    private static final int NAMED = 5;
-
     private VcsSentences() {}
 
     static String engineNotRunning(String state) {
@@ -31,7 +28,7 @@ final class VcsSentences {
     static String deportsOnOffline(Collection<String> resources) {
         return ("CVMDeportOnOffline is 1 for %s: if no other node has a volume open, its disk group is deported "
                         + "with the last mount, on all nodes.")
-                .formatted(Naming.firstFew(resources, NAMED));
+                .formatted(CvmSentences.firstFew(resources));
     }
 
     static String cvmNotOnline(String flags) {
@@ -44,7 +41,7 @@ final class VcsSentences {
         return ("The group is CVM and has mounted %s too, as for Oracle RAC: VCS would unmount by force as the "
                         + "node leaves. Take these resources offline on this node one by one (hares -offline), those that "
                         + "depend on them first, and start again.")
-                .formatted(Naming.firstFew(points, NAMED));
+                .formatted(CvmSentences.firstFew(points));
     }
 
     static String cvmHasPrograms(Collection<String> types) {

@@ -29,6 +29,10 @@ final class VeritasNames {
         return require("host", OF_HOST, name);
     }
 
+    static String withoutDomain(String host) {
+        return host.split("\\.", -1)[0];
+    }
+
     static String mountPoint(String path) {
         return require("mount point", MOUNT_POINT, path);
     }

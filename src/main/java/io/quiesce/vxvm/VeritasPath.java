@@ -5,12 +5,10 @@ final class VeritasPath {
 
     static final String DIRECTORIES = "/etc/vx/bin:/opt/VRTS/bin:/opt/VRTSvcs/bin:/usr/lib/vxvm/bin";
 
-    private static final String APPEND = "PATH=\"$PATH:" + DIRECTORIES + "\"; export PATH\n";
-
     private VeritasPath() {}
 
     /** Prefixes the script with a line that appends these directories to the PATH. */
     static String with(String script) {
-        return APPEND + script;
+        return "PATH=\"$PATH:" + DIRECTORIES + "\"; export PATH\n" + script;
     }
 }

@@ -4,6 +4,7 @@ import static io.quiesce.plan.Finding.blocks;
 import static io.quiesce.plan.Finding.informs;
 import static io.quiesce.plan.Finding.needsConsent;
 
+import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.plan.Finding;
 import java.util.ArrayList;
@@ -16,42 +17,36 @@ final class VolumeFindings {
     /** The key with which VCS locks its own mounts. */
     private static final String KEY_OF_VCS = "VCS";
 
-    private final LeaveSurvey survey;
     private final LeavePlan plan;
-    private final Member member;
     private final List<Finding> findings = new ArrayList<>();
 
-    VolumeFindings(LeaveSurvey survey, LeavePlan plan, Member member) {
-        this.survey = survey;
+    VolumeFindings(LeavePlan plan) {
         this.plan = plan;
-        this.member = member;
     }
 
-    List<Finding> all() {
-        if (survey.openness() instanceof NotRead<Openness> failed) {
-            findings.add(blocks(plan.node(), OpenVolumeSentences.unreadable(failed.why())));
+    List<Finding> all(Member member, Reading<Openness> look) {
+        if (look instanceof NotRead<Openness> failed) {
+            return List.of(blocks(plan.node(), OpenVolumeSentences.unreadable(failed.why())));
         }
-        survey.openness().asOptional().ifPresent(openness -> {
-            checkEveryGroupWasRead(openness);
-            openness.open().forEach(volume -> checkHolders(openness, volume));
-            openness.mounts().forEach(this::checkMount);
-        });
+        Openness openness = look.orElseThrow();
+        checkEveryGroupWasRead(member, openness);
+        openness.open().forEach(volume -> checkHolders(openness, volume.key()));
+        openness.mounts().forEach(this::checkMount);
         return findings;
     }
 
     /** Blocks unless every shared disk group was read. Missing output must not count as "nothing is open". */
-    private void checkEveryGroupWasRead(Openness openness) {
+    private void checkEveryGroupWasRead(Member member, Openness openness) {
         long listed = member.groups().stream().filter(DiskGroup::shared).count();
         if (listed != openness.groups()) {
             findings.add(blocks(plan.node(), OpenVolumeSentences.groupsMissing(openness.groups(), listed)));
         }
     }
 
-    private void checkHolders(Openness openness, SharedVolume volume) {
-        List<Holder> holders = openness.holders().getOrDefault(volume.key(), List.of());
-        boolean unknown = holders.isEmpty() || holders.stream().anyMatch(it -> it.kind() == HolderKind.UNKNOWN);
-        if (unknown) {
-            findings.add(blocks(volume.key(), OpenVolumeSentences.KERNEL_OPENER));
+    private void checkHolders(Openness openness, String volume) {
+        List<Holder> holders = openness.holders().getOrDefault(volume, List.of());
+        if (holders.isEmpty() || holders.stream().anyMatch(holder -> holder.kind() == HolderKind.UNKNOWN)) {
+            findings.add(blocks(volume, OpenVolumeSentences.KERNEL_OPENER));
             return;
         }
         List<String> programs = holders.stream()
@@ -60,15 +55,12 @@ final class VolumeFindings {
                 .toList();
         findings.add(
                 programs.isEmpty()
-                        ? informs(volume.key(), OpenVolumeSentences.heldBy(openness.holdersText(volume.key())))
-                        : programsFinding(volume.key(), programs));
-        holders.forEach(holder -> checkReleasedByRun(volume.key(), holder));
-    }
-
-    private void checkReleasedByRun(String volume, Holder holder) {
-        advice(holder)
-                .ifPresent(advice -> findings.add(
-                        needsConsent(volume, OpenVolumeSentences.releaseByHand(holder.description(), advice))));
+                        ? informs(volume, OpenVolumeSentences.heldBy(openness.holdersText(volume)))
+                        : programsFinding(volume, programs));
+        for (Holder holder : holders) {
+            Optional<String> text = advice(holder).map(advice -> OpenVolumeSentences.releaseByHand(holder, advice));
+            text.ifPresent(sentence -> findings.add(needsConsent(volume, sentence)));
+        }
     }
 
     /**

@@ -102,26 +102,19 @@ final class VolumeRecords {
         if (name == null) {
             return;
         }
-        Matcher state = STATE.matcher(attributes.getOrDefault("state", ""));
-        if (!state.matches()) {
-            throw printed.refuse(excerpt("state"), "'state: state=ACTIVE kernel=ENABLED …'");
-        }
-        Matcher flags = FLAGS.matcher(attributes.getOrDefault("flags", ""));
-        if (!flags.matches()) {
-            throw printed.refuse(excerpt("flags"), "'flags: open …' or 'flags: closed …'");
-        }
-        boolean drl = DRL.matcher(attributes.getOrDefault("logging", "")).matches();
-        volumes.add(new SharedVolume(
-                group,
-                name,
-                flags.group(1).equals("open"),
-                state.group(2),
-                state.group(1),
-                drl ? VolumeLog.DRL : VolumeLog.NONE));
+        Matcher state = attribute("state", STATE, "'state: state=ACTIVE kernel=ENABLED …'");
+        Matcher flags = attribute("flags", FLAGS, "'flags: open …' or 'flags: closed …'");
+        VolumeLog log = DRL.matcher(attributes.getOrDefault("logging", "")).matches() ? VolumeLog.DRL : VolumeLog.NONE;
+        volumes.add(new SharedVolume(group, name, flags.group(1).equals("open"), state.group(2), state.group(1), log));
     }
 
-    private String excerpt(String key) {
+    private Matcher attribute(String key, Pattern form, String expected) {
         String value = attributes.get(key);
-        return "Volume: " + name + (value == null ? " without a line " + key + ":" : " " + key + ": " + value);
+        Matcher matcher = form.matcher(value == null ? "" : value);
+        if (!matcher.matches()) {
+            String line = value == null ? "without a line " + key + ":" : key + ": " + value;
+            throw printed.refuse("Volume: " + name + " " + line, expected);
+        }
+        return matcher;
     }
 }

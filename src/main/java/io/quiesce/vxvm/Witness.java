@@ -1,9 +1,11 @@
 package io.quiesce.vxvm;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -12,6 +14,10 @@ import java.util.stream.Collectors;
  * @param name the node's name in the inventory
  */
 record Witness(String name, Member view) {
+
+    static List<String> names(List<Witness> witnesses, Predicate<Witness> matches) {
+        return witnesses.stream().filter(matches).map(Witness::name).toList();
+    }
 
     /** Explains why this node's view of the others cannot be trusted; empty if it can. */
     Optional<String> reasonToDistrust() {
@@ -62,17 +68,12 @@ record Witness(String name, Member view) {
         return ids;
     }
 
-    /** Returns the cluster monitor ids of the joined nodes. GAB identifies nodes by these ids. */
-    Set<Integer> monitorIds() {
-        return view.ids().joined().stream().map(MappedNode::monitorId).collect(Collectors.toCollection(TreeSet::new));
-    }
-
     /** Lists the host names for the CVM ids. An id that the node map lacks is shown as a number. */
     String hosts(Collection<Integer> ids) {
         return new TreeSet<>(ids).stream().map(this::hostOf).collect(Collectors.joining(", "));
     }
 
-    private String hostOf(int cvmId) {
+    String hostOf(int cvmId) {
         return view.ids().entries().stream()
                 .filter(entry -> entry.cvmId() == cvmId)
                 .map(MappedNode::host)

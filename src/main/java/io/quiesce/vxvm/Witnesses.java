@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 record Witnesses(List<Witness> fit, List<String> excuses) {
 
     /** The number of members that must agree, unless the cluster has fewer. */
-    private static final int NEEDED = 2;
+    static final int NEEDED = 2;
 
     static Witnesses of(Map<String, Reading<Member>> nodes) {
         List<Witness> fit = new ArrayList<>();
@@ -56,7 +56,7 @@ record Witnesses(List<Witness> fit, List<String> excuses) {
 
     /** Returns the names of the matching witnesses, then the singular or plural verb; empty if none matches. */
     Optional<String> subjectAndVerb(Predicate<Witness> matches, String ofOne, String ofMany) {
-        List<String> names = fit.stream().filter(matches).map(Witness::name).toList();
+        List<String> names = Witness.names(fit, matches);
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(String.join(", ", names) + " " + Naming.verb(names.size(), ofOne, ofMany));
@@ -68,9 +68,13 @@ record Witnesses(List<Witness> fit, List<String> excuses) {
 
     /** Describes the first reconfiguration that a witness sees; empty if the cluster is quiet. */
     Optional<String> unrest() {
-        return fit.stream()
-                .flatMap(witness -> witness.unrest().map(what -> witness.name() + " says that " + what).stream())
-                .findFirst();
+        for (Witness witness : fit) {
+            Optional<String> unrest = witness.unrest();
+            if (unrest.isPresent()) {
+                return Optional.of(witness.name() + " says that " + unrest.get());
+            }
+        }
+        return Optional.empty();
     }
 
     /** Describes how the witnesses contradict each other or themselves about the members; empty if they agree. */

@@ -17,12 +17,12 @@
  * <tr><td>{@code vxclustadm setmaster}, {@code startnode}, {@code stopnode}</td><td>{@link io.quiesce.hosts.ActReceipt}</td>
  *     <td>{@code vxclustadm.py}</td></tr>
  * <tr><td>{@code vxdctl}</td><td>{@link ClusterMode}</td><td>{@code vxdctl.py}</td></tr>
- * <tr><td>{@code vxdg list}</td><td>{@link GroupList}</td><td>{@code vxdg.py}</td></tr>
+ * <tr><td>{@code vxdg list}</td><td>{@link DiskGroup}</td><td>{@code vxdg.py}</td></tr>
  * <tr><td>{@code vxprint -lv}</td><td>{@link VolumeRecords}</td><td>{@code vxprint.py}</td></tr>
  * <tr><td>{@code vxprint -ht}</td><td>{@link RecordTable}</td><td>{@code vxprint.py}</td></tr>
- * <tr><td>{@code vxtask list}</td><td>{@link TaskList}</td><td>{@code vxtasks.py}</td></tr>
+ * <tr><td>{@code vxtask list}</td><td>{@link RecoveryTask}</td><td>{@code vxtasks.py}</td></tr>
  * <tr><td>{@code vxstat -f b}</td><td>{@link RecoveryCount}</td><td>{@code vxtasks.py}</td></tr>
- * <tr><td>{@code gabconfig -a}</td><td>{@link PortTable}</td><td>{@code gab.py}</td></tr>
+ * <tr><td>{@code gabconfig -a}</td><td>{@link GabPorts}</td><td>{@code gab.py}</td></tr>
  * <tr><td>{@code vxfenadm -d}</td><td>{@link FencingState}</td><td>{@code gab.py}</td></tr>
  * <tr><td>{@code hastatus -sum}</td><td>{@link SystemSummary}</td><td>{@code hacli.py}</td></tr>
  * <tr><td>{@code hagrp -state}, {@code -display}</td><td>{@link AttributeTable}</td><td>{@code hagrp.py}</td></tr>

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterModeTest {
 
-    private static final Mode KNOWS_NOTHING = new Mode(false, CvmRole.OUT, Optional.empty(), Optional.empty());
+    private static final ClusterMode KNOWS_NOTHING =
+            new ClusterMode(false, CvmRole.OUT, Optional.empty(), Optional.empty());
 
     @ParameterizedTest
     @CsvSource({
@@ -27,13 +28,13 @@ class ClusterModeTest {
     })
     void readsTheWordsOfAllVersions(String word, CvmRole role) {
         assertThat(read("mode: enabled: cluster active - " + word + "\nmaster: mozart\n"))
-                .isEqualTo(new Mode(true, role, Optional.of("mozart"), Optional.empty()));
+                .isEqualTo(new ClusterMode(true, role, Optional.of("mozart"), Optional.empty()));
     }
 
     @Test
     void readsANodeThatIsJoining() {
         assertThat(read(Samples.MODE_JOINING))
-                .isEqualTo(new Mode(true, CvmRole.NOT_SET, Optional.of("mozart"), Optional.of("joining")));
+                .isEqualTo(new ClusterMode(true, CvmRole.NOT_SET, Optional.of("mozart"), Optional.of("joining")));
     }
 
     @Test
@@ -45,7 +46,8 @@ class ClusterModeTest {
 
     @Test
     void readsANodeThatIsOut() {
-        assertThat(read(Samples.MODE_OUT)).isEqualTo(new Mode(true, CvmRole.OUT, Optional.empty(), Optional.empty()));
+        assertThat(read(Samples.MODE_OUT))
+                .isEqualTo(new ClusterMode(true, CvmRole.OUT, Optional.empty(), Optional.empty()));
     }
 
     @ParameterizedTest
@@ -72,7 +74,7 @@ class ClusterModeTest {
         assertUnreadable(() -> ClusterMode.protocol(answered("Cluster running at protocol")));
     }
 
-    private static Mode read(String text) {
+    private static ClusterMode read(String text) {
         return ClusterMode.read(answered(text));
     }
 }

@@ -64,7 +64,7 @@ class ClusterMutationTest {
 
     @Test
     void aJoinedNodeNeverReadsAsGone() {
-        NodeIds right = IdMap.read(lines(Samples.NIDMAP));
+        IdMap right = IdMap.read(lines(Samples.NIDMAP));
         hold(Samples.NIDMAP, IdMap::read, (text, read) -> {
             assertThat(read.entries()).hasSize((int) filled(text) - 1).allMatch(MappedNode::isJoined);
             for (int i = 0; i < right.entries().size(); i++) {
@@ -106,8 +106,8 @@ class ClusterMutationTest {
 
     @Test
     void anOpenPortNeverReadsAsLeft() {
-        GabPorts right = PortTable.read(lines(Samples.PORTS));
-        hold(Samples.PORTS, PortTable::read, (text, read) -> {
+        GabPorts right = GabPorts.read(lines(Samples.PORTS));
+        hold(Samples.PORTS, GabPorts::read, (text, read) -> {
             assertThat(read.members()).hasSize((int)
                     text.lines().filter(line -> line.contains("membership")).count());
             right.members().forEach((port, ids) -> lines(Samples.PORTS).stream()

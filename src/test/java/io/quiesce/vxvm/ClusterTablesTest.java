@@ -15,7 +15,7 @@ class ClusterTablesTest {
 
     @Test
     void readsTheIdsOfNodes() {
-        NodeIds ids = IdMap.read(lines(Samples.NIDMAP));
+        IdMap ids = IdMap.read(lines(Samples.NIDMAP));
 
         assertThat(ids.of("serverC")).contains(new MappedNode("serverC", 2, 3, "Joined: Slave"));
         assertThat(ids.of("serverA").orElseThrow().state()).isEqualTo("Joined: Master");
@@ -24,7 +24,7 @@ class ClusterTablesTest {
 
     @Test
     void aNodeThatIsConfiguredMayBeOut() {
-        NodeIds ids = IdMap.read(lines(Samples.NIDMAP
+        IdMap ids = IdMap.read(lines(Samples.NIDMAP
                 .replaceFirst("Joined: Slave", "Out of Cluster")
                 .replace("Joined: Master", "Joined: Primary")));
 
@@ -43,30 +43,30 @@ class ClusterTablesTest {
 
     @Test
     void readsDiskGroupsWithAndWithoutAHeader() {
-        List<DiskGroup> groups = GroupList.read(lines(Samples.GROUPS));
+        List<DiskGroup> groups = DiskGroup.readAll(lines(Samples.GROUPS));
 
         assertThat(groups)
                 .containsExactly(
                         new DiskGroup("mysharedg", true, true),
                         new DiskGroup("localdg", true, false),
                         new DiskGroup("oldshared", true, true));
-        assertThat(GroupList.readableNames(groups)).containsExactly("mysharedg", "oldshared");
-        assertThat(GroupList.read(lines("mysharedg    enabled,shared,cds   1231954112.163.serverA\n")))
+        assertThat(DiskGroup.readableNames(groups)).containsExactly("mysharedg", "oldshared");
+        assertThat(DiskGroup.readAll(lines("mysharedg    enabled,shared,cds   1231954112.163.serverA\n")))
                 .hasSize(1);
-        assertThat(GroupList.read(List.of())).isEmpty();
+        assertThat(DiskGroup.readAll(List.of())).isEmpty();
     }
 
     @Test
     void aGroupThatIsDisabledMayBeAShared() {
-        List<DiskGroup> groups = GroupList.read(lines("mysharedg disabled 1231954112.163.serverA\n"));
+        List<DiskGroup> groups = DiskGroup.readAll(lines("mysharedg disabled 1231954112.163.serverA\n"));
 
         assertThat(groups).containsExactly(new DiskGroup("mysharedg", false, true));
-        assertThat(GroupList.readableNames(groups)).isEmpty();
+        assertThat(DiskGroup.readableNames(groups)).isEmpty();
     }
 
     @Test
     void aSharedGroupMayHaveFlagsThatAreNotKnown() {
-        assertThat(GroupList.read(lines("mysharedg enabled,cds,shared,fss 1231954112.163.serverA\n")))
+        assertThat(DiskGroup.readAll(lines("mysharedg enabled,cds,shared,fss 1231954112.163.serverA\n")))
                 .containsExactly(new DiskGroup("mysharedg", true, true));
     }
 
@@ -79,19 +79,19 @@ class ClusterTablesTest {
                 "VxVM vxdg ERROR V-5-1-684 IPC failure: Configuration daemon is not accessible"
             })
     void refusesAnUnknownDiskGroup(String row) {
-        assertUnreadable(() -> GroupList.read(List.of(row))).hasMessageContaining(row);
+        assertUnreadable(() -> DiskGroup.readAll(List.of(row))).hasMessageContaining(row);
     }
 
     @Test
     void readsPortsByTheirPlaces() {
-        assertThat(PortTable.read(lines(Samples.PORTS)).members())
+        assertThat(GabPorts.read(lines(Samples.PORTS)).members())
                 .containsEntry("a", Set.of(0, 1))
                 .containsEntry("w", Set.of(1))
                 .hasSize(5);
-        assertThat(PortTable.read(List.of("GAB Port Memberships", "Port v gen 967909 membership  1 3456789;1"))
+        assertThat(GabPorts.read(List.of("GAB Port Memberships", "Port v gen 967909 membership  1 3456789;1"))
                         .members())
                 .containsEntry("v", Set.of(1, 3, 4, 5, 6, 7, 8, 9, 11));
-        assertThat(PortTable.read(List.of("GAB Port Memberships")).members()).isEmpty();
+        assertThat(GabPorts.read(List.of("GAB Port Memberships")).members()).isEmpty();
     }
 
     @ParameterizedTest
@@ -104,7 +104,7 @@ class ClusterTablesTest {
                 "GAB gabconfig ERROR V-15-2-25022 unknown error"
             })
     void refusesAPortThatIsNotInItsPlace(String row) {
-        assertUnreadable(() -> PortTable.read(List.of("GAB Port Memberships", row)))
+        assertUnreadable(() -> GabPorts.read(List.of("GAB Port Memberships", row)))
                 .hasMessageContaining(row);
     }
 

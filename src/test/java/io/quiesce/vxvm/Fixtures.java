@@ -126,7 +126,7 @@ final class Fixtures {
         String sequence = "0x9f9767";
         boolean switching;
         final Map<String, MappedNode> ids = new LinkedHashMap<>();
-        Mode mode;
+        ClusterMode mode;
         boolean fencing;
         OptionalInt protocol = OptionalInt.of(130);
         List<DiskGroup> groups = List.of(new DiskGroup("dg1", true, true), new DiskGroup("rootdg", true, false));
@@ -154,11 +154,11 @@ final class Fixtures {
         }
 
         void says(CvmRole role) {
-            mode = new Mode(true, role, mode.master(), Optional.empty());
+            mode = new ClusterMode(true, role, mode.master(), Optional.empty());
         }
 
         void configdIsDisabled() {
-            mode = new Mode(false, CvmRole.OUT, Optional.empty(), Optional.empty());
+            mode = new ClusterMode(false, CvmRole.OUT, Optional.empty(), Optional.empty());
             groups = List.of();
             volumes = List.of();
         }
@@ -172,7 +172,7 @@ final class Fixtures {
             members = Set.of();
             sequence = "";
             ids.clear();
-            mode = new Mode(true, CvmRole.OUT, Optional.empty(), Optional.empty());
+            mode = new ClusterMode(true, CvmRole.OUT, Optional.empty(), Optional.empty());
             groups = List.of(new DiskGroup("rootdg", true, false));
             volumes = List.of();
             Set.of("u", "v", "w").forEach(ports::remove);
@@ -210,7 +210,7 @@ final class Fixtures {
                 NodeBuilder node = new NodeBuilder("vx" + (i + 1));
                 node.id = OptionalInt.of(i);
                 node.members = ids;
-                node.mode = new Mode(
+                node.mode = new ClusterMode(
                         true, i == 0 ? CvmRole.MASTER : CvmRole.SLAVE, Optional.of(host("vx1")), Optional.empty());
                 for (int j = 0; j < size; j++) {
                     String host = host("vx" + (j + 1));
@@ -306,7 +306,7 @@ final class Fixtures {
                     name,
                     host(name),
                     node.membership(),
-                    new NodeIds(List.copyOf(node.ids.values())),
+                    new IdMap(List.copyOf(node.ids.values())),
                     node.mode,
                     node.fencing,
                     node.protocol,
@@ -367,7 +367,7 @@ final class Fixtures {
                     .filter(node -> !silent.contains(node.name) && !notLookedAtAgain.contains(node.name))
                     .forEach(node -> again.put(node.name, read(node.membership())));
             again.putAll(later);
-            return new LeaveSurvey("vx", leaving, look(leaving), opened(), others(), again, running, Map.of());
+            return new LeaveSurvey(leaving, look(leaving), opened(), others(), again, running, Map.of());
         }
 
         LeavePlan plan() {

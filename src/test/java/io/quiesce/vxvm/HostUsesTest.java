@@ -33,7 +33,7 @@ class HostUsesTest {
         assertThat(table.rows()).hasSize(5);
         assertThat(table.rows().get(3).point()).isEqualTo("/data/monday 100%");
         assertThat(table.rows().get(3).checkpoint()).isEqualTo("monday");
-        assertThat(table.rows()).filteredOn(MountTable.MountRow::isVolume).hasSize(3);
+        assertThat(table.rows()).filteredOn(row -> row.volume().isPresent()).hasSize(3);
     }
 
     @Test

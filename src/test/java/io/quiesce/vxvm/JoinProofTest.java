@@ -127,7 +127,8 @@ class JoinProofTest {
         cvm.node("vx2").state = MembershipState.JOINING;
         assertThat(verdict()).isEqualTo(new JoinPending("the node is joining"));
 
-        cvm.node("vx2").mode = new Mode(true, CvmRole.SLAVE, Optional.of(host("vx1")), Optional.of("master update"));
+        cvm.node("vx2").mode =
+                new ClusterMode(true, CvmRole.SLAVE, Optional.of(host("vx1")), Optional.of("master update"));
         assertThat(verdict()).isEqualTo(new JoinPending("the node is joining (master update)"));
     }
 

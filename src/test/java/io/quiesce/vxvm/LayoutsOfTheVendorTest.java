@@ -105,7 +105,7 @@ class LayoutsOfTheVendorTest {
             })
     void clusterModeOfVxdctl(String said, CvmRole role, String master, String state) {
         assertThat(ClusterMode.read(answered("mode: enabled: " + said.replace('~', '\n'))))
-                .isEqualTo(new Mode(true, role, Optional.ofNullable(master), Optional.ofNullable(state)));
+                .isEqualTo(new ClusterMode(true, role, Optional.ofNullable(master), Optional.ofNullable(state)));
     }
 
     @ParameterizedTest
@@ -115,7 +115,7 @@ class LayoutsOfTheVendorTest {
                 "NAME               STATE                   ID\ntankdg             enabled,shared,cds      1300000001.17.amber\n"
             })
     void diskGroupsWithAndWithoutAHeader(String text) {
-        assertThat(GroupList.read(lines(text))).containsExactly(new DiskGroup("tankdg", true, true));
+        assertThat(DiskGroup.readAll(lines(text))).containsExactly(new DiskGroup("tankdg", true, true));
     }
 
     @ParameterizedTest
@@ -223,7 +223,7 @@ class LayoutsOfTheVendorTest {
     void portsOfGab() {
         String title = "GAB Port Memberships\n" + "=".repeat(63) + "\n";
 
-        assertThat(PortTable.read(lines(title
+        assertThat(GabPorts.read(lines(title
                                 + "Port a gen 5f0001 membership 01234\n"
                                 + "Port f gen 5f0010 membership 01234\n"
                                 + "Port u gen 5f000e membership  12\n"
@@ -232,7 +232,7 @@ class LayoutsOfTheVendorTest {
                 .containsEntry("a", Set.of(0, 1, 2, 3, 4))
                 .containsEntry("u", Set.of(1, 2))
                 .containsOnlyKeys("a", "f", "u", "y");
-        assertThat(PortTable.read(lines(title))).isEqualTo(GabPorts.NONE);
+        assertThat(GabPorts.read(lines(title))).isEqualTo(GabPorts.NONE);
     }
 
     @Test
@@ -244,7 +244,7 @@ class LayoutsOfTheVendorTest {
                 Port a gen 5f0001 membership 01
                 Port a gen 5f0001   jeopardy ;1
                 """;
-        GabPorts ports = PortTable.read(lines(text));
+        GabPorts ports = GabPorts.read(lines(text));
 
         assertThat(ports).isEqualTo(new GabPorts(Map.of("a", Set.of(0, 1)), true));
     }

@@ -420,7 +420,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         @Test
         void blocksWhileVxconfigdIsAtWork() {
             cvm.node("vx3").mode =
-                    new Mode(true, CvmRole.SLAVE, Optional.of(host("vx1")), Optional.of("master update"));
+                    new ClusterMode(true, CvmRole.SLAVE, Optional.of(host("vx1")), Optional.of("master update"));
 
             assertNotQuiet("vxconfigd of vx3 is at work (master update)");
         }

@@ -398,7 +398,7 @@ class LeaveProofTest {
                 cvm -> cvm.node("vx2").state = MembershipState.MEMBER,
                 cvm -> cvm.node("vx2").reason = "user initiated abort",
                 cvm -> cvm.node("vx2").groups = List.of(new DiskGroup("dg1", true, true)),
-                cvm -> cvm.node("vx2").mode = new Mode(false, CvmRole.OUT, Optional.empty(), Optional.empty()),
+                cvm -> cvm.node("vx2").mode = new ClusterMode(false, CvmRole.OUT, Optional.empty(), Optional.empty()),
                 cvm -> cvm.node("vx2").ports.put("w", Set.of(LLT_OF_VX2)),
                 cvm -> cvm.node("vx1").leavers = Set.of(1),
                 cvm -> cvm.node("vx1").joiners = Set.of(1),
@@ -414,7 +414,7 @@ class LeaveProofTest {
                 cvm -> cvm.node("vx1").volumes = List.of(ill("dg1/vol1", "REPLAY")),
                 cvm -> cvm.node("vx1").tasks = List.of(resync(0, "vol1")),
                 cvm -> cvm.node("vx1").mode =
-                        new Mode(true, CvmRole.MASTER, Optional.of(host("vx1")), Optional.of("joining")));
+                        new ClusterMode(true, CvmRole.MASTER, Optional.of(host("vx1")), Optional.of("joining")));
     }
 
     @ParameterizedTest

@@ -86,7 +86,8 @@ class MemberLookTest {
         assertThat(member.membership().isMember()).isTrue();
         assertThat(member.membership().members()).containsExactlyInAnyOrder(0, 1, 2, 3);
         assertThat(member.ids().of("serverA")).map(MappedNode::state).contains("Joined: Master");
-        assertThat(member.mode()).isEqualTo(new Mode(true, CvmRole.SLAVE, Optional.of("mozart"), Optional.empty()));
+        assertThat(member.mode())
+                .isEqualTo(new ClusterMode(true, CvmRole.SLAVE, Optional.of("mozart"), Optional.empty()));
         assertThat(member.protocol()).hasValue(60);
         assertThat(member.fencing()).isFalse();
         assertThat(member.ports().members())
@@ -310,7 +311,7 @@ class MemberLookTest {
 
         Member member = read();
 
-        assertThat(member.mode()).isEqualTo(new Mode(false, CvmRole.OUT, Optional.empty(), Optional.empty()));
+        assertThat(member.mode()).isEqualTo(new ClusterMode(false, CvmRole.OUT, Optional.empty(), Optional.empty()));
         assertThat(member.membership().isMember()).isTrue();
         assertThat(member.groups()).isEmpty();
         assertThat(member.isMaster()).isFalse();

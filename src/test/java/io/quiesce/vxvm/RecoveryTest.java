@@ -43,9 +43,8 @@ class RecoveryTest {
 
         assertThat(recovery().volumes())
                 .containsExactly(
-                        new Recovering(
-                                "dg1/a", "REPLAY", VolumeLog.FAST_RESYNC, OptionalDouble.empty(), 0, "volume state"),
-                        new Recovering("dg1/b", "NEEDSYNC", VolumeLog.NONE, OptionalDouble.empty(), 0, "volume state"));
+                        new Recovering("dg1/a", "REPLAY", VolumeLog.FAST_RESYNC, OptionalDouble.empty(), 0),
+                        new Recovering("dg1/b", "NEEDSYNC", VolumeLog.NONE, OptionalDouble.empty(), 0));
         assertThat(recovery().isWhole(ALL)).isFalse();
     }
 
@@ -65,8 +64,7 @@ class RecoveryTest {
         cvm.node("vx3").blocks = Map.of("dg1/vol1", 4096L);
 
         assertThat(recovery().volumes())
-                .containsExactly(
-                        new Recovering("dg1/vol1", "SYNC", VolumeLog.DRL, OptionalDouble.of(58.48), 4096, "task list"));
+                .containsExactly(new Recovering("dg1/vol1", "SYNC", VolumeLog.DRL, OptionalDouble.of(58.48), 4096));
     }
 
     @Test
@@ -76,8 +74,7 @@ class RecoveryTest {
         cvm.node("vx2").blocks = Map.of("dg1/vol1", 4608L, "dg1/vol2", 1L);
 
         assertThat(recovery().volumes())
-                .containsExactly(new Recovering(
-                        "dg1/vol1", "SYNC", VolumeLog.DRL, OptionalDouble.empty(), 4608, "recovery I/O"));
+                .containsExactly(new Recovering("dg1/vol1", "SYNC", VolumeLog.DRL, OptionalDouble.empty(), 4608));
     }
 
     @Test
@@ -93,10 +90,8 @@ class RecoveryTest {
 
         assertThat(recovery().volumes())
                 .containsExactly(
-                        new Recovering(
-                                "VOLSTART mkting", "RDWRBACK", VolumeLog.NONE, OptionalDouble.of(5), 0, "task list"),
-                        new Recovering(
-                                "task 198", "RDWRBACK", VolumeLog.NONE, OptionalDouble.empty(), 0, "volume state"));
+                        new Recovering("VOLSTART mkting", "RDWRBACK", VolumeLog.NONE, OptionalDouble.of(5), 0),
+                        new Recovering("task 198", "RDWRBACK", VolumeLog.NONE, OptionalDouble.empty(), 0));
     }
 
     @Test
@@ -112,8 +107,7 @@ class RecoveryTest {
         cvm.node("vx1").tasks = List.of(resync(40, "vol1"));
 
         assertThat(recovery().volumes())
-                .containsExactly(
-                        new Recovering("dg1/vol1", "SYNC", VolumeLog.DRL, OptionalDouble.of(40), 0, "task list"));
+                .containsExactly(new Recovering("dg1/vol1", "SYNC", VolumeLog.DRL, OptionalDouble.of(40), 0));
     }
 
     @Test

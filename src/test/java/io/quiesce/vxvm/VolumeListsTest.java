@@ -72,7 +72,7 @@ class VolumeListsTest {
 
     @Test
     void aDataChangeObjectShortensARecovery() {
-        assertThat(GroupVolumes.read("mysharedg", lines(Samples.VOLUMES), lines(Samples.RECORDS)))
+        assertThat(DiskGroupSections.mergedVolumes("mysharedg", lines(Samples.VOLUMES), lines(Samples.RECORDS)))
                 .extracting(SharedVolume::log)
                 .containsExactly(VolumeLog.DRL, VolumeLog.FAST_RESYNC);
     }
@@ -86,15 +86,15 @@ class VolumeListsTest {
 
     @Test
     void refusesAVolumeThatOnlyOneListKnows() {
-        assertUnreadable(() -> GroupVolumes.read("mysharedg", List.of(), lines(Samples.RECORDS)))
+        assertUnreadable(() -> DiskGroupSections.mergedVolumes("mysharedg", List.of(), lines(Samples.RECORDS)))
                 .hasMessageContaining("[drlvol, oravol]");
-        assertUnreadable(() -> GroupVolumes.read("mysharedg", lines(Samples.VOLUMES), List.of()))
+        assertUnreadable(() -> DiskGroupSections.mergedVolumes("mysharedg", lines(Samples.VOLUMES), List.of()))
                 .hasMessageContaining("a 'v' record");
     }
 
     @Test
     void readsTasksWithAndWithoutAParent() {
-        assertThat(TaskList.read(lines(Samples.TASKS)))
+        assertThat(RecoveryTask.readAll(lines(Samples.TASKS)))
                 .containsExactly(
                         new RecoveryTask("198", "RDWRBACK", false, 58.48, "VOLSTART mkting"),
                         new RecoveryTask("201", "ATCOPY", true, 3.5, "PLXATT oravol oravol-02"));
@@ -102,16 +102,16 @@ class VolumeListsTest {
 
     @Test
     void aListThatDoesNotCoverSharedGroupsIsEmpty() {
-        assertThat(TaskList.read(lines("TASKID  PTID TYPE/STATE    PCT   PROGRESS\n")))
+        assertThat(RecoveryTask.readAll(lines("TASKID  PTID TYPE/STATE    PCT   PROGRESS\n")))
                 .isEmpty();
-        assertUnreadable(() -> TaskList.read(List.of()));
+        assertUnreadable(() -> RecoveryTask.readAll(List.of()));
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"198 RDWRBACK/R 58.48%", "198 RDWRBACK 58.48% 0/2/1", "198 RDWRBACK/R 158.48% 0/2/1", "198"})
     void refusesHalfATask(String row) {
-        assertUnreadable(() -> TaskList.read(List.of("TASKID PTID TYPE/STATE PCT PROGRESS", row)))
+        assertUnreadable(() -> RecoveryTask.readAll(List.of("TASKID PTID TYPE/STATE PCT PROGRESS", row)))
                 .hasMessageContaining(row);
     }
 

@@ -18,7 +18,7 @@ class VolumeMutationTest {
 
     @Test
     void aSharedGroupNeverReadsAsPrivate() {
-        hold(Samples.GROUPS, GroupList::read, (text, read) -> {
+        hold(Samples.GROUPS, DiskGroup::readAll, (text, read) -> {
             long headers =
                     text.lines().filter(line -> line.matches("\\s*NAME\\s.*")).count();
             assertThat(read).hasSize((int) (filled(text) - headers));
@@ -37,7 +37,7 @@ class VolumeMutationTest {
     }
 
     private static List<SharedVolume> volumes(List<String> records, List<String> table) {
-        return GroupVolumes.read("mysharedg", records, table);
+        return DiskGroupSections.mergedVolumes("mysharedg", records, table);
     }
 
     /** No volume is missing. A volume reads as closed or recovered only if its own record says so. */
@@ -69,7 +69,7 @@ class VolumeMutationTest {
 
     @Test
     void aRecoveryNeverReadsAsNone() {
-        hold(Samples.TASKS, TaskList::read, (text, read) -> {
+        hold(Samples.TASKS, RecoveryTask::readAll, (text, read) -> {
             assertThat(read).hasSize((int) filled(text) - 1);
             assertThat(read).allSatisfy(task -> assertThat(text).contains(task.type() + "/"));
         });

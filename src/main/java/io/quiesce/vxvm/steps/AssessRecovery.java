@@ -1,10 +1,8 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
-import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.Node;
 import io.quiesce.lease.Leases;
+import io.quiesce.steps.DrainRow;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.vxvm.Member;
 import io.quiesce.vxvm.Recovery;
@@ -12,7 +10,6 @@ import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
@@ -35,32 +32,29 @@ import org.springframework.stereotype.Component;
 final class AssessRecovery implements Step {
 
     private final Leases leases;
-    private final Inventory inventory;
     private final ClusterMembers members;
     private final Transcript transcript;
 
-    AssessRecovery(Leases leases, Inventory inventory, ClusterMembers members, Transcript transcript) {
+    AssessRecovery(Leases leases, ClusterMembers members, Transcript transcript) {
         this.leases = leases;
-        this.inventory = inventory;
         this.members = members;
         this.transcript = transcript;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
-        Cluster cluster = inventory.require(leases.ofRun(assignment.rootId()).cluster());
-        List<String> nodes = cluster.nodes().stream().map(Node::name).toList();
-        Map<String, Reading<Member>> looks = members.lookAtAll(cluster.name(), assignment.runner());
+        String rootId = assignment.rootId();
+        String cluster = leases.ofRun(rootId).cluster();
+        Map<String, Reading<Member>> looks = members.lookAtAll(cluster, assignment.runner());
         Recovery recovery = Recovery.of(looks);
         new TreeMap<>(recovery.silentNodes())
-                .forEach((node, why) -> transcript.note(assignment.rootId(), silenceSentence(node, looks, why)));
-        RecoveryRows.of(recovery)
-                .forEach(row -> transcript.note(
-                        assignment.rootId(),
-                        "%s needs recovery (%s); %s".formatted(row.what(), row.state(), row.left())));
-        boolean whole = recovery.isWhole(nodes);
+                .forEach((node, why) -> transcript.note(rootId, silenceSentence(node, looks, why)));
+        for (DrainRow row : RecoveryRows.of(recovery)) {
+            transcript.note(rootId, "%s needs recovery (%s); %s".formatted(row.what(), row.state(), row.left()));
+        }
+        boolean whole = recovery.isWhole(looks.keySet());
         if (whole) {
-            transcript.note(assignment.rootId(), "No volume of %s needs recovery.".formatted(cluster.name()));
+            transcript.note(rootId, "No volume of %s needs recovery.".formatted(cluster));
         }
         return Outcome.done(Map.of("needsRecovery", !whole));
     }

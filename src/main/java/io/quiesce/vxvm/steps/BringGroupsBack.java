@@ -7,7 +7,6 @@ import io.quiesce.hosts.Applications;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.vxvm.GroupMove;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -46,10 +45,7 @@ final class BringGroupsBack implements Step {
     public Outcome run(Assignment assignment) {
         NodeToRestore taken = takenFromNode.of(assignment);
         NodeRound round = steps.round(this, assignment, taken.node()).skippedBy(SKIPPING);
-        List<GroupMove> running = LeaveRecord.lastFirst(taken.record().groups()).stream()
-                .filter(group -> !group.mounts())
-                .toList();
-        return GroupsBack.bringNext(round, taken.host(), running)
+        return GroupsBack.bringNext(round, taken, group -> !group.mounts())
                 .orElseGet(() -> startNextApplication(round, taken.record()));
     }
 
@@ -64,7 +60,7 @@ final class BringGroupsBack implements Step {
             if (runs instanceof NotRead<Boolean> silent) {
                 return round.unanswered(silent);
             }
-            if (!runs.asOptional().orElse(false)) {
+            if (!runs.orElseThrow()) {
                 Reading<ActReceipt> answer = applications.start(round.node(), application.get());
                 return round.afterRequest(answer, name + " could not be started", name + " does not run.");
             }

@@ -32,10 +32,8 @@ final class ClusterMembers {
 
     /** All nodes of the inventory, by name. */
     Map<String, Reading<Member>> lookAtAll(String cluster, CommandRunner runner) {
-        return lookAtEach(
-                cluster,
-                inventory.require(cluster).nodes().stream().map(Node::name).toList(),
-                runner);
+        List<Node> nodes = inventory.require(cluster).nodes();
+        return lookAtEach(cluster, nodes.stream().map(Node::name).toList(), runner);
     }
 
     /** Probes the given nodes and returns the results by name. An empty collection is allowed. */

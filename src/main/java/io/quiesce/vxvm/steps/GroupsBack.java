@@ -9,14 +9,16 @@ import io.quiesce.vxvm.Vcs;
 import io.quiesce.work.Outcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/** Brings service groups back to a node one at a time. */
+/** Brings service groups back to a node one at a time, the last that was taken first. */
 final class GroupsBack {
 
     private GroupsBack() {}
 
     /** Asks VCS for the next group that is not yet online on the node; returns empty when all are online. */
-    static Optional<Outcome> bringNext(NodeRound round, String host, List<GroupMove> moves) {
+    static Optional<Outcome> bringNext(NodeRound round, NodeToRestore taken, Predicate<GroupMove> wanted) {
+        List<GroupMove> moves = taken.record().groups().stream().filter(wanted).toList();
         if (moves.isEmpty()) {
             return Optional.empty();
         }
@@ -24,10 +26,10 @@ final class GroupsBack {
         if (look instanceof Reading.NotRead<Vcs> silent) {
             return Optional.of(round.unanswered(silent));
         }
-        for (GroupMove move : moves) {
+        for (GroupMove move : LeaveRecord.lastFirst(moves)) {
             Optional<ServiceGroup> group = look.orElseThrow().group(move.group());
-            if (group.isEmpty() || !group.get().isOnline(host)) {
-                return Optional.of(bring(round, host, move.group(), group));
+            if (group.isEmpty() || !group.get().isOnline(taken.host())) {
+                return Optional.of(bring(round, taken.host(), move.group(), group));
             }
         }
         return Optional.empty();
@@ -35,9 +37,7 @@ final class GroupsBack {
 
     private static Outcome bring(NodeRound round, String host, String name, Optional<ServiceGroup> group) {
         if (group.isPresent() && group.get().frozen()) {
-            return round.failed(
-                    "The service group %s is frozen: VCS brings it online nowhere until a person unfreezes it."
-                            .formatted(name));
+            return round.failed(VxvmStepSentences.frozen(name));
         }
         String notOnline = "The service group %s is not online on the node.".formatted(name);
         if (group.isPresent() && isMoving(group.get(), host)) {

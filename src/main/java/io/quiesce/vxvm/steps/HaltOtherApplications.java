@@ -26,8 +26,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class HaltOtherApplications implements Step {
 
-    private static final String SKIPPING = "What still runs on the node holds its shared volumes; the drain shows it.";
-
     private final ApprovedPlan plans;
     private final Inventory inventory;
     private final LeaveRecords records;
@@ -44,7 +42,7 @@ final class HaltOtherApplications implements Step {
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
         Cluster cluster = inventory.require(plan.cluster());
-        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(SKIPPING);
+        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
         Applications applications = new Applications(assignment.runner());
         for (Application application : cluster.applications()) {
             if (plan.applications().contains(application.name())) {
@@ -52,7 +50,7 @@ final class HaltOtherApplications implements Step {
                 if (runs instanceof Reading.NotRead<Boolean> silent) {
                     return round.unanswered(silent);
                 }
-                if (runs.asOptional().orElse(false)) {
+                if (runs.orElseThrow()) {
                     return halt(round, application);
                 }
             }

@@ -26,8 +26,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class HaltServiceGroups implements Step {
 
-    private static final String SKIPPING = "What still runs on the node holds its shared volumes; the drain shows it.";
-
     private final ApprovedPlan plans;
     private final LeaveRecords records;
     private final LeaveSteps steps;
@@ -41,7 +39,7 @@ final class HaltServiceGroups implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(SKIPPING);
+        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
         records.change(assignment.rootId(), record -> record.withNode(plan.node()));
         List<GroupMove> moves =
                 plan.moves().stream().filter(move -> !move.mounts()).toList();
@@ -65,18 +63,13 @@ final class HaltServiceGroups implements Step {
         String group = move.group();
         records.change(round.rootId(), record -> record.withGroup(move));
         if (vcs.isMoving(group, host)) {
-            return round.againOrFailed(notOfflineSentence(group, vcs));
+            return round.againOrFailed(VxvmStepSentences.notOffline(group, vcs));
         }
         ServiceGroups groups = new ServiceGroups(round.runner());
         Reading<ActReceipt> answer = move.to().isEmpty()
                 ? groups.offline(round.node(), group, host)
                 : groups.switchTo(round.node(), group, move.to());
         return round.afterRequest(
-                answer, "VCS refused to halt the service group " + group, notOfflineSentence(group, vcs));
-    }
-
-    private static String notOfflineSentence(String name, Vcs vcs) {
-        String states = vcs.group(name).map(group -> group.states().toString()).orElse("not known");
-        return "The service group %s is not offline on the node; its states are %s.".formatted(name, states);
+                answer, "VCS refused to halt the service group " + group, VxvmStepSentences.notOffline(group, vcs));
     }
 }

@@ -51,8 +51,7 @@ final class HandOverMaster implements Step {
             }
             successor = other.asOptional();
         }
-        Member leaving = own.orElseThrow();
-        return act(round, plan, MasterHandover.asApproved(approved, leaving, successor));
+        return act(round, plan, MasterHandover.asApproved(approved, own.orElseThrow(), successor));
     }
 
     private static Outcome act(NodeRound round, LeavePlan plan, MasterHandover handover) {
@@ -60,8 +59,7 @@ final class HandOverMaster implements Step {
             return round.on(wait.node()).againOrFailed(wait.why());
         }
         if (handover instanceof MasterHandover.NoSuccessor) {
-            return round.failed("The node has become the master since the plan was made, and the plan names nobody to"
-                    + " hand the role to.");
+            return round.failed(VxvmStepSentences.BECAME_MASTER);
         }
         if (handover instanceof MasterHandover.HandRoleTo ask) {
             return round.afterRequest(

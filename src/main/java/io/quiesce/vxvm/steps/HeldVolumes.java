@@ -6,7 +6,6 @@ import io.quiesce.vxvm.HolderKind;
 import io.quiesce.vxvm.Openness;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -29,16 +28,16 @@ final class HeldVolumes {
 
     private static List<DrainRow> rows(String node, Openness openness, boolean withMounts) {
         List<DrainRow> rows = new ArrayList<>();
-        for (Map.Entry<String, List<Holder>> held : new TreeMap<>(openness.holders()).entrySet()) {
-            for (Holder holder : held.getValue()) {
+        new TreeMap<>(openness.holders()).forEach((volume, holders) -> {
+            for (Holder holder : holders) {
                 boolean isMount = holder.kind() == HolderKind.MOUNT || holder.kind() == HolderKind.CHECKPOINT;
                 if (withMounts || !isMount) {
                     String kind = holder.kind().word();
                     String usedBy = holder.kind() == HolderKind.PROCESS ? "program" : kind;
-                    rows.add(DrainRow.ofUser(holder.name(), node, held.getKey(), kind, usedBy));
+                    rows.add(DrainRow.ofUser(holder.name(), node, volume, kind, usedBy));
                 }
             }
-        }
+        });
         return rows;
     }
 

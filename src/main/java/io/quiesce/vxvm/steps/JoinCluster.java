@@ -1,6 +1,5 @@
 package io.quiesce.vxvm.steps;
 
-import io.quiesce.basics.Durations;
 import io.quiesce.command.Reading;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.DrainRow;
@@ -55,11 +54,6 @@ final class JoinCluster implements Step {
 
     private static final String DRAIN = "join";
 
-    /** A recovery bit of the node may be left on the members after their master has crashed: Veritas article TECH16284. */
-    private static final String REFUSED_FOR_NOTHING =
-            "The members refuse the node because of a recovery, but no volume has been recovered for %s. After a crash of"
-                    + " the master, the mark of an old recovery can be left on the members (Veritas article TECH16284).";
-
     private final ApprovedPlan plans;
     private final LeaveRecords records;
     private final ClusterMembers members;
@@ -105,7 +99,7 @@ final class JoinCluster implements Step {
 
     private Outcome finish(Assignment assignment, String node, Map<String, Reading<Member>> others) {
         drains.keep(assignment, DRAIN, "reasons", List.of());
-        transcript.note(assignment.rootId(), node + " is a member: " + LeaveSteps.agreementClause(others));
+        transcript.note(assignment.rootId(), node + " is a member: " + VxvmStepSentences.agreementClause(others));
         records.change(assignment.rootId(), record -> record.withNode(node).withLeave(LeaveProgress.BACK));
         return Outcome.done();
     }
@@ -118,7 +112,7 @@ final class JoinCluster implements Step {
         Duration quiet = steps.timeSince(quietSince(round.assignment().since(), samples));
         return quiet.compareTo(LeaveSteps.drainLimit(round.assignment())) < 0
                 ? join(round, plan, verdict)
-                : round.failed(REFUSED_FOR_NOTHING.formatted(Durations.text(quiet)));
+                : round.failed(VxvmStepSentences.refusedForNothing(quiet));
     }
 
     private Outcome join(NodeRound round, RejoinPlan plan, NotJoined verdict) {

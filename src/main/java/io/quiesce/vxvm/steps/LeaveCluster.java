@@ -45,9 +45,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class LeaveCluster implements Step {
 
-    private static final String SKIPPING =
-            "The run ends as if the node had left, but not cleanly: look at the cluster yourself.";
-
     private final ApprovedPlan plans;
     private final LeaveRecords records;
     private final ClusterMembers members;
@@ -73,7 +70,7 @@ final class LeaveCluster implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(SKIPPING);
+        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
         LeaveRecord record = records.of(assignment.rootId());
         Reading<Membership> membership = round.readMembership();
         if (LeaveProof.isOut(membership).orElse(false)) {
@@ -132,7 +129,7 @@ final class LeaveCluster implements Step {
     /** Reports obstacles as temporary. The request has not been sent, and a new obstacle may clear in a moment. */
     private Outcome heldUp(NodeRound round, LeavePlan plan, List<String> obstacles) {
         steps.recordWait(round.assignment(), plan, obstacles);
-        return round.disturbed(LeaveSteps.notAskedSentence(obstacles));
+        return round.disturbed(VxvmStepSentences.notAsked(obstacles));
     }
 
     private void passPointOfNoReturn(NodeRound round, LeavePlan plan) {

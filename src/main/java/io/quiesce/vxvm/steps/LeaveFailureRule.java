@@ -43,20 +43,15 @@ final class LeaveFailureRule implements DecisionRule {
             // a retry may find new users of the volumes, so the earlier consent no longer applies
             records.change(rootId, LeaveRecord::withoutForce);
         }
-        if (choice.equals("abandon")
-                && record.isPastReturn()
-                && !record.failed().equals(Step.nameOf(SampleRecovery.class))) {
-            throw new DecisionRefused(
-                    "%s may be leaving, or has left: that cannot be abandoned any more. Try again, or skip"
-                                    .formatted(record.node())
-                            + " what could not be proved.");
+        boolean watchFailed = record.failed().equals(Step.nameOf(SampleRecovery.class));
+        if (choice.equals("abandon") && record.isPastReturn() && !watchFailed) {
+            throw new DecisionRefused(record.node() + " may be leaving, or has left: that cannot be abandoned any more."
+                    + " Try again, or skip what could not be proved.");
         }
-        if (choice.equals("skip")
-                && record.failed().equals(Step.nameOf(LeaveCluster.class))
-                && !record.isPastReturn()) {
+        boolean leaveFailed = record.failed().equals(Step.nameOf(LeaveCluster.class));
+        if (choice.equals("skip") && leaveFailed && !record.isPastReturn()) {
             throw new DecisionRefused(
-                    "%s has not been asked to leave, so there is nothing to skip: try again or abandon."
-                            .formatted(record.node()));
+                    record.node() + " has not been asked to leave, so there is nothing to skip: try again or abandon.");
         }
     }
 }

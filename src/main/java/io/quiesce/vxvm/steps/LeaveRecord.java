@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The changes that a run made for a leave, and the progress of that leave. The rejoin undoes these changes.
@@ -97,12 +98,9 @@ record LeaveRecord(
     }
 
     private static <T> List<T> added(List<T> list, T one) {
-        if (list.contains(one)) {
-            return list;
-        }
-        List<T> all = new ArrayList<>(list);
-        all.add(one);
-        return all;
+        return list.contains(one)
+                ? list
+                : Stream.concat(list.stream(), Stream.of(one)).toList();
     }
 
     /** Groups, mounts and applications are put back in the reverse of the order in which they were taken. */

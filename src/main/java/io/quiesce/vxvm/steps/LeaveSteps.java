@@ -5,13 +5,11 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
 import io.quiesce.hosts.ActReceipt;
-import io.quiesce.plan.Naming;
 import io.quiesce.steps.DrainRow;
 import io.quiesce.steps.Drains;
 import io.quiesce.steps.Pauses;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.vxvm.LeavePlan;
-import io.quiesce.vxvm.Member;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
@@ -19,7 +17,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
@@ -83,19 +80,9 @@ final class LeaveSteps {
         return look instanceof NotRead<?> unread && unread.result() instanceof CommandResult.NotStarted;
     }
 
-    static String notAskedSentence(List<String> obstacles) {
-        return "The node has not been asked to leave: %s.".formatted(String.join("; ", obstacles));
-    }
-
     /** Records which step failed. {@link LeaveFailureRule} restricts the operator's choices by that step. */
     void recordFailedStep(String rootId, String step) {
         records.change(rootId, record -> record.withFailed(step));
-    }
-
-    /** Returns a clause saying that the node and the members that answered agree. */
-    static String agreementClause(Map<String, Reading<Member>> others) {
-        List<String> heard = List.copyOf(Member.joinedAmong(others).keySet());
-        return "it says so itself, and so %s %s".formatted(Naming.verb(heard.size(), "does", "do"), Naming.all(heard));
     }
 
     static String sentence(String why) {
@@ -112,9 +99,8 @@ final class LeaveSteps {
                     ? Optional.of(unread.why())
                     : Optional.empty();
         }
-        return asked.asOptional()
-                .filter(answer -> !answer.accepted())
-                .map(answer ->
-                        answer.lastLine().isEmpty() ? "the program refused and said nothing" : answer.lastLine());
+        ActReceipt answer = asked.orElseThrow();
+        String reason = answer.lastLine().isEmpty() ? "the program refused and said nothing" : answer.lastLine();
+        return answer.accepted() ? Optional.empty() : Optional.of(reason);
     }
 }

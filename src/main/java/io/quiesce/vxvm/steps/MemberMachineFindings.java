@@ -33,11 +33,10 @@ final class MemberMachineFindings {
                 .toList();
         List<Finding> all = new ArrayList<>(findings);
         all.addAll(machines.look(assignment.rootId(), cluster, answering));
-        all.addAll(tools.lacking(
-                answering.stream()
-                        .map(machine -> new Target(cluster, machine.node()))
-                        .toList(),
-                assignment.runner()));
+        List<Target> targets = answering.stream()
+                .map(machine -> new Target(cluster, machine.node()))
+                .toList();
+        all.addAll(tools.lacking(targets, assignment.runner()));
         return all.stream().sorted().toList();
     }
 }

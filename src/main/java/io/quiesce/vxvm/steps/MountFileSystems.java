@@ -2,6 +2,7 @@ package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
+import io.quiesce.hosts.ActReceipt;
 import io.quiesce.vxvm.ClusterMount;
 import io.quiesce.vxvm.GroupMove;
 import io.quiesce.vxvm.Mounts;
@@ -42,12 +43,8 @@ final class MountFileSystems implements Step {
     public Outcome run(Assignment assignment) {
         NodeToRestore taken = takenFromNode.of(assignment);
         NodeRound round = steps.round(this, assignment, taken.node()).skippedBy(SKIPPING);
-        List<GroupMove> mounting = LeaveRecord.lastFirst(taken.record().groups()).stream()
-                .filter(GroupMove::mounts)
-                .toList();
-        return GroupsBack.bringNext(round, taken.host(), mounting)
-                .orElseGet(() ->
-                        mountNext(round, LeaveRecord.lastFirst(taken.record().mounts())));
+        List<ClusterMount> mounts = LeaveRecord.lastFirst(taken.record().mounts());
+        return GroupsBack.bringNext(round, taken, GroupMove::mounts).orElseGet(() -> mountNext(round, mounts));
     }
 
     private Outcome mountNext(NodeRound round, List<ClusterMount> mounts) {
@@ -60,10 +57,9 @@ final class MountFileSystems implements Step {
         }
         for (ClusterMount mount : mounts) {
             if (openness.orElseThrow().mountAt(mount.point()).isEmpty()) {
+                Reading<ActReceipt> answer = new Mounts(round.runner()).mount(round.node(), mount);
                 return round.afterRequest(
-                        new Mounts(round.runner()).mount(round.node(), mount),
-                        mount.point() + " could not be mounted",
-                        mount.point() + " is not mounted.");
+                        answer, mount.point() + " could not be mounted", mount.point() + " is not mounted.");
             }
         }
         return Outcome.done();

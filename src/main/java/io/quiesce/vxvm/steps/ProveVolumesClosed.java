@@ -1,7 +1,6 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Reading;
-import io.quiesce.plan.Naming;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.DrainRow;
 import io.quiesce.transcript.Transcript;
@@ -51,7 +50,7 @@ final class ProveVolumesClosed implements Step {
         }
         Openness openness = look.orElseThrow();
         if (openness.allClosed()) {
-            transcript.note(round.rootId(), allClosedSentence(plan.node(), openness));
+            transcript.note(round.rootId(), VxvmStepSentences.allClosed(plan.node(), openness));
             return Outcome.done();
         }
         return requireConsent(round, plan.node(), HeldVolumes.all(plan.node(), openness));
@@ -61,19 +60,10 @@ final class ProveVolumesClosed implements Step {
         LeaveRecord record = records.of(round.rootId());
         List<DrainRow> unagreed = agreed.uncoveredHolders(round.rootId(), record, open);
         if (record.isForced() && unagreed.isEmpty()) {
-            transcript.note(
-                    round.rootId(),
-                    "%s: not all volumes are closed, and %s agreed that it leaves all the same: %s"
-                            .formatted(node, record.force(), HeldVolumes.summary(open)));
+            transcript.note(round.rootId(), VxvmStepSentences.leavesAnyway(node, record.force(), open));
             return Outcome.done();
         }
         return round.againWithin(
                 LINGERING, "Shared volumes are still open: %s.".formatted(HeldVolumes.summary(unagreed)));
-    }
-
-    private static String allClosedSentence(String node, Openness openness) {
-        String volumes = Naming.counted(openness.volumes().size(), "volume");
-        String groups = Naming.counted(openness.groups(), "shared disk group");
-        return "%s: all %s of %s are closed".formatted(node, volumes, groups);
     }
 }

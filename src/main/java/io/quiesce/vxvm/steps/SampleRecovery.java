@@ -1,6 +1,5 @@
 package io.quiesce.vxvm.steps;
 
-import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
@@ -8,7 +7,6 @@ import io.quiesce.inventory.Node;
 import io.quiesce.lease.Leases;
 import io.quiesce.steps.Drains;
 import io.quiesce.transcript.Transcript;
-import io.quiesce.vxvm.Member;
 import io.quiesce.vxvm.Recovery;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -16,10 +14,7 @@ import io.quiesce.work.Failure;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -68,31 +63,15 @@ final class SampleRecovery implements Step {
 
     private Outcome sample(Assignment assignment, Cluster cluster) {
         List<String> nodes = cluster.nodes().stream().map(Node::name).toList();
-        Map<String, Reading<Member>> looks = members.lookAtAll(cluster.name(), assignment.runner());
-        Recovery recovery = Recovery.of(looks);
+        Recovery recovery = Recovery.of(members.lookAtAll(cluster.name(), assignment.runner()));
         if (recovery.volumes().isEmpty() && !recovery.isWhole(nodes)) {
-            String silent = recovery.silentNodes().isEmpty()
-                    ? nodes.get(0)
-                    : recovery.silentNodes().keySet().iterator().next();
+            String silent = recovery.silentNodes().keySet().stream().findFirst().orElse(nodes.get(0));
             return steps.round(this, assignment, new Target(cluster.name(), silent))
-                    .disturbed("No member of %s says what has to be resynchronised: %s."
-                            .formatted(cluster.name(), reasonsByNode(recovery.silentNodes())));
+                    .disturbed(VxvmStepSentences.nobodyTells(cluster.name(), recovery));
         }
         if (recovery.volumes().isEmpty()) {
-            transcript.note(
-                    assignment.rootId(),
-                    recovery.silentNodes().isEmpty()
-                            ? "No volume of %s has to be resynchronised any more".formatted(cluster.name())
-                            : "No member of %s has anything to resynchronise any more; not asked: %s"
-                                    .formatted(cluster.name(), reasonsByNode(recovery.silentNodes())));
+            transcript.note(assignment.rootId(), VxvmStepSentences.recoveryIsOver(cluster.name(), recovery));
         }
         return drains.sampledWithProgress(assignment, "recovery", "volumes", RecoveryRows.of(recovery));
-    }
-
-    private static String reasonsByNode(Map<String, String> silent) {
-        return new TreeMap<>(silent)
-                .entrySet().stream()
-                        .map(node -> node.getKey() + ": " + node.getValue())
-                        .collect(Collectors.joining("; "));
     }
 }

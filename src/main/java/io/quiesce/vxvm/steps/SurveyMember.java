@@ -95,13 +95,13 @@ final class SurveyMember implements PlanSurvey {
             Reading<Boolean> runs = applications.runs(target, application);
             if (runs instanceof Reading.NotRead<Boolean> failed) {
                 unknown.put(application.name(), failed.why());
-            } else if (runs.asOptional().orElse(false)) {
+            } else if (runs.orElseThrow()) {
                 running.add(application.name());
             }
         }
         Reading<Member> leaving = looks.remove(node);
         List<String> nodes = cluster.nodes().stream().map(Node::name).toList();
         Map<String, Reading<Membership>> later = members.memberships(cluster.name(), nodes, assignment.runner());
-        return new LeaveSurvey(cluster.name(), node, leaving, openness, looks, later, running, unknown);
+        return new LeaveSurvey(node, leaving, openness, looks, later, running, unknown);
     }
 }

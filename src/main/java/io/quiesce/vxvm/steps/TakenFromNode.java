@@ -5,6 +5,7 @@ import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.rules.Originals;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.work.Assignment;
 import org.springframework.stereotype.Component;
 
@@ -26,9 +27,8 @@ final class TakenFromNode {
         Lease lease = leases.ofRun(assignment.rootId());
         Target node = new Target(lease.cluster(), lease.setting("node"));
         if (!Originals.isOf(lease.runbook(), VxvmSupport.REJOIN)) {
-            String host =
-                    plans.of(assignment.rootId(), SurveyedLeave.class).plan().host();
-            return new NodeToRestore(node, host, records.of(assignment.rootId()));
+            LeavePlan own = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
+            return new NodeToRestore(node, own.host(), records.of(assignment.rootId()));
         }
         RejoinPlan plan = plans.of(assignment.rootId(), SurveyedRejoin.class).plan();
         return new NodeToRestore(

@@ -126,8 +126,6 @@ final class UnmountFileSystems implements Step {
         records.change(round.rootId(), record -> record.withMount(mount));
         Reading<ActReceipt> answer = new Mounts(round.runner()).unmount(round.node(), mount);
         return round.afterRequest(
-                answer,
-                "%s could not be unmounted".formatted(mount.point()),
-                "%s is still mounted.".formatted(mount.point()));
+                answer, mount.point() + " could not be unmounted", mount.point() + " is still mounted.");
     }
 }

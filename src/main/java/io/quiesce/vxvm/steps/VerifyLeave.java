@@ -47,9 +47,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class VerifyLeave implements Step {
 
-    private static final String SKIPPING =
-            "The run ends as if the node had left, but not cleanly: look at the cluster yourself.";
-
     /** A node counts as crashed once it is silent after this many {@link VxvmSettings#settleFor} periods. */
     private static final int SILENCES = 3;
 
@@ -81,7 +78,7 @@ final class VerifyLeave implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(SKIPPING);
+        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
         Reading<Member> member = round.readMember();
         Map<String, Reading<Member>> survivors =
                 members.lookAtEach(plan.cluster(), plan.survivors(), assignment.runner());
@@ -130,7 +127,7 @@ final class VerifyLeave implements Step {
                 .forEach((name, blocks) -> grown.addAll(
                         RecoveredBlocks.grownGroups(before.getOrDefault(name, Map.of()), blocks, plan.recovering())));
         String evidence = grown.isEmpty()
-                ? LeaveSteps.agreementClause(survivors)
+                ? VxvmStepSentences.agreementClause(survivors)
                 : "a resynchronisation was over before it was seen, in " + String.join(", ", grown);
         return finish(round, member, grown.isEmpty(), evidence);
     }

@@ -14,7 +14,6 @@ import io.quiesce.work.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /** Stores each probe as a sample with the reasons for the wait. */
@@ -49,7 +48,7 @@ final class WaitForRecovery implements Step {
         RejoinPlan plan = plans.of(assignment.rootId(), SurveyedRejoin.class).plan();
         Map<String, Reading<Member>> looks = members.lookAtEach(plan.cluster(), plan.members(), assignment.runner());
         NodeRound round = steps.round(this, assignment, plan.target());
-        if (looks.values().stream().noneMatch(reading -> reading.asOptional().isPresent())) {
+        if (Member.answeredAmong(looks).isEmpty()) {
             Reading<Member> first = looks.values().iterator().next();
             return round.on(plan.members().get(0)).unanswered((Reading.NotRead<Member>) first);
         }
@@ -59,25 +58,19 @@ final class WaitForRecovery implements Step {
             return Outcome.done();
         }
         return round.on(plan.members().get(0))
-                .againWithin(LeaveSteps.drainLimit(assignment), notAdmittedSentence(rows));
+                .againWithin(LeaveSteps.drainLimit(assignment), VxvmStepSentences.nobodyAdmitted(rows));
     }
 
     private static List<DrainRow> reasonsToWait(Map<String, Reading<Member>> looks) {
         List<DrainRow> rows = new ArrayList<>(RecoveryRows.of(Recovery.of(looks)));
-        looks.forEach((name, reading) -> reading.asOptional().ifPresent(member -> {
+        Member.answeredAmong(looks).forEach((name, member) -> {
             if (!member.membership().isQuiet()) {
                 rows.add(new DrainRow("a reconfiguration", name, "is running"));
             }
             if (member.fencing()) {
                 rows.add(new DrainRow("fencing", name, "is in progress"));
             }
-        }));
+        });
         return rows;
-    }
-
-    private static String notAdmittedSentence(List<DrainRow> rows) {
-        return "No node is admitted while something is recovered or reconfigured: %s."
-                .formatted(
-                        rows.stream().map(row -> row.what() + " " + row.state()).collect(Collectors.joining("; ")));
     }
 }

@@ -54,7 +54,6 @@ final class WaitUntilNodeMayLeave implements Step {
             return Outcome.done();
         }
         steps.recordWait(assignment, plan, obstacles);
-        return round.againWithin(
-                Duration.parse(assignment.input("drainLimit")), LeaveSteps.notAskedSentence(obstacles));
+        return round.againWithin(Duration.parse(assignment.input("drainLimit")), VxvmStepSentences.notAsked(obstacles));
     }
 }

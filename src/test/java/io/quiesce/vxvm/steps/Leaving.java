@@ -4,16 +4,16 @@ import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Reading;
 import io.quiesce.vxvm.Actor;
+import io.quiesce.vxvm.ClusterMode;
 import io.quiesce.vxvm.ClusterMount;
 import io.quiesce.vxvm.CvmRole;
 import io.quiesce.vxvm.GabPorts;
 import io.quiesce.vxvm.GroupMove;
+import io.quiesce.vxvm.IdMap;
 import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.vxvm.Member;
 import io.quiesce.vxvm.Membership;
 import io.quiesce.vxvm.MembershipState;
-import io.quiesce.vxvm.Mode;
-import io.quiesce.vxvm.NodeIds;
 import io.quiesce.vxvm.Openness;
 import io.quiesce.vxvm.PrimaryMove;
 import io.quiesce.vxvm.ServiceGroup;
@@ -76,8 +76,8 @@ final class Leaving {
                 node,
                 node + ".lab",
                 membership(MembershipState.MEMBER, leavers),
-                new NodeIds(List.of()),
-                new Mode(true, role, Optional.of(master), Optional.empty()),
+                new IdMap(List.of()),
+                new ClusterMode(true, role, Optional.of(master), Optional.empty()),
                 false,
                 OptionalInt.empty(),
                 List.of(),
