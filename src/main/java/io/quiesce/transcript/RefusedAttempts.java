@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -33,13 +34,12 @@ public final class RefusedAttempts {
     /**
      * Keeps an attempt in the notes of its run, or in the list of those without a run.
      *
-     * @param rootId the run; empty if it was about none
      * @param why the sentence that the person was told
      */
-    public void keep(String rootId, String person, String why) {
+    public void keep(Optional<String> rootId, String person, String why) {
         atOnce.executeWithoutResult(status -> {
-            if (!rootId.isEmpty()) {
-                transcript.note(rootId, person, "%s was refused: %s".formatted(person, why));
+            if (rootId.isPresent()) {
+                transcript.note(rootId.get(), person, "%s was refused: %s".formatted(person, why));
                 return;
             }
             jdbc.sql("insert into refused_attempt (refused_at, person, text) values (?, ?, ?)")

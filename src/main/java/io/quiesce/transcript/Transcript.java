@@ -75,11 +75,9 @@ public final class Transcript {
      *
      * @param node the node that the run is about; empty if it is about the whole cluster
      */
-    public void indexStart(String rootId, String node, String reason) {
+    public void indexStart(String rootId, Optional<String> node, String reason) {
         Set<String> searchWords = new LinkedHashSet<>(Words.withNumbers(reason));
-        if (!node.isEmpty()) {
-            searchWords.add(Words.node(node));
-        }
+        node.map(Words::node).ifPresent(searchWords::add);
         words.keep(rootId, searchWords);
     }
 

@@ -2,6 +2,7 @@ package io.quiesce.work;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -9,21 +10,21 @@ import java.util.stream.Stream;
  * A step's constraints on the steps before and after it.
  *
  * @param plan whether the step needs an approved plan
- * @param force the choice that one person must make and another confirm first; empty if the step forces nothing
+ * @param force the choice that one person must make and another confirm first
  * @param needs the required predecessors; one step of each set is enough
  * @param owes one of these steps must follow before the run ends; empty if none has to
  * @param undoes the steps that must be repeated if this step follows them
- * @param inOrder the input whose choices must be gone through in their declared order; empty if there is none
- * @param doneWhen the variable that signals completion, see {@link Described#doneWhen}; empty if there is none
+ * @param inOrder the input whose choices must be gone through in their declared order
+ * @param doneWhen the variable that signals completion, see {@link Described#doneWhen}
  */
 public record StepOrder(
         boolean plan,
-        String force,
+        Optional<String> force,
         List<Set<String>> needs,
         Set<String> owes,
         Set<String> undoes,
-        String inOrder,
-        String doneWhen) {
+        Optional<String> inOrder,
+        Optional<String> doneWhen) {
 
     /** The prefix of an entry in {@link #needs} that names a confirmed choice instead of a step. */
     public static final String FORCE = "force:";
@@ -37,20 +38,25 @@ public record StepOrder(
     static StepOrder of(Described described) {
         return new StepOrder(
                 described.plan(),
-                described.force(),
+                ifGiven(described.force()),
                 Stream.of(described.needs())
                         .map(words -> Set.of(words.split(" or ")))
                         .toList(),
                 Set.of(described.owes()),
                 Set.of(described.undoes()),
-                described.inOrder(),
-                described.doneWhen());
+                ifGiven(described.inOrder()),
+                ifGiven(described.doneWhen()));
     }
 
-    /** Returns the {@link #doneWhen} variable with the value that it has in the given case. */
+    private static Optional<String> ifGiven(String attribute) {
+        return attribute.isEmpty() ? Optional.empty() : Optional.of(attribute);
+    }
+
+    /** Returns the {@link #doneWhen} variable with the value that it has in the given case; empty without one. */
     public Map<String, String> done(boolean done) {
-        return doneWhen.startsWith("!")
-                ? Map.of(doneWhen.substring(1), String.valueOf(!done))
-                : Map.of(doneWhen, String.valueOf(done));
+        return doneWhen.map(name -> name.startsWith("!")
+                        ? Map.of(name.substring(1), String.valueOf(!done))
+                        : Map.of(name, String.valueOf(done)))
+                .orElse(Map.of());
     }
 }

@@ -48,8 +48,10 @@ final class MailServer {
             for (Managers each : mailboxes) {
                 GreenMailUser owner = each.getUserManager().getUserByEmail(address);
                 if (owner != null) {
-                    for (StoredMessage message :
-                            each.getImapHostManager().getInbox(owner).getMessages()) {
+                    // copy the list, because a mail may arrive while the others are read
+                    List<StoredMessage> inbox = List.copyOf(
+                            each.getImapHostManager().getInbox(owner).getMessages());
+                    for (StoredMessage message : inbox) {
                         mails.add(mail(message.getMimeMessage()));
                     }
                 }

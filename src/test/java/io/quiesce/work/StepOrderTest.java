@@ -22,7 +22,7 @@ class StepOrderTest {
     @Test
     void tellsOnlyByAVariableThatTheStepSets() {
         assertThat(CATALOGUE.all())
-                .filteredOn(step -> !step.order().doneWhen().isEmpty())
+                .filteredOn(step -> step.order().doneWhen().isPresent())
                 .isNotEmpty()
                 .allSatisfy(step -> assertThat(step.sets())
                         .containsKeys(step.order().done(true).keySet().toArray(String[]::new)));
