@@ -71,6 +71,7 @@ class DatabaseTest {
                             + " rest text)")
                     .update();
             Transcript transcript = new Transcript(jdbc, new DataSourceTransactionManager(source), Clock.systemUTC());
+            // both instants are 02:30 in Berlin
             Instant summer = Instant.parse("2025-10-26T00:30:00Z");
             Instant winter = Instant.parse("2025-10-26T01:30:00Z");
 

@@ -38,7 +38,6 @@ public final class Postgres {
         }
     }
 
-    /** A new and empty database. */
     public static Postgres empty() {
         EmbeddedPostgres server = Server.RUNNING;
         String name = "quiesce" + NUMBER.incrementAndGet();

@@ -28,8 +28,8 @@ final class SshPrologue {
         for (int i = 0; i < count; i++) {
             reached = phase;
             switch (phase) {
-                case CONNECT -> ofIdentification(bytes[i]);
-                case KEY_EXCHANGE -> ofPacket(bytes[i]);
+                case CONNECT -> readIdentificationByte(bytes[i]);
+                case KEY_EXCHANGE -> readPacketByte(bytes[i]);
                 case LOGIN -> {
                     return phase;
                 }
@@ -38,7 +38,7 @@ final class SshPrologue {
         return reached;
     }
 
-    private void ofIdentification(byte one) {
+    private void readIdentificationByte(byte one) {
         if (one != '\n') {
             if (line.length() <= LONGEST_LINE) {
                 line.append((char) (one & 0xFF));
@@ -51,7 +51,7 @@ final class SshPrologue {
         line.setLength(0);
     }
 
-    private void ofPacket(byte one) {
+    private void readPacketByte(byte one) {
         if (read < HEAD) {
             head[read] = one;
         }

@@ -33,6 +33,7 @@ final class SshPrologueTest {
 
     @Test
     void whatComesAfterTheIdentificationBeginsTheKeyExchange() {
+        // a server may send other lines before its identification
         assertThat(read("a word before\r\nSSH-2.0-OpenSSH_9.2\r\n")).isEqualTo(Phase.CONNECT);
         assertThat(read(packet(KEXINIT, 900))).isEqualTo(Phase.KEY_EXCHANGE);
     }

@@ -52,11 +52,11 @@ public final class Wire implements AutoCloseable {
         /** {@link #SLOW_BYTES_PER_SECOND} get through in either direction. */
         SLOW;
 
-        private boolean isTold() {
+        private boolean reportsClosing() {
             return this != SILENT && this != BLACK_HOLE && this != DEAF && this != TORN;
         }
 
-        private boolean isMended() {
+        private boolean canBeMended() {
             return this == SILENT || this == DELAYED || this == SLOW;
         }
     }
@@ -83,7 +83,7 @@ public final class Wire implements AutoCloseable {
         }
     }
 
-    private final ServerSocket door;
+    private final ServerSocket listener;
     private final int farPort;
     private final Duration roundTrip;
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
@@ -101,10 +101,10 @@ public final class Wire implements AutoCloseable {
     }
 
     public Wire(int farPort, Duration roundTrip) throws IOException {
-        this.door = new ServerSocket();
+        this.listener = new ServerSocket();
         // a small buffer makes a large write to a deaf wire block soon
-        door.setReceiveBufferSize(RECEIVE_BYTES);
-        door.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
+        listener.setReceiveBufferSize(RECEIVE_BYTES);
+        listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100);
         this.farPort = farPort;
         this.roundTrip = roundTrip;
         threads.execute(this::accept);
@@ -112,7 +112,7 @@ public final class Wire implements AutoCloseable {
 
     /** Returns the port of the near side, to which clients connect. */
     public int port() {
-        return door.getLocalPort();
+        return listener.getLocalPort();
     }
 
     /** How many connections were opened so far. */
@@ -146,9 +146,9 @@ public final class Wire implements AutoCloseable {
     private void accept() {
         Executor afterTheHandshake =
                 CompletableFuture.delayedExecutor(roundTrip.toNanos(), TimeUnit.NANOSECONDS, threads);
-        while (!door.isClosed()) {
+        while (!listener.isClosed()) {
             try {
-                Socket near = door.accept();
+                Socket near = listener.accept();
                 connections.incrementAndGet();
                 Link link = new Link(near);
                 links.add(link);
@@ -165,7 +165,7 @@ public final class Wire implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        door.close();
+        listener.close();
         links.forEach(Link::end);
         threads.shutdownNow();
     }
@@ -212,9 +212,9 @@ public final class Wire implements AutoCloseable {
             try {
                 InputStream in = from.getInputStream();
                 for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-                    comeTo(prologue.read(buffer, n), outward);
+                    applyTroubleAt(prologue.read(buffer, n), outward);
                     onTheWay.add(new Chunk(Arrays.copyOf(buffer, n), due()));
-                    awaitHearing();
+                    waitWhileDeaf();
                 }
             } catch (IOException gone) {
                 // the data already received is still delivered
@@ -224,7 +224,7 @@ public final class Wire implements AutoCloseable {
             onTheWay.add(new Chunk(new byte[0], due()));
         }
 
-        private void comeTo(Phase phase, boolean outward) {
+        private void applyTroubleAt(Phase phase, boolean outward) {
             if (outward && whenNextIsSent != Trouble.NONE) {
                 meets(whenNextIsSent);
                 whenNextIsSent = Trouble.NONE;
@@ -254,15 +254,15 @@ public final class Wire implements AutoCloseable {
                         default -> out.write(chunk.bytes());
                     }
                 }
-                if (awaitPassage().isTold()) {
+                if (awaitPassage().reportsClosing()) {
                     to.shutdownOutput();
                 }
             } catch (IOException gone) {
-                tellThatNobodyReads(from, to);
+                resetSender(from, to);
             } catch (InterruptedException ending) {
                 Thread.currentThread().interrupt();
             }
-            if (open.decrementAndGet() == 0 && trouble().isTold()) {
+            if (open.decrementAndGet() == 0 && trouble().reportsClosing()) {
                 end();
             }
         }
@@ -276,10 +276,11 @@ public final class Wire implements AutoCloseable {
         }
 
         /** Resets the sender after a failed write, unless the fault hides the failure or ended the stream itself. */
-        private void tellThatNobodyReads(Socket from, Socket to) {
+        private void resetSender(Socket from, Socket to) {
             Trouble now = trouble();
-            boolean onlySaid = now == Trouble.ENDED_FOR_NEAR && to == near || now == Trouble.ENDED_FOR_FAR && to == far;
-            if (now.isTold() && !onlySaid) {
+            boolean endedByFault =
+                    now == Trouble.ENDED_FOR_NEAR && to == near || now == Trouble.ENDED_FOR_FAR && to == far;
+            if (now.reportsClosing() && !endedByFault) {
                 reset(from);
             }
         }
@@ -297,7 +298,7 @@ public final class Wire implements AutoCloseable {
             return trouble;
         }
 
-        private synchronized void awaitHearing() throws InterruptedException {
+        private synchronized void waitWhileDeaf() throws InterruptedException {
             while (trouble == Trouble.DEAF) {
                 wait();
             }
@@ -313,7 +314,7 @@ public final class Wire implements AutoCloseable {
         }
 
         void mend() {
-            if (trouble().isMended()) {
+            if (trouble().canBeMended()) {
                 become(Trouble.NONE);
             }
         }

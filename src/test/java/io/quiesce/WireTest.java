@@ -124,7 +124,7 @@ class WireTest {
         assertThat(wire.connections()).isEqualTo(3);
     }
 
-    private Socket openedAnd(Trouble trouble) throws IOException {
+    private Socket connectThenApply(Trouble trouble) throws IOException {
         Socket socket = connect();
         thereAndBack(socket, 1);
         socket.setSoTimeout(SILENCE_MILLIS);
@@ -134,7 +134,7 @@ class WireTest {
 
     @Test
     void aCutWireResetsWhatIsOpenAndWhatIsOpenedUntilItIsMended() throws IOException {
-        try (Socket open = openedAnd(Trouble.CUT)) {
+        try (Socket open = connectThenApply(Trouble.CUT)) {
             assertThatThrownBy(() -> open.getInputStream().read()).isInstanceOf(SocketException.class);
             assertThatThrownBy(() -> {
                         try (Socket opened = connect()) {
@@ -151,14 +151,14 @@ class WireTest {
 
     @Test
     void aSilentWireKeepsWhatIsSentAndABlackHoleDoesNot() throws IOException {
-        try (Socket socket = openedAnd(Trouble.SILENT)) {
+        try (Socket socket = connectThenApply(Trouble.SILENT)) {
             socket.getOutputStream().write(2);
             assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
             wire.mend();
             socket.setSoTimeout(10_000);
             assertThat(socket.getInputStream().read()).isEqualTo(2);
         }
-        try (Socket socket = openedAnd(Trouble.BLACK_HOLE)) {
+        try (Socket socket = connectThenApply(Trouble.BLACK_HOLE)) {
             socket.getOutputStream().write(3);
             assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
             wire.mend();
@@ -168,12 +168,12 @@ class WireTest {
 
     @Test
     void eitherSideCanBeToldAloneThatNothingMoreWillCome() throws IOException {
-        try (Socket socket = openedAnd(Trouble.ENDED_FOR_NEAR)) {
+        try (Socket socket = connectThenApply(Trouble.ENDED_FOR_NEAR)) {
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
             socket.getOutputStream().write(2);
         }
         wire.mend();
-        try (Socket socket = openedAnd(Trouble.ENDED_FOR_FAR)) {
+        try (Socket socket = connectThenApply(Trouble.ENDED_FOR_FAR)) {
             // the echo server closes when its input ends
             socket.setSoTimeout(10_000);
             assertThat(socket.getInputStream().read()).isEqualTo(-1);
@@ -182,12 +182,12 @@ class WireTest {
 
     @Test
     void delaysAndSlowsWhatArrivesWhole() throws IOException {
-        try (Socket socket = openedAnd(Trouble.DELAYED)) {
+        try (Socket socket = connectThenApply(Trouble.DELAYED)) {
             socket.setSoTimeout(10_000);
             assertThat(thereAndBack(socket, 2)).isGreaterThanOrEqualTo(Wire.DELAY.multipliedBy(2));
         }
         wire.mend();
-        try (Socket socket = openedAnd(Trouble.SLOW)) {
+        try (Socket socket = connectThenApply(Trouble.SLOW)) {
             socket.setSoTimeout(10_000);
             byte[] sent = new byte[Wire.SLOW_BYTES_PER_SECOND / 2];
             Arrays.fill(sent, (byte) 7);

@@ -63,6 +63,7 @@ class BareIT extends VxScenarioIT {
     void anOldPlanIsShownAgainIfSomethingWasDoneByHandMeanwhile() {
         Run leave = start(LEAVE, of("vb-2"));
         leave.awaitTask("Task_ApprovePlan");
+        // a plan counts as old after 15 minutes
         clock.putForward(Duration.ofMinutes(16));
         byHand("vb-2", "batchctl stop");
         leave.approve();

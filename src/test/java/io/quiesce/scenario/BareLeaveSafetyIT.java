@@ -111,6 +111,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     @Test
     void anAdvancedLeaveFinishesBeforeAnotherReconfiguration() {
         Run run = waitingLeave();
+        // another node joins until the fault is mended, but began too late to suspend the leave
         hosts.fault("vb-1", "other-reconfiguration", Map.of("seconds", 0, "tooLate", 1));
         awaitSample(run, "leave", "join");
 
@@ -333,6 +334,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
 
     /** Two people agree to a leave with an open volume, but the node refuses. */
     private Run refusedLeave(int afterSeconds) {
+        // VxVM 3.1 refuses a leave while a volume is open, instead of waiting
         hosts.fault("vb-2", "stopnode-refuses", Map.of("seconds", afterSeconds));
         hosts.fault("vb-2", "process-holder", Map.of("target", "datadg/journal", "command", "dd"));
         Run run = leaving("vb-2", Map.of("drainLimit", "PT2S"));
@@ -355,6 +357,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
 
     @Test
     void aNodeThatRefusesToLeaveIsAskedAgainWhenItsVolumeIsClosed() {
+        // the refusal comes late, after 40 seconds of lab time
         Run run = refusedLeave(40);
 
         assertThat(run.shown("Task_ResolveFailure", "failure").toString())

@@ -19,7 +19,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 @Tag("matrix")
 class CephDecisionsIT extends CephScenarioIT {
 
-    private static final Duration WHILE = Duration.ofMinutes(4);
+    private static final Duration PATIENCE = Duration.ofMinutes(4);
 
     @Autowired
     MovableClock clock;
@@ -30,17 +30,17 @@ class CephDecisionsIT extends CephScenarioIT {
     }
 
     /** Drops the connection before the node receives any command that contains these words. */
-    private void isNotHeard(String node, String words) {
+    private void dropCommands(String node, String words) {
         hosts.fault(node, "drops-line", Map.of("match", words, "when", "before", "count", 1000));
     }
 
     /** Advances the clock past the time limit of a step that keeps retrying. */
-    private void lastsTooLong(Run run, String step) {
-        lastsTooLong(run, step, 3);
+    private void exceedTimeLimit(Run run, String step) {
+        exceedTimeLimit(run, step, 3);
     }
 
-    private void lastsTooLong(Run run, String step, int commands) {
-        await().atMost(WHILE)
+    private void exceedTimeLimit(Run run, String step, int commands) {
+        await().atMost(PATIENCE)
                 .until(() ->
                         jdbc.sql("select count(*) from command where root_id = ? and step = ? and ended_at is not null")
                                         .params(run.id(), step)
@@ -57,7 +57,7 @@ class CephDecisionsIT extends CephScenarioIT {
     }
 
     /** Ages the plan, as if the approval had waited for 16 minutes. */
-    private void growsOld(Run run) {
+    private void agePlan(Run run) {
         run.awaitTask("Task_ApprovePlan");
         jdbc.sql("update plan set made_at = ? where root_id = ?")
                 .params(Timestamp.from(Instant.now().minus(Duration.ofMinutes(16))), run.id())
@@ -67,7 +67,7 @@ class CephDecisionsIT extends CephScenarioIT {
     @Test
     void aShutdownGoesOnWithoutAClientAndAHostOnceItWasToldTo() {
         hosts.fault("ce-c1", "image-held", Map.of());
-        isNotHeard("ce-3", "ceph-mon@");
+        dropCommands("ce-3", "ceph-mon@");
         hosts.fault("ce-4", "ignores-shutdown", Map.of());
         Run run = approved("ceph-shutdown", Run.with(WHOLE, "drainLimit", "PT2S"));
 
@@ -81,7 +81,7 @@ class CephDecisionsIT extends CephScenarioIT {
         assertThat(happened("service stopped")).containsExactly("ledger");
         goOnWithout(run, "rbd_header");
 
-        lastsTooLong(run, "Task_StopMonitors");
+        exceedTimeLimit(run, "Task_StopMonitors");
         run.resolveFailure("ce-3: ", "retry");
         hosts.mend("ce-3", "drops-line");
         run.resolveFailure("ce-4: it still answers", "skip");
@@ -93,7 +93,7 @@ class CephDecisionsIT extends CephScenarioIT {
         assertThat(happened("service stopped")).hasSize(12).doesNotHaveDuplicates();
     }
 
-    /** Without a majority Ceph answers no question, and the power may fail all the same. */
+    /** Ceph answers no query without a majority of monitors, but a power failure may still force a shutdown. */
     @Test
     void twoPeopleTakeDownAClusterWithoutAMajority() {
         List.of("ce-1", "ce-2").forEach(node -> byHand(node, "systemctl stop 'ceph-mon@*'"));
@@ -110,7 +110,7 @@ class CephDecisionsIT extends CephScenarioIT {
     }
 
     private void goOnWithoutKnowing(Run run, int commands) {
-        lastsTooLong(run, "Task_SampleCommand", commands);
+        exceedTimeLimit(run, "Task_SampleCommand", commands);
         run.resolveFailure("timed out", "skip");
         assertThat(run.shown("approver", "Task_ConfirmGoingOn", "force").toString())
                 .contains("Go on although nobody can say what is left?");
@@ -121,13 +121,13 @@ class CephDecisionsIT extends CephScenarioIT {
     void whatAnAbandonedShutdownHasStoppedIsStartedByARestart() {
         List<String> monitors = List.of("ce-1", "ce-2", "ce-3");
         monitors.forEach(node -> hosts.fault(node, "odd-output", Map.of("program", "ceph")));
-        isNotHeard("ce-3", "ceph-mon@");
+        dropCommands("ce-3", "ceph-mon@");
         Run shutdown = approved("ceph-shutdown", WHOLE);
         shutdown.awaitTask("Task_ResolveFailure");
         monitors.forEach(node -> hosts.mend(node, "odd-output"));
         shutdown.resolveFailure("ce-2: ", "retry");
 
-        lastsTooLong(shutdown, "Task_StopMonitors");
+        exceedTimeLimit(shutdown, "Task_StopMonitors");
         shutdown.resolveFailure("ce-3: ", "abandon");
         assertEnd(shutdown, "End_ShutdownAbandoned");
         assertThat(hosts.off()).isEmpty();
@@ -141,7 +141,7 @@ class CephDecisionsIT extends CephScenarioIT {
 
     @Test
     void anApplicationStaysHaltedUntilARunHasStartedIt() {
-        isNotHeard("ce-c1", "ledger");
+        dropCommands("ce-c1", "ledger");
         Run deaf = approved("ceph-shutdown", WHOLE);
         deaf.resolveFailure("ce-c1: ", "abandon");
         assertEnd(deaf, "End_ShutdownAbandoned");
@@ -154,7 +154,7 @@ class CephDecisionsIT extends CephScenarioIT {
         shutdown.decide("operator", "Task_DecideLongWait", "abandon");
         assertEnd(shutdown, "End_ShutdownAbandoned");
         hosts.mend("ce-c1", "image-held");
-        isNotHeard("ce-c1", "ledger");
+        dropCommands("ce-c1", "ledger");
 
         Map<String, Object> client = of("ce-c1");
         Run restart = approved("ceph-restart", WHOLE);
@@ -189,11 +189,11 @@ class CephDecisionsIT extends CephScenarioIT {
         assertEnd(first, "End_RestartAbandoned");
 
         Run run = start("ceph-restart", WHOLE);
-        growsOld(run);
+        agePlan(run);
         run.approve();
         run.resolveFailure("ce-4: ", "skip");
         assertThat(notes(run)).anyMatch(note -> note.endsWith("The plan still holds."));
-        lastsTooLong(run, "Task_StartOsds");
+        exceedTimeLimit(run, "Task_StartOsds");
         goOnWithout(run, "OSDs");
         goOnWithout(run, "placement groups");
 
@@ -257,7 +257,8 @@ class CephDecisionsIT extends CephScenarioIT {
     @ValueSource(strings = {"ceph-shutdown", "ceph-restart", "ceph-stop-host", "ceph-start-host"})
     void aChangedPlanNeedsANewApproval(String runbook) {
         Run run = start(runbook, runbook.endsWith("host") ? of("ce-1") : WHOLE);
-        growsOld(run);
+        agePlan(run);
+        // the wrong clock adds a finding to the renewed plan
         hosts.fault("ce-2", "clock-skew", Map.of("seconds", 300));
         run.approve();
 

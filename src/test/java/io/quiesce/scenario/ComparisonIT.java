@@ -82,10 +82,10 @@ class ComparisonIT extends ScenarioIT {
         surveyed.at("/plan/machines")
                 .forEach(machine -> ran.add(new MachineToStart(
                         machine.path("node").asText(), machine.path("name").asText())));
-        isApproved(EARLIER, ran);
+        approveRestartPlan(EARLIER, ran);
     }
 
-    private void isApproved(String shutdown, List<MachineToStart> ran) {
+    private void approveRestartPlan(String shutdown, List<MachineToStart> ran) {
         RestartPlan plan = new RestartPlan(
                 LabHosts.CLUSTER,
                 shutdown,
@@ -126,6 +126,7 @@ class ComparisonIT extends ScenarioIT {
     @Test
     void listsWhatIsNotAsItWasAndWritesItDown() {
         byHand("ovs-e1", "virsh destroy web01");
+        // a machine that did not run before is noted, but does not count as a difference
         byHand("ovs-m3", "virsh start build01");
         byHand("ovs-m2", "service ovs-workers stop");
         hosts.fault("ovs-e2", "unreachable", Map.of());
@@ -149,7 +150,7 @@ class ComparisonIT extends ScenarioIT {
     @Test
     void hasNothingToCompareWithWithoutARecord() {
         for (String shutdown : List.of("", "a-run-without-a-record")) {
-            isApproved(shutdown, List.of());
+            approveRestartPlan(shutdown, List.of());
             int sent = hosts.journal("ovs-m1").size();
 
             assertThat(comparison().variables())

@@ -34,11 +34,11 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("crash")
 class CrashMatrixIT {
 
-    private static final int MOST_AGAIN = 3;
+    private static final int MAX_REPEATS = 3;
     private static final String ONLY = System.getProperty("voyages", ".*");
 
     private final CrashResults results = new CrashResults();
-    private final ExecutorService atOnce = Executors.newFixedThreadPool(Integer.getInteger("voyages.at.once", 2));
+    private final ExecutorService executor = Executors.newFixedThreadPool(Integer.getInteger("voyages.at.once", 2));
 
     /** How engines are killed: once at each step, at this moment. */
     private enum Round {
@@ -80,20 +80,20 @@ class CrashMatrixIT {
     @TestFactory
     Stream<DynamicTest> nothingIsLostAndNothingIsDoneTwice() throws IOException {
         CrashPage.write(results);
-        Future<Line> unharmed = atOnce.submit(() -> resultOf(CrashResults.UNHARMED, Plan.unharmed(Store.H2), ""));
+        Future<Line> unharmed = executor.submit(() -> resultOf(CrashResults.UNHARMED, Plan.unharmed(Store.H2), ""));
         List<DynamicTest> tests = new ArrayList<>();
         for (Random random : RANDOM) {
             for (int number = 1; number <= random.number(); number++) {
                 String name = random.name() + " " + number;
                 Plan plan = new Plan("RANDOM", 0, Set.of(), Set.of(), false, random.deaths(), random.store(), number);
-                tests.add(test(name, atOnce.submit(() -> {
+                tests.add(test(name, executor.submit(() -> {
                     unharmed.get();
                     return resultOf(name, plan, "");
                 })));
             }
         }
         for (Round round : Round.values()) {
-            tests.add(test(round.name(), atOnce.submit(() -> resultOf(round, unharmed.get()))));
+            tests.add(test(round.name(), executor.submit(() -> resultOf(round, unharmed.get()))));
         }
         return Stream.concat(Stream.of(test(CrashResults.UNHARMED, unharmed)), tests.stream());
     }
@@ -112,7 +112,7 @@ class CrashMatrixIT {
     private Line resultOf(Round round, Line unharmed) throws IOException {
         Line line = resultOf(round.name(), round.plan(unharmed, Set.of()), round.column);
         Set<String> missed = without(CrashPage.steps(), line.killed());
-        for (int time = 1; time <= MOST_AGAIN && line.faults().isEmpty() && !missed.isEmpty(); time++) {
+        for (int time = 1; time <= MAX_REPEATS && line.faults().isEmpty() && !missed.isEmpty(); time++) {
             line = resultOf(round.name() + " again " + time, round.plan(unharmed, missed), round.column);
             missed = without(missed, line.killed());
         }
@@ -185,6 +185,6 @@ class CrashMatrixIT {
 
     @AfterEach
     void end() {
-        atOnce.shutdownNow();
+        executor.shutdownNow();
     }
 }

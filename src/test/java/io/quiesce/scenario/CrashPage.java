@@ -139,11 +139,12 @@ final class CrashPage {
             }
             page.append('\n');
         }
-        long poor = cellsWithTooFewKills(lines);
+        long incompleteCells = cellsWithTooFewKills(lines);
         page.append(
-                poor == 0
+                incompleteCells == 0
                         ? "Each cell counts at least three.\n\n"
-                        : "%d cells count less than three: the matrix is not whole yet.%n%n".formatted(poor));
+                        : "%d cells count less than three: the matrix is not whole yet.%n%n"
+                                .formatted(incompleteCells));
     }
 
     private static void appendRandomKills(StringBuilder page, List<Line> random) {
@@ -169,9 +170,11 @@ final class CrashPage {
                             slowest == 0 ? "" : "%.1f s".formatted(slowest / 1000.0)));
         }
         page.append("%nSteps that these kills interrupted, with counts:%n%n".formatted());
-        Map<String, Integer> struck = new TreeMap<>();
-        random.stream().flatMap(line -> line.killed().stream()).forEach(step -> struck.merge(step, 1, Integer::sum));
-        struck.forEach((step, times) -> page.append("* `%s`: %d%n".formatted(step, times)));
+        Map<String, Integer> killsByStep = new TreeMap<>();
+        random.stream()
+                .flatMap(line -> line.killed().stream())
+                .forEach(step -> killsByStep.merge(step, 1, Integer::sum));
+        killsByStep.forEach((step, times) -> page.append("* `%s`: %d%n".formatted(step, times)));
     }
 
     private static void appendTotals(StringBuilder page, List<Line> all, String currentVersion) {
@@ -189,7 +192,7 @@ final class CrashPage {
             page.append("| `%s`%s | %d | %d | %d |%n"
                     .formatted(
                             version,
-                            version.equals(currentVersion) ? ", currentVersion's" : "",
+                            version.equals(currentVersion) ? ", today's" : "",
                             lines.size(),
                             enginesKilled(lines),
                             lines.size() - faultlessLines(all, version).size()));

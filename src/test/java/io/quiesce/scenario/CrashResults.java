@@ -145,7 +145,7 @@ final class CrashResults {
         return version;
     }
 
-    /** Steps of a runbook, those of its phases with it, as {@code PROCESS/STEP}, in the order of the diagrams. */
+    /** Returns the steps of a runbook and its phases as {@code PROCESS/STEP}, in the order of the diagrams. */
     static List<String> steps(String runbook) {
         Set<String> steps = new LinkedHashSet<>();
         collect(runbook, runbook, steps);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A slice of {@link CrashMatrixIT}: the engine is killed at those steps of one runbook that act, when a host has answered. */
+/** A slice of {@link CrashMatrixIT}: in one runbook, the engine is killed when a host has answered an act. */
 class CrashSliceIT {
 
     private static final String RUNBOOK = "open-vstorage-stop-server/";

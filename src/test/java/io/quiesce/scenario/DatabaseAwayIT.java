@@ -63,13 +63,13 @@ class DatabaseAwayIT {
 
     @Test
     void nothingIsSentMeanwhileAndAllGoesOnByItself() {
-        away(Loss.REFUSED, Duration.ofSeconds(13));
+        assertSurvivesOutage(Loss.REFUSED, Duration.ofSeconds(13));
     }
 
     @ParameterizedTest
     @EnumSource
     void soItIsAfterAMinute(Loss loss) {
-        away(loss, Duration.ofSeconds(60));
+        assertSurvivesOutage(loss, Duration.ofSeconds(60));
     }
 
     /** Both heartbeats are then stale. The engine that reconnects first must not take the other for dead. */
@@ -86,6 +86,7 @@ class DatabaseAwayIT {
 
             ofOwner.meets(Trouble.CUT);
             ofOther.meets(Trouble.CUT);
+            // longer than the twelve seconds of silence after which an engine counts as dead
             await().pollDelay(Duration.ofSeconds(14))
                     .atMost(Duration.ofSeconds(20))
                     .until(() -> true);
@@ -101,7 +102,7 @@ class DatabaseAwayIT {
         }
     }
 
-    private void away(Loss loss, Duration time) {
+    private void assertSurvivesOutage(Loss loss, Duration time) {
         Run run = SharedDatabase.start(port, SHUTDOWN);
         run.approve();
         await().atMost(Duration.ofMinutes(2))

@@ -116,6 +116,7 @@ class DeadClusterIT {
         long files = countOf("fd");
         List<Wire> wires = nodes.wires();
         for (int i = 0; i < NODES; i++) {
+            // a third of the nodes fall silent in each phase of opening an SSH connection
             switch (i % 3) {
                 case 0 -> wires.get(i).meets(Trouble.BLACK_HOLE);
                 case 1 -> wires.get(i).meets(Trouble.BLACK_HOLE, Wire.Phase.KEY_EXCHANGE);

@@ -43,13 +43,13 @@ class DecisionsIT extends ScenarioIT {
         String task = run.awaitTask("Task_ApprovePlan");
         run.decide("operator", "Task_ApprovePlan", "reject");
 
-        for (String door : List.of("complete", "submit-form")) {
+        for (String endpoint : List.of("complete", "submit-form")) {
             Desk.Answer late = new Desk(port, "approver")
                     .post(
-                            "/engine-rest/task/" + task + "/" + door,
+                            "/engine-rest/task/" + task + "/" + endpoint,
                             Desk.variables(Map.of("decision", "approve", "comment", "")));
 
-            assertThat(late.status()).as(door).isEqualTo(409);
+            assertThat(late.status()).as(endpoint).isEqualTo(409);
             assertThat(late.message()).endsWith("is over: it has been answered already. This answer does not count.");
         }
         assertThat(run.end()).isEqualTo("End_PlanWasRejected");

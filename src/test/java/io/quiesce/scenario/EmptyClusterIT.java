@@ -26,6 +26,7 @@ class EmptyClusterIT extends ScenarioIT {
             }
         }
         Files.writeString(cluster.resolve("state/volumes.json"), "{}");
+        // the two extras become masters, so the cluster has no extra left
         for (String promoted : new String[] {"ovs-e1", "ovs-e2"}) {
             Path config = cluster.resolve(promoted).resolve("root/opt/OpenvStorage/config/ovs.json");
             Files.writeString(config, Files.readString(config).replace("EXTRA", "MASTER"));

@@ -61,6 +61,7 @@ class FrontPageIT {
 
     @BeforeEach
     void aRunbookIsRefused() throws IOException {
+        // an editor's typo in the name of a step
         write(diagram().replace("${assessRecovery}", "${assesRecovery}"));
     }
 

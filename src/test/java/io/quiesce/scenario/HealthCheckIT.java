@@ -24,7 +24,7 @@ class HealthCheckIT extends ScenarioIT {
             Map.of("cluster", LabHosts.CLUSTER, "reason", "after the power work", "drainLimit", "PT5S");
 
     /** The machine id of ovs-e2, which appears in the names of its storagedrivers. */
-    private static final String E2S_ID = "eV6nJt1MoKi9DpSx";
+    private static final String E2_MACHINE_ID = "eV6nJt1MoKi9DpSx";
 
     private Run check() {
         return start("open-vstorage-health-check", CHECK);
@@ -111,11 +111,11 @@ class HealthCheckIT extends ScenarioIT {
         run.decide("operator", "Task_ResolveServices", "abandon");
         assertThat(run.end()).isEqualTo("End_ServicesAndVPoolsHaveOpenIssues");
 
-        Map<String, String> asItIs = archive("operator", run, "");
+        Map<String, String> unmasked = archive("operator", run, "");
         Map<String, String> masked = archive("operator", run, "?masked=true");
 
-        assertThat(masked).hasSameSizeAs(asItIs);
-        assertThat(asItIs.toString()).contains("ovs-m2", run.id());
+        assertThat(masked).hasSameSizeAs(unmasked);
+        assertThat(unmasked.toString()).contains("ovs-m2", run.id());
         assertThat(masked.toString())
                 .contains("node-2", "rabbit@node-2")
                 .doesNotContain(run.id(), LabHosts.CLUSTER)
@@ -136,7 +136,7 @@ class HealthCheckIT extends ScenarioIT {
                 .contains("| `ovs-e2` | `extra` | `not known` |");
         assertThat(archive("approver", run, "?masked=true").toString())
                 .doesNotContain("ovs-e2", LabHosts.CLUSTER)
-                .doesNotContain(byHand("ovs-e1", "cat /etc/openvstorage_id").strip(), E2S_ID);
+                .doesNotContain(byHand("ovs-e1", "cat /etc/openvstorage_id").strip(), E2_MACHINE_ID);
     }
 
     private Desk desk(String person) {

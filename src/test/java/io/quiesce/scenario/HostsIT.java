@@ -146,9 +146,11 @@ class HostsIT extends ScenarioIT {
     void aChangedPlanNeedsANewApproval(String runbook) {
         Run run = start(runbook, ALL);
         run.awaitTask("Task_ApprovePlan");
+        // a plan counts as old after 15 minutes
         jdbc.sql("update plan set made_at = ? where root_id = ?")
                 .params(Timestamp.from(Instant.now().minus(Duration.ofMinutes(16))), run.id())
                 .update();
+        // the wrong clock adds a finding to the renewed plan
         hosts.fault("db-2", "clock-skew", Map.of("seconds", 300));
         run.approve();
 

@@ -31,5 +31,5 @@ import org.springframework.context.annotation.Import;
             "quiesce.vxvm.settle-for=500ms",
             "quiesce.reconcile-every=PT1S"
         })
-@Import({MovableClock.Wound.class, TestDiagrams.class})
+@Import({MovableClock.AsPrimaryBean.class, TestDiagrams.class})
 @interface InLab {}

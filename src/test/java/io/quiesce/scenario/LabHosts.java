@@ -23,7 +23,7 @@ final class LabHosts {
     private static final Pattern COMMAND_ID =
             Pattern.compile("\\b[0-9a-f]{10}\\.[0-9a-f]{8}\\.[a-z]+-[a-z0-9]+\\.[A-Za-z0-9._-]+");
 
-    private final Desk nobody;
+    private final Desk anonymous;
     private final String cluster;
 
     LabHosts(int port) {
@@ -31,7 +31,7 @@ final class LabHosts {
     }
 
     LabHosts(int port, String cluster) {
-        this.nobody = new Desk(port, "");
+        this.anonymous = new Desk(port, "");
         this.cluster = cluster;
     }
 
@@ -39,25 +39,25 @@ final class LabHosts {
     record Effect(Instant time, String node, String effect, String object) {}
 
     void reset() {
-        requireOk(nobody.post("/lab/clusters/" + cluster + "/reset", Map.of()));
+        requireOk(anonymous.post("/lab/clusters/" + cluster + "/reset", Map.of()));
     }
 
     void fault(String node, String fault, Map<String, Object> parameters) {
-        requireOk(nobody.put("/lab/clusters/" + cluster + "/nodes/" + node + "/faults/" + fault, parameters));
+        requireOk(anonymous.put("/lab/clusters/" + cluster + "/nodes/" + node + "/faults/" + fault, parameters));
     }
 
     void mend(String node, String fault) {
-        requireOk(nobody.delete("/lab/clusters/" + cluster + "/nodes/" + node + "/faults/" + fault));
+        requireOk(anonymous.delete("/lab/clusters/" + cluster + "/nodes/" + node + "/faults/" + fault));
     }
 
     /** Pulls the plug of a node, or presses its button. */
     void power(String node, String state) {
-        requireOk(nobody.post("/lab/clusters/" + cluster + "/nodes/" + node + "/power", Map.of("power", state)));
+        requireOk(anonymous.post("/lab/clusters/" + cluster + "/nodes/" + node + "/power", Map.of("power", state)));
     }
 
     Map<String, String> power() {
         Map<String, String> power = new TreeMap<>();
-        for (JsonNode one : requireOk(nobody.get("/lab/clusters")).body()) {
+        for (JsonNode one : requireOk(anonymous.get("/lab/clusters")).body()) {
             if (one.path("name").asText().equals(cluster)) {
                 one.path("nodes")
                         .forEach(node -> power.put(
@@ -81,7 +81,7 @@ final class LabHosts {
     /** Every command line a node was sent. */
     List<String> journal(String node) {
         List<String> lines = new ArrayList<>();
-        requireOk(nobody.get("/lab/clusters/" + cluster + "/nodes/" + node + "/journal"))
+        requireOk(anonymous.get("/lab/clusters/" + cluster + "/nodes/" + node + "/journal"))
                 .body()
                 .forEach(entry -> lines.add(entry.path("command").asText()));
         return lines;
@@ -90,7 +90,7 @@ final class LabHosts {
     /** The nodes whose controllers were told to cut the power. */
     List<String> cutOff() {
         return nodes().stream()
-                .filter(node -> requireOk(nobody.get("/lab/clusters/" + cluster + "/nodes/" + node + "/controller"))
+                .filter(node -> requireOk(anonymous.get("/lab/clusters/" + cluster + "/nodes/" + node + "/controller"))
                         .body()
                         .toString()
                         .contains("ForceOff"))
@@ -111,7 +111,7 @@ final class LabHosts {
     /** Returns the commands that are still running on a node, each in an open session. */
     List<String> atWork(String node) {
         List<String> lines = new ArrayList<>();
-        requireOk(nobody.get("/lab/clusters/" + cluster + "/nodes/" + node + "/journal"))
+        requireOk(anonymous.get("/lab/clusters/" + cluster + "/nodes/" + node + "/journal"))
                 .body()
                 .forEach(entry -> {
                     if (entry.path("exit").isNull()) {
@@ -124,8 +124,8 @@ final class LabHosts {
     /** All effects of all nodes, in the order of time. */
     List<Effect> effects() {
         List<Effect> effects = new ArrayList<>();
-        for (JsonNode entry :
-                requireOk(nobody.get("/lab/clusters/" + cluster + "/effects")).body()) {
+        for (JsonNode entry : requireOk(anonymous.get("/lab/clusters/" + cluster + "/effects"))
+                .body()) {
             effects.add(new Effect(
                     Instant.parse(entry.path("time").asText()),
                     entry.path("node").asText(),

@@ -42,6 +42,7 @@ class LeaveSafetyIT extends VxScenarioIT {
     @Test
     void aLeaveWaitsForEachObstacleThatCameAfterThePlan() {
         Run run = leaving("vx-4");
+        // 0 seconds means until the fault is mended
         hosts.fault("vx-2", "other-reconfiguration", Map.of("seconds", 0));
         awaitSample(run, "leave", "another reconfiguration is running");
         assertNobodyWasAskedToLeave();

@@ -27,9 +27,9 @@ final class LeftBehindMaker {
         Path jar = Path.of(System.getProperty("release")).toAbsolutePath();
         try (Forked lab = Forked.jar(
                 jar, directory, "lab", List.of("lab", "--directory=lab", "--port=0", "--pace=" + UpgradeIT.PACE))) {
-            int hosts = lab.awaitPort();
+            int labPort = lab.awaitPort();
             try (Forked engine = Forked.jar(jar, directory, "engine", UpgradeIT.engine(directory))) {
-                work(hosts, engine.awaitPort());
+                startRuns(labPort, engine.awaitPort());
             }
         }
         String url = "jdbc:h2:file:" + directory.resolve("db");
@@ -40,14 +40,14 @@ final class LeftBehindMaker {
         LeftBehind.keep(directory, Path.of("src/test/resources" + LeftBehind.RESOURCE));
     }
 
-    private static void work(int hosts, int port) {
+    private static void startRuns(int labPort, int port) {
         Run over = start(port, "vxvm-clean-leave", UpgradeIT.BARE, Map.of("node", "vb-2"));
         over.approve();
-        new LabHosts(hosts, UpgradeIT.VX)
+        new LabHosts(labPort, UpgradeIT.VX)
                 .fault("vx-3", "process-holder", Map.of("target", "/oradata", "command", "rman"));
         Run leave = start(port, "vxvm-clean-leave", UpgradeIT.VX, Map.of("node", "vx-3", "drainLimit", "PT2S"));
         leave.approve();
-        new LabHosts(hosts, UpgradeIT.SYSTEMD).fault("os-e1", "acpi-deaf-vm", Map.of());
+        new LabHosts(labPort, UpgradeIT.SYSTEMD).fault("os-e1", "acpi-deaf-vm", Map.of());
         Run server = start(
                 port, "open-vstorage-stop-server", UpgradeIT.SYSTEMD, Map.of("node", "os-e1", "drainLimit", "PT2S"));
         server.approve();

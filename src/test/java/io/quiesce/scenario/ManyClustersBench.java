@@ -27,6 +27,7 @@ class ManyClustersBench {
     private static final int USUAL = 20;
     private static final int TENFOLD = 200;
     private static final int NODES = 8;
+    // odd, so that the median is one of the measured times
     private static final int REQUESTS = 41;
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final String RUNBOOK = "bench-wait";

@@ -14,9 +14,8 @@ final class MovableClock extends Clock {
 
     private volatile Duration ahead = Duration.ZERO;
 
-    /** Makes this clock the one that the application uses. */
     @TestConfiguration(proxyBeanMethods = false)
-    static class Wound {
+    static class AsPrimaryBean {
         @Bean
         @Primary
         MovableClock movableClock() {

@@ -24,6 +24,7 @@ class OldPlanIT extends ScenarioIT {
     void isShownAgainIfANodeWentOffMeanwhileAndGoesOnIfNothingChanged() {
         Run run = start(SHUTDOWN);
         run.awaitTask("Task_ApprovePlan");
+        // a plan counts as old after 15 minutes
         clock.putForward(Duration.ofMinutes(16));
         hosts.power("ovs-e2", "off");
         run.approve();
@@ -51,7 +52,7 @@ class OldPlanIT extends ScenarioIT {
     }
 
     /** Ages the run's plan, and replaces {@code now} with {@code other} in it. */
-    private void wasMadeOf(Run run, String other, String now) {
+    private void ageAndAlterPlan(Run run, String other, String now) {
         clock.putForward(Duration.ofMinutes(16));
         jdbc.sql("update plan set body = replace(body, ?, ?) where root_id = ?")
                 .params(now, other, run.id())
@@ -62,7 +63,7 @@ class OldPlanIT extends ScenarioIT {
     void isShownAgainBeforeAServerIsStopped() {
         Run run = start("open-vstorage-stop-server", Run.with(SHUTDOWN, "node", "ovs-e1"));
         run.awaitTask("Task_ApprovePlan");
-        wasMadeOf(run, "web99", "web01");
+        ageAndAlterPlan(run, "web99", "web01");
         run.approve();
 
         assertThat(run.shown("Task_ApprovePlan", "planView").asText())
@@ -76,7 +77,7 @@ class OldPlanIT extends ScenarioIT {
     void isShownAgainBeforeARestart() {
         Run run = start("open-vstorage-restart", SHUTDOWN);
         run.awaitTask("Task_ApprovePlan");
-        wasMadeOf(run, "ovs-e9", "ovs-e2");
+        ageAndAlterPlan(run, "ovs-e9", "ovs-e2");
         run.approve();
 
         assertThat(run.shown("Task_ApprovePlan", "planView").asText())

@@ -96,7 +96,7 @@ class PowerFailureIT extends ScenarioIT {
                 .contains(LabHosts.CLUSTER + ": approved", "batteries")
                 .doesNotContain("Ask an approver");
 
-        Run run = reported();
+        Run run = reportByUpsScript();
         String task = run.awaitTask("Task_ApprovePlan");
 
         await().atMost(PATIENCE)
@@ -162,7 +162,7 @@ class PowerFailureIT extends ScenarioIT {
     }
 
     /** Reports a power failure as a UPS daemon does. */
-    private Run reported() throws IOException {
+    private Run reportByUpsScript() throws IOException {
         Path login =
                 Files.writeString(directory.resolve("login"), "machine 127.0.0.1 login powersupply password lab\n");
         ProcessBuilder script = new ProcessBuilder("docs/ups/quiesce-power-failure").inheritIO();

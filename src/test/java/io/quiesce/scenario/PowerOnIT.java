@@ -65,6 +65,7 @@ class PowerOnIT extends ScenarioIT {
 
     /** Waits until the node is up. Other tests cover the rest of the run. */
     private void awaitNodesAndAbort(Run run) {
+        // the phase ends once for the backend, once for each of three masters, and once for the extras
         await().atMost(Duration.ofSeconds(40))
                 .until(() -> jdbc.sql("select count(*) from act_hi_actinst where act_id_ = 'End_NodesCameUp'"
                                         + " and root_proc_inst_id_ = ?")
@@ -190,6 +191,7 @@ class PowerOnIT extends ScenarioIT {
 
     @Test
     void aPersonCutsOffANodeWhoseControllerNothingProves() {
+        // the controller shows no UUID, so a plan cannot match it to its node
         hosts.fault(NODE, "bmc-uuid", Map.of());
         somebodyLookedAtTheNodes();
         hosts.fault(NODE, "does-not-boot", Map.of());

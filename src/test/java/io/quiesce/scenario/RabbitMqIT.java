@@ -271,13 +271,13 @@ class RabbitMqIT extends ScenarioIT {
         return run(SYSTEMD, "os-m3", "os-m2", "os-m1");
     }
 
-    private void neverStarts(int... numbers) {
+    private void breakBrokers(int... numbers) {
         for (int number : numbers) {
             hosts.fault("ovs-m" + number, "rabbitmq-down", Map.of());
         }
     }
 
-    private void mayStart(int... numbers) {
+    private void mendBrokers(int... numbers) {
         for (int number : numbers) {
             hosts.mend("ovs-m" + number, "rabbitmq-down");
         }
@@ -350,7 +350,7 @@ class RabbitMqIT extends ScenarioIT {
 
     @Test
     void aBrokerThatNeverStartsIsPutBeforeAPersonWhoSkipsIt() {
-        neverStarts(1);
+        breakBrokers(1);
         Run run = run();
 
         JsonNode shown = run.shown("Task_DecideRabbitMq", "rabbit");
@@ -363,7 +363,7 @@ class RabbitMqIT extends ScenarioIT {
 
     @Test
     void noBootIsForcedBesideABrokerThatRuns() {
-        neverStarts(1);
+        breakBrokers(1);
         Run run = run();
 
         Desk.Answer refused =
@@ -377,10 +377,10 @@ class RabbitMqIT extends ScenarioIT {
 
     @Test
     void allIsTriedAgainWhenAPersonSaysThatItIsMended() {
-        neverStarts(1, 2, 3);
+        breakBrokers(1, 2, 3);
         Run run = run();
         run.awaitTask("Task_DecideRabbitMq");
-        mayStart(1, 2, 3);
+        mendBrokers(1, 2, 3);
 
         run.decide("operator", "Task_DecideRabbitMq", "retry");
 
@@ -390,14 +390,14 @@ class RabbitMqIT extends ScenarioIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aQuestionClosesOnceAllBrokersRunAlsoThatForASecondPerson(boolean second) {
-        neverStarts(1, 2, 3);
+        breakBrokers(1, 2, 3);
         Run run = run();
         run.awaitTask("Task_DecideRabbitMq");
         if (second) {
             run.decide("operator", "Task_DecideRabbitMq", "force_boot");
             run.awaitTask("Task_ConfirmForce");
         }
-        mayStart(1, 2, 3);
+        mendBrokers(1, 2, 3);
         fanOut.over(MASTERS, this::started);
 
         assertThat(outcome(run)).isEqualTo("done");
@@ -431,7 +431,7 @@ class RabbitMqIT extends ScenarioIT {
 
     @Test
     void aForcedBootThatRabbitMqRefusesIsAFailureLikeAnyOther() {
-        neverStarts(1, 2, 3);
+        breakBrokers(1, 2, 3);
         Run run = run();
         force(run);
 
@@ -446,7 +446,7 @@ class RabbitMqIT extends ScenarioIT {
 
     @Test
     void afterAFailureTheRunMayBeAbandoned() {
-        neverStarts(1, 2, 3);
+        breakBrokers(1, 2, 3);
         Run run = run();
         force(run);
 

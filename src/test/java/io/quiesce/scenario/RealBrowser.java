@@ -56,7 +56,7 @@ final class RealBrowser implements AfterTestExecutionCallback, AfterEachCallback
     private ChromeDriver begin() {
         Path fresh = freshProfile();
         ChromeOptions options = new ChromeOptions();
-        // a Basic challenge would freeze a headless Chromium without a word; none may come, and none is expected
+        // no page may send a Basic challenge: it would silently freeze a headless Chromium
         options.addArguments(
                 "--headless=new",
                 "--no-sandbox",

@@ -60,6 +60,7 @@ class RefusalIT extends SharedRunIT {
         Desk.Answer answer = tryToStart("operator", SHUTDOWN);
 
         assertThat(answer.ok()).isFalse();
+        // "20" is the beginning of the year
         assertThat(answer.message())
                 .contains("ovs-lab", "Shut down environment", run.id(), "operator", "started on 20");
     }

@@ -90,7 +90,7 @@ class RejoinIT extends VxScenarioIT {
         assertThat(hosts.effects("mounted")).isEmpty();
     }
 
-    /** The workload of the earlier leave has found its place since then. */
+    /** The first rejoin closes the record of the leave, so the second finds nothing to put back. */
     @Test
     void whatWasPutBackOnceIsNotPutBackAgain() {
         outByHand("vx-4");

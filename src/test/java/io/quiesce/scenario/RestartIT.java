@@ -108,7 +108,7 @@ class RestartIT extends ScenarioIT {
         Run down = start(SHUT_DOWN, SHUTDOWN);
         assertThat(down.shown("Task_ApprovePlan", "planView").asText()).contains("The node is off already");
         down.approve();
-        // the volumes of the node that is off
+        // the volumes of the node that is off cannot be flushed
         down.decide("operator", "Task_ResolveFailure", "skip");
         assertThat(down.end()).isEqualTo("End_EnvironmentIsOff");
 
@@ -127,6 +127,7 @@ class RestartIT extends ScenarioIT {
         shutDown();
         String order =
                 jdbc.sql("select body from shutdown_record").query(String.class).single();
+        // swaps two masters in the recorded order of stops; "first" is a placeholder
         jdbc.sql("update shutdown_record set body = ?")
                 .param(order.replace("\"ovs-m1\",\"at\"", "\"first\",\"at\"")
                         .replace("\"ovs-m2\",\"at\"", "\"ovs-m1\",\"at\"")

@@ -46,14 +46,14 @@ class ResumeIT {
     @Test
     void theWorkOfAKilledEngineGoesOnSoonAfterItsStart() {
         Run run = killedInTheStep();
-        Instant killed = lastLine();
+        Instant killed = lastSentAt();
         assertThat(Forked.jdbc(directory)
                         .sql("select owner from work where state = 'RUNNING' and step = ?")
                         .param(STEP)
                         .query(String.class)
                         .list())
                 .containsExactly("engine-1");
-        List<String> cut = cutActs();
+        List<String> cut = unansweredActs();
         assertThat(cut).as("acts that were on their way").isNotEmpty();
 
         Forked second = engine("BEFORE", JOB);
@@ -61,7 +61,7 @@ class ResumeIT {
         Instant up = Instant.now();
         second.awaitEnd();
 
-        Duration step = Duration.between(up, firstLineAfter(killed));
+        Duration step = Duration.between(up, firstSentAfter(killed));
         log.info("the step went on {} ms after the engine was up", step.toMillis());
         assertThat(step).isLessThan(Promised.withinSeconds(5));
         assertReattached(cut);
@@ -86,12 +86,12 @@ class ResumeIT {
     @Test
     void withoutTheTakeBackTheRunStandsStill() {
         killedInTheStep();
-        Instant killed = lastLine();
+        Instant killed = lastSentAt();
         Forked second = engine("NEVER", "", "-Dcrash.nobody-takes-back=true");
         second.awaitPort();
         await().during(Duration.ofSeconds(20)).atMost(Duration.ofSeconds(40)).until(second::isAlive);
         second.kill();
-        assertThat(linesAfter(killed)).as("the step of the killed engine").isEmpty();
+        assertThat(sendTimesAfter(killed)).as("the step of the killed engine").isEmpty();
 
         engine("BEFORE", JOB).awaitEnd();
         Forked fourth = engine("NEVER", "", "-Dcrash.nobody-takes-back=true");
@@ -146,7 +146,7 @@ class ResumeIT {
         }
     }
 
-    private List<String> cutActs() {
+    private List<String> unansweredActs() {
         return Forked.jdbc(directory)
                 .sql("select command_id from command where step = ? and kind = 'act' and outcome is null")
                 .param(STEP)
@@ -154,7 +154,7 @@ class ResumeIT {
                 .list();
     }
 
-    private Instant lastLine() {
+    private Instant lastSentAt() {
         return Forked.jdbc(directory)
                 .sql("select max(sent_at) from command")
                 .query(OffsetDateTime.class)
@@ -162,11 +162,11 @@ class ResumeIT {
                 .toInstant();
     }
 
-    private Instant firstLineAfter(Instant moment) {
-        return linesAfter(moment).get(0);
+    private Instant firstSentAfter(Instant moment) {
+        return sendTimesAfter(moment).get(0);
     }
 
-    private List<Instant> linesAfter(Instant moment) {
+    private List<Instant> sendTimesAfter(Instant moment) {
         return Forked.jdbc(directory)
                 .sql("select sent_at from command order by sent_at")
                 .query(OffsetDateTime.class)

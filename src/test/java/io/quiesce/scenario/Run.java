@@ -133,14 +133,14 @@ final class Run {
      * and close by itself.
      */
     String end() {
-        AtomicLong quiet = new AtomicLong(System.nanoTime());
+        AtomicLong lastWithoutTask = new AtomicLong(System.nanoTime());
         await().atMost(PATIENCE).pollInterval(LOOK_EVERY).until(() -> {
             assertThat(incidents()).as("incidents").isEmpty();
             boolean ended = ended();
             List<String> asked = ended ? List.of() : tasks();
             if (asked.isEmpty()) {
-                quiet.set(System.nanoTime());
-            } else if (System.nanoTime() - quiet.get() > SETTLED_WITHIN.toNanos()) {
+                lastWithoutTask.set(System.nanoTime());
+            } else if (System.nanoTime() - lastWithoutTask.get() > SETTLED_WITHIN.toNanos()) {
                 throw new AssertionError("tasks that nobody answers: " + asked + ", " + failures());
             }
             return ended;

@@ -72,6 +72,7 @@ class RunsBench {
 
     /** Whole runs of both stacks, some of which were abandoned. */
     private static List<Route> someOfEach() {
+        // how many journeys are taken from each route
         int[] journeys = {2, 1, 4, 3};
         List<Route> routes = new ArrayList<>();
         for (int i = 0; i < journeys.length; i++) {
@@ -83,6 +84,7 @@ class RunsBench {
 
     private static void measure(int port, List<String> runs) {
         Map<String, IntFunction<String>> pages = new LinkedHashMap<>();
+        // a prime step spreads the requests over the runs
         IntFunction<String> run = number -> runs.get(number * 7919 % runs.size());
         pages.put("/", number -> "/");
         pages.put("all runs", number -> "/runs");

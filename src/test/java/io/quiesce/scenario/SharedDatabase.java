@@ -109,7 +109,7 @@ final class SharedDatabase implements AutoCloseable {
                 .sum();
     }
 
-    /** By the clock of the database, which is that of all processes here. */
+    /** Returns the database's time. All processes of the test share that clock. */
     Instant now() {
         return jdbc.sql("select current_timestamp")
                 .query(OffsetDateTime.class)
@@ -117,7 +117,6 @@ final class SharedDatabase implements AutoCloseable {
                 .toInstant();
     }
 
-    /** All effects of a whole shutdown are there, each once. */
     void assertAllWasDoneOnce() {
         hosts.assertShutDownWithEachActDoneOnce();
         assertThat(column("select cluster from lease")).isEmpty();
@@ -126,7 +125,7 @@ final class SharedDatabase implements AutoCloseable {
         assertEveryCommandHasItsLine();
     }
 
-    /** No command reached a host before its line was kept. */
+    /** Asserts that every command that a host received is in the transcript. */
     void assertEveryCommandHasItsLine() {
         Set<String> ids = hosts.commandIds();
         assertThat(ids).as("ids in the journals").hasSizeGreaterThan(20);

@@ -111,6 +111,7 @@ class ShutdownIT extends ScenarioIT {
         hosts.fault("ovs-m2", "frozen-flush", Map.of());
         Run run = startAndApprove();
         run.awaitTask("Task_DecideLongFlush");
+        // slow answers let the decision arrive while a sample is being taken
         hosts.fault("ovs-m2", "slow", Map.of("delay", 2_000));
         await("a look is under way").until(() -> unanswered(run) > 0);
 
@@ -196,6 +197,7 @@ class ShutdownIT extends ScenarioIT {
 
     @Test
     void triesLaterWhereAnEarlierSnapshotIsStillOnItsWay() {
+        // an hourly snapshot of the framework blocks new ones until it is in the backend
         hosts.fault("ovs-m1", "previous-snapshot-pending", Map.of("seconds", 40));
         Run run = startAndApprove();
 

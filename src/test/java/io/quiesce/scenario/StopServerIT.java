@@ -67,6 +67,7 @@ class StopServerIT extends ScenarioIT {
     @Tag("ci")
     @Test
     void keepsAMasterOnlineIfAnotherFailsAfterTheApproval() {
+        // holds the run between the approval and the power-off
         hosts.fault("ovs-m1", "frozen-flush", Map.of());
         Run run = approvedRun("ovs-m1");
         run.awaitTask("Task_DecideLongFlush");

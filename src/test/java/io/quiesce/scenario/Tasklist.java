@@ -161,7 +161,6 @@ final class Tasklist {
         assertThat(driver.findElement(By.tagName("body")).getText()).doesNotContain("Camunda 8");
     }
 
-    /** Follows the link to the list of runs. */
     void toRuns() {
         comeBack();
         click(text("a", "Runs"));

@@ -33,6 +33,7 @@ class TasklistIT extends ScenarioIT {
         tasklist.logIn("operator", "lab");
         tasklist.openStartForm("open-vstorage-stop-server", "ovs-lab");
         tasklist.select("Server", "ovs-e1");
+        // Markdown and HTML in a reason must be shown as typed
         tasklist.fill("Reason", "A new *fan* <b>today</b>");
         tasklist.start();
         Run run = onlyRun();
@@ -42,6 +43,7 @@ class TasklistIT extends ScenarioIT {
             pages.open(wire.port(), "/runs/" + run.id());
             pages.sees(By.id("questions"), "Approve");
             seesAllCommands(run);
+            // a reload of the page would lose this mark
             auditor.driver().executeScript("window.sameAsBefore = true");
             pages.seesNoError();
 

@@ -61,11 +61,12 @@ class TwoEnginesIT {
 
         String killed = freezeAt("Task_BeginFlush");
         String left = killed.equals("east") ? "west" : "east";
-        int there = left.equals("east") ? east : west;
+        int otherPort = left.equals("east") ? east : west;
         Instant at = shared.now();
         engines.get(killed).kill();
-        JsonNode live =
-                new Desk(there, "auditor").get("/runs/" + run.id() + "/live").body();
+        JsonNode live = new Desk(otherPort, "auditor")
+                .get("/runs/" + run.id() + "/live")
+                .body();
         assertThat(live.path("commands")).as(live.toString()).isNotEmpty();
 
         Duration takenOver = await("the other engine takes over")
@@ -73,7 +74,7 @@ class TwoEnginesIT {
                 .pollInterval(Duration.ofMillis(50))
                 .until(() -> firstSentAfter(at), sent -> !sent.isNegative());
         assertThat(takenOver).isLessThan(TAKEN_OVER_WITHIN);
-        Run resumed = new Run(there, run.id());
+        Run resumed = new Run(otherPort, run.id());
         assertThat(resumed.end()).isEqualTo("End_EnvironmentIsOff");
         shared.assertAllWasDoneOnce();
         shared.assertNoStepRanTwice(1);
@@ -116,13 +117,13 @@ class TwoEnginesIT {
         Run run = SharedDatabase.start(east, SHUTDOWN);
         run.approve();
         String frozen = freezeAt("Task_BeginFlush");
-        int there = frozen.equals("east") ? west : east;
+        int otherPort = frozen.equals("east") ? west : east;
         Instant at = shared.now();
         await().atMost(TAKEN_OVER_WITHIN).until(() -> !firstSentAfter(at).isNegative());
 
         engines.get(frozen).thaw();
 
-        assertThat(new Run(there, run.id()).end()).isEqualTo("End_EnvironmentIsOff");
+        assertThat(new Run(otherPort, run.id()).end()).isEqualTo("End_EnvironmentIsOff");
         shared.assertAllWasDoneOnce();
         shared.assertNoStepRanTwice(1);
         assertThat(new Desk(frozen.equals("east") ? east : west, "operator")
@@ -136,16 +137,17 @@ class TwoEnginesIT {
     @Test
     void whatAnEngineThatEndsInOrderIsAtGoesOnAtOnceOnTheOther() {
         Run run = SharedDatabase.start(east, SHUTDOWN);
+        // slow answers keep the step running until its engine is stopped
         shared.hosts().fault("ovs-m1", "slow", Map.of("delay", 4_000));
         run.approve();
-        String ends = shared.awaitOwner("Task_BeginFlush");
-        int there = ends.equals("east") ? west : east;
+        String stopping = shared.awaitOwner("Task_BeginFlush");
+        int otherPort = stopping.equals("east") ? west : east;
 
-        engines.get(ends).close();
+        engines.get(stopping).close();
         Instant ended = shared.now();
         assertThat(shared.jdbc()
                         .sql("select step from work where owner = ? and state = 'RUNNING'")
-                        .param(ends)
+                        .param(stopping)
                         .query(String.class)
                         .list())
                 .as("what it did not give back")
@@ -157,7 +159,7 @@ class TwoEnginesIT {
                 .until(() -> firstSentAfter(ended), sent -> !sent.isNegative());
         assertThat(takenOver).isLessThan(Promised.withinSeconds(5));
         shared.hosts().mend("ovs-m1", "slow");
-        assertThat(new Run(there, run.id()).end()).isEqualTo("End_EnvironmentIsOff");
+        assertThat(new Run(otherPort, run.id()).end()).isEqualTo("End_EnvironmentIsOff");
         shared.assertAllWasDoneOnce();
     }
 
@@ -186,6 +188,7 @@ class TwoEnginesIT {
 
     @Test
     void anAbortThatOneEngineIsAskedForEndsWhatTheOtherIsAt() {
+        // keeps a command of the survey open until the abort
         shared.hosts().fault("ovs-m1", "slow", Map.of("delay", 120_000));
         Run run = SharedDatabase.start(east, SHUTDOWN);
         String busy = shared.awaitOwner("Task_SurveyEnvironment");

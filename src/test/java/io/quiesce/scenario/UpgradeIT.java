@@ -32,7 +32,7 @@ class UpgradeIT {
 
     private static Forked lab;
     private static Forked engine;
-    private static int hosts;
+    private static int labPort;
     private static int port;
 
     @BeforeAll
@@ -42,7 +42,7 @@ class UpgradeIT {
         }
         LeftBehind.putInto(directory);
         lab = Forked.lab(directory, PACE);
-        hosts = lab.awaitPort();
+        labPort = lab.awaitPort();
         engine = Forked.start(directory, "engine", engine(directory));
         port = engine.awaitPort();
     }
@@ -66,17 +66,8 @@ class UpgradeIT {
                 "--quiesce.vxvm.done-within=60s");
     }
 
-    static Run start(int port, String runbook, Map<String, Object> values) {
-        Desk.Answer answer = new Desk(port, "operator")
-                .post("/engine-rest/process-definition/key/" + runbook + "/start", Desk.variables(values));
-        assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
-        Object node = values.get("node");
-        String cluster = values.get("cluster").toString();
-        return new Run(port, answer.body().path("id").asText(), node == null ? cluster : cluster + "/" + node);
-    }
-
     /** The run that was begun on a cluster by the release before. */
-    private static Run before(String businessKey) {
+    private static Run earlierRun(String businessKey) {
         JsonNode runs = new Desk(port, "admin")
                 .get("/engine-rest/history/process-instance?rootProcessInstances=true&sortBy=startTime&sortOrder=asc"
                         + "&processInstanceBusinessKey=" + businessKey)
@@ -95,20 +86,20 @@ class UpgradeIT {
 
     @Test
     void aShutdownWhosePlanWaitsForItsApprovalEndsWithEachActDoneOnce() {
-        Run run = before(OVS);
+        Run run = earlierRun(OVS);
         assertThat(run.shown("Task_ApprovePlan", "planView").asText()).contains("ovs-m1");
 
         run.approve();
 
         assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
-        new LabHosts(hosts, OVS).assertShutDownWithEachActDoneOnce();
+        new LabHosts(labPort, OVS).assertShutDownWithEachActDoneOnce();
     }
 
     /** The leave diagram has changed since the previous release. */
     @Test
     void aLeaveInItsDrainGoesOnByTheDiagramThatItWasStartedWith() {
-        LabHosts vx = new LabHosts(hosts, VX);
-        Run run = before(VX + "/vx-3");
+        LabHosts vx = new LabHosts(labPort, VX);
+        Run run = earlierRun(VX + "/vx-3");
         assertThat(run.shown("Task_DecideLongDrain", "drain").toString()).contains("rman");
 
         run.decide("operator", "Task_DecideLongDrain", "wait");
@@ -123,8 +114,8 @@ class UpgradeIT {
 
     @Test
     void aMachineIsDestroyedOnlyByTwoPeopleWhoeverAskedThem() {
-        LabHosts systemd = new LabHosts(hosts, SYSTEMD);
-        Run run = before(SYSTEMD + "/os-e1");
+        LabHosts systemd = new LabHosts(labPort, SYSTEMD);
+        Run run = earlierRun(SYSTEMD + "/os-e1");
 
         run.decide("operator", "Task_DecideLongVmDrain", "destroy");
         run.decide("approver", "Task_ConfirmForce", "confirm");
@@ -140,12 +131,12 @@ class UpgradeIT {
 
     @Test
     void aNodeComesBackByTheRecordOfTheLeaveThatEndedBefore() {
-        LabHosts bare = new LabHosts(hosts, BARE);
-        Run left = before(BARE + "/vb-2");
+        LabHosts bare = new LabHosts(labPort, BARE);
+        Run left = earlierRun(BARE + "/vb-2");
         assertThat(left.outcome()).isEqualTo("End_NodeHasLeftCleanly");
 
-        Run rejoin =
-                start(port, "vxvm-rejoin", Map.of("cluster", BARE, "node", "vb-2", "reason", "a new memory module"));
+        Run rejoin = Run.start(
+                port, "vxvm-rejoin", Map.of("cluster", BARE, "node", "vb-2", "reason", "a new memory module"));
         rejoin.approve();
 
         assertThat(rejoin.end()).isEqualTo("End_NodeIsBack");
@@ -158,7 +149,7 @@ class UpgradeIT {
     @Test
     void whatWasDoneBeforeIsStillShown() {
         Desk auditor = new Desk(port, "auditor");
-        Run left = before(BARE + "/vb-2");
+        Run left = earlierRun(BARE + "/vb-2");
 
         assertThat(new String(auditor.file("/runs"), StandardCharsets.UTF_8)).contains(REASON, "vx-3", "vb-2", "os-e1");
         assertThat(new String(auditor.file("/runs?text=batchctl&node=vb-2"), StandardCharsets.UTF_8))

@@ -32,7 +32,7 @@ final class Voyage implements AutoCloseable {
     private static final Duration TAKEN_OVER_WITHIN = Duration.ofSeconds(15);
     private static final Duration LOOK_EVERY = Duration.ofMillis(400);
     private static final int PERMIT_WITHIN_MILLIS = 4_000;
-    private static final int WITHIN_MILLIS = 6_000;
+    private static final int RANDOM_KILL_WITHIN_MILLIS = 6_000;
     private static final double PACE = 0.05;
 
     /** Starting an engine takes longer than its work until the next kill, so one kill should hit several runs. */
@@ -126,8 +126,8 @@ final class Voyage implements AutoCloseable {
     /** Runs the voyage once. */
     Result go() {
         for (int lives = 1; !arrived() && faults.isEmpty(); lives++) {
-            begin();
-            live();
+            startMissingEngines();
+            operate();
             if (!arrived() && faults.isEmpty() && deaths() < lives) {
                 engines.values().forEach(engine -> faults.add("an engine has ended by itself: " + engine.output()));
             }
@@ -147,10 +147,12 @@ final class Voyage implements AutoCloseable {
     }
 
     /** Starts each engine that is not running. */
-    private void begin() {
+    private void startMissingEngines() {
         for (String name : plan.store().engines == 1 ? List.of("only") : List.of("east", "west")) {
             if (!engines.containsKey(name) || !engines.get(name).isAlive()) {
-                engines.put(name, Forked.engineOn(directory, database, jvm(deaths()), List.of(hook), settings(name)));
+                engines.put(
+                        name,
+                        Forked.engineOn(directory, database, crashProperties(deaths()), List.of(hook), settings(name)));
             }
         }
         if (plan.store().engines > 1) {
@@ -176,7 +178,7 @@ final class Voyage implements AutoCloseable {
     }
 
     /** Acts as the operators until all routes are finished, a check fails, or an engine dies. */
-    private void live() {
+    private void operate() {
         long since = System.nanoTime();
         String before = "";
         while (!arrived() && faults.isEmpty()) {
@@ -385,12 +387,12 @@ final class Voyage implements AutoCloseable {
         }
     }
 
-    private List<String> jvm(int deaths) {
+    private List<String> crashProperties(int deaths) {
         boolean enough = plan.moment().equals("RANDOM") && deaths >= plan.deaths();
         boolean atRandom = plan.moment().equals("RANDOM");
         // one engine in four is killed during its start, whose duration depends on the machine's load
         boolean whileItStarts = atRandom && random.nextInt(4) == 0;
-        int pause = plan.pauseMillis() + (atRandom ? random.nextInt(WITHIN_MILLIS) : 0);
+        int pause = plan.pauseMillis() + (atRandom ? random.nextInt(RANDOM_KILL_WITHIN_MILLIS) : 0);
         return List.of(
                 "-Dcrash.moment=" + (enough ? "NEVER" : plan.moment()),
                 "-Dcrash.events=" + events,
