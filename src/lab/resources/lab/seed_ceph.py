@@ -1,13 +1,13 @@
 """Seeds a Ceph cluster: plain hosts, plus Ceph's programs and the state of its monitors."""
+import ceph_cluster
 import seed_hosts
-from seed import write
-from seed_hosts import KERNEL, PRETENDED
+from seed_files import write
 
-__all__ = ["KERNEL"]
+KERNEL = seed_hosts.KERNEL
 
 
-def pretended_names(definition):
-    return PRETENDED + ["ceph", "rbd"]
+def pretended_names(node):
+    return seed_hosts.PRETENDED + ["ceph", "rbd"]
 
 
 def make_tree(node_dir, node, definition):
@@ -17,6 +17,4 @@ def make_tree(node_dir, node, definition):
 
 
 def make_state(state, moment):
-    import ceph_cluster
-
     seed_hosts.write_state(state, ceph_cluster.begin(moment))

@@ -4,13 +4,12 @@ The definition (clusters/vx-*.json) names disk groups with the log of each volum
 from the bottom up, file systems that are mounted by hand, and applications that no cluster monitor manages.
 """
 import os
-import shutil
 
 import cvm
 import cvm_changes
 import node_state
 import vx_files
-from seed import write
+from seed_files import fresh_root, write
 
 KERNEL = ("4.18.0-372.9.1.el8.x86_64", "#1 SMP Fri Apr 15 22:12:19 EDT 2022")
 PRETENDED = (
@@ -20,9 +19,9 @@ PRETENDED = (
 OF_VCS = "hastatus hagrp hares hasys haclus hastop hastart cfscluster cfsmntadm cfsdgadm cfsmount cfsumount".split()
 
 
-def pretended_names(definition):
-    names = PRETENDED + [each["control"] for each in definition.get("applications", [])]
-    return names + OF_VCS if definition.get("monitor") == "vcs" else names
+def pretended_names(node):
+    names = PRETENDED + [each["control"] for each in node_state.cluster().get("applications", [])]
+    return names + OF_VCS if cvm.has_vcs() else names
 
 
 def mount_points(definition):
@@ -31,25 +30,15 @@ def mount_points(definition):
 
 
 def make_tree(node_dir, node, definition):
-    root = os.path.join(node_dir, "root")
-    shutil.rmtree(root, ignore_errors=True)
-    home = os.path.join(node_dir, "home")
-    shutil.rmtree(home, ignore_errors=True)
-    os.makedirs(home)
-    for directory in ("etc/vx", "proc/1", "tmp", "root", "var/log", "var/tmp", "var/run", "var/lib/nfs", "mnt", "opt", "dev/vx/dsk", "dev/vx/rdsk", ".faulted"):
-        os.makedirs(os.path.join(root, directory))
+    root = fresh_root(node_dir, node, ("etc/vx", "var/tmp", "var/lib/nfs", "dev/vx/dsk", "dev/vx/rdsk", "dev/odm", ".faulted"))
     for directory in mount_points(definition):
         os.makedirs(root + directory)
-    os.makedirs(root + "/dev/odm")
     for name in ("cluster", "ctl", "fid", "ktrace", "stats"):
         write(root + "/dev/odm/" + name, "")
-    write(root + "/etc/hostname", node["name"] + "\n")
     write(root + "/etc/machine-id", node["machineId"].ljust(32, "0") + "\n")
     write(root + "/etc/os-release", 'NAME="Red Hat Enterprise Linux"\nVERSION="8.6 (Ootpa)"\nID="rhel"\nID_LIKE="fedora"\nVERSION_ID="8.6"\n')
     write(root + "/etc/redhat-release", "Red Hat Enterprise Linux release 8.6 (Ootpa)\n")
     write(root + "/etc/llthosts", "".join("%d %s\n" % (number, each["name"]) for number, each in enumerate(definition["nodes"])))
-    write(root + "/proc/1/comm", "systemd\n")
-    write(root + "/proc/uptime", "86400.00 340000.00\n")
 
 
 def initial_state(moment):

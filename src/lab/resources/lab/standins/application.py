@@ -2,10 +2,9 @@
 
 It has a shared volume's raw device open while it runs. Stopping takes a while, and goes on after the caller has gone.
 """
-import sys
-
 import node_state
 import vx_programs
+from exits import fail
 
 
 def named(program):
@@ -16,8 +15,7 @@ def main(program, arguments):
     application = named(program)
     action = arguments[0] if len(arguments) == 1 else ""
     if application is None or action not in ("status", "stop", "start"):
-        sys.stderr.write("usage: %s {status|stop|start}\n" % program)
-        return 2
+        return fail("usage: %s {status|stop|start}\n" % program, 2)
     name = application["name"]
     state = vx_programs.here().saved["applications"][name][node_state.NODE]["state"]
     if action == "status":
@@ -30,8 +28,7 @@ def main(program, arguments):
         return 0
     if state != "stopped" or vx_programs.act(lambda now: start(now, application)):
         return 0
-    sys.stderr.write("%s: cannot open /dev/vx/rdsk/%s: No such device or address\n" % (name, application["volume"]))
-    return 1
+    return fail("%s: cannot open /dev/vx/rdsk/%s: No such device or address\n" % (name, application["volume"]))
 
 
 def start(now, application):

@@ -1,12 +1,11 @@
 """arakoon -config <file or URL>. --who-master prints the leader of a database (field notes 3.3).
 --node-state <member> prints a member's state as in the recorded outputs; era A lacks this option."""
-import sys
-
 import inferred
 import node_state
 import paths
 import services
 import store
+from exits import fail
 
 
 def main(program, arguments):
@@ -16,16 +15,13 @@ def main(program, arguments):
             config = arguments[index + 1]
     asks_state = "--node-state" in arguments
     if asks_state and node_state.definition()["era"] == "A":
-        sys.stderr.write("arakoon: unknown option '--node-state'.\n")
-        return 2
+        return fail("arakoon: unknown option '--node-state'.\n", 2)
     if not asks_state and "--who-master" not in arguments or config is None:
-        sys.stderr.write("arakoon: only --who-master and --node-state <member> with -config <file> are pretended here\n")
-        return 1
+        return fail("arakoon: only --who-master and --node-state <member> with -config <file> are pretended here\n")
     try:
-        lines = described(config).splitlines()
+        lines = read_config(config).splitlines()
     except (OSError, paths.Outside, store.NoFile):
-        sys.stderr.write(inferred.ARAKOON_CONFIG_MISSING % config)
-        return inferred.ARAKOON_FAILED_CODE
+        return fail(inferred.ARAKOON_CONFIG_MISSING % config, inferred.ARAKOON_FAILED_CODE)
     except store.NoMaster:
         # The store is an Arakoon cluster itself, and answers as one without a master.
         return no_master("config")
@@ -36,7 +32,7 @@ def main(program, arguments):
 
 
 def who_master(database):
-    leader = services.arakoon_master(database)
+    leader = services.look().arakoon_master(database)
     if leader is None:
         return no_master(database)
     print(node_state.definition(leader)["machineId"])
@@ -45,22 +41,20 @@ def who_master(database):
 
 def state(member, database):
     node = next((each["name"] for each in node_state.cluster()["nodes"] if each["machineId"] == member), None)
-    if node not in services.arakoon_nodes(database):
-        sys.stderr.write('Fatal error: exception Failure("%s is not known in config")\n' % member)
-        return inferred.ARAKOON_FAILED_CODE
-    said = services.member_state(node, database)
-    if said is None:
+    if node not in services.look().arakoon_nodes(database):
+        return fail('Fatal error: exception Failure("%s is not known in config")\n' % member, inferred.ARAKOON_FAILED_CODE)
+    member_state = services.look().member_state(node, database)
+    if member_state is None:
         refused = 'Unix.Unix_error(Unix.ECONNREFUSED, "connect", "")\n'
-        sys.stderr.write("arakoon: main: Failed to connect to (127.0.0.1,26400): %sFatal error: exception %s" % (refused, refused))
-        return inferred.ARAKOON_FAILED_CODE
-    print(said)
+        return fail("arakoon: main: Failed to connect to (127.0.0.1,26400): %sFatal error: exception %s" % (refused, refused), inferred.ARAKOON_FAILED_CODE)
+    print(member_state)
     return 0
 
 
-def described(config):
+def read_config(config):
     """Reads the configuration of an Arakoon cluster from a file or from the configuration store."""
     if config.startswith(store.PREFIX):
-        if services.arakoon_master("config") is None:
+        if services.look().arakoon_master("config") is None:
             raise store.NoMaster(store.NO_MASTER)
         found = store.value(config)
         if found is None:
@@ -71,6 +65,5 @@ def described(config):
 
 
 def no_master(database):
-    alive = [node for node in services.arakoon_nodes(database) if services.is_running("ovs-arakoon-" + database, node)]
-    sys.stderr.write('Fatal error: exception Failure("%s")\n' % ("No Master" if alive else "too many nodes down"))
-    return inferred.ARAKOON_FAILED_CODE
+    alive = services.look().arakoon_alive(database)
+    return fail('Fatal error: exception Failure("%s")\n' % ("No Master" if alive else "too many nodes down"), inferred.ARAKOON_FAILED_CODE)

@@ -11,6 +11,7 @@ import zlib
 import ceph_cluster
 import node_state
 from ceph_cluster import Ceph
+from exits import fail
 
 FLAGS = {"pause": "pauserd,pausewr", "noup": "", "nodown": "", "noout": "", "noin": "", "nobackfill": "", "norebalance": "", "norecover": "", "noscrub": "", "nodeep-scrub": ""}
 ALWAYS_SET = "sortbitwise,recovery_deletes,purged_snapdirs,pglog_hardlimit"
@@ -39,7 +40,9 @@ def pretty(value):
 
 def span(seconds):
     seconds = int(seconds)
-    return "%ds" % seconds if seconds < 120 else "%dm" % (seconds // 60) if seconds < 7200 else "%dh" % (seconds // 3600)
+    if seconds < 120:
+        return "%ds" % seconds
+    return "%dm" % (seconds // 60) if seconds < 7200 else "%dh" % (seconds // 3600)
 
 
 def set_flags(now):
@@ -47,19 +50,18 @@ def set_flags(now):
     return [FLAGS[name] or name for name in FLAGS if name in now.saved["flags"]]
 
 
-def host_of(number):
-    return ceph_cluster.osds()[number]
+def osds_by_host():
+    return {host: [number for number, each in ceph_cluster.osds().items() if each == host] for host in ceph_cluster.hosts("osd")}
 
 
-def down(now):
+def osds_down(now):
     """Returns the OSDs that are down but not marked out."""
     return [number for number in ceph_cluster.osds() if not now.osd(number)["up"] and now.osd(number)["in"]]
 
 
 def hosts_down(now):
-    missed = down(now)
-    every = {host: [number for number, each in ceph_cluster.osds().items() if each == host] for host in ceph_cluster.hosts("osd")}
-    return {host: numbers for host, numbers in every.items() if all(number in missed for number in numbers)}
+    missed = osds_down(now)
+    return {host: numbers for host, numbers in osds_by_host().items() if all(number in missed for number in numbers)}
 
 
 def copies(groups):
@@ -79,9 +81,9 @@ def checks(now):
         found["MGR_DOWN"] = ("no active mgr", 0, [])
     if now.saved["flags"]:
         found["OSDMAP_FLAGS"] = (",".join(set_flags(now)) + " flag(s) set", len(ceph_cluster.osds()), [])
-    lost = down(now)
+    lost = osds_down(now)
     if lost:
-        found["OSD_DOWN"] = ("%d osds down" % len(lost), len(lost), ["osd.%d (root=default,host=%s) is down" % (number, host_of(number)) for number in lost])
+        found["OSD_DOWN"] = ("%d osds down" % len(lost), len(lost), ["osd.%d (root=default,host=%s) is down" % (number, ceph_cluster.osds()[number]) for number in lost])
     whole = hosts_down(now)
     if whole:
         count = sum(len(numbers) for numbers in whole.values())
@@ -206,8 +208,8 @@ def status(now, words):
 
 
 def osd_dump(now, words):
-    people = ",".join(set_flags(now))
-    flags = (people + "," if people else "") + ALWAYS_SET
+    by_operator = ",".join(set_flags(now))
+    flags = (by_operator + "," if by_operator else "") + ALWAYS_SET
     osds = [{"osd": int(number), "up": int(each["up"]), "in": int(each["in"])} for number, each in now.saved["osds"].items()]
     found = {"epoch": 33, "fsid": node_state.cluster()["fsid"], "flags": flags, "flags_set": sorted(flags.split(",")),
              "crush_node_flags": {host: each for host, each in now.saved["hostFlags"].items() if each}, "osds": osds}
@@ -216,7 +218,7 @@ def osd_dump(now, words):
 
 
 def osd_tree(now, words):
-    hosts = {host: [number for number, each in ceph_cluster.osds().items() if each == host] for host in ceph_cluster.hosts("osd")}
+    hosts = osds_by_host()
     ids = {host: -3 - 2 * place for place, host in enumerate(hosts)}
     rows = [("ID", "CLASS", "WEIGHT ", "TYPE NAME", "STATUS", "REWEIGHT", "PRI-AFF"), ("-1", "", "%.5f" % (WEIGHT * len(ceph_cluster.osds())), "root default", "", "", "")]
     nodes = [{"id": -1, "name": "default", "type": "root", "type_id": 11, "children": sorted(ids.values())}]
@@ -262,9 +264,8 @@ def mgr_stat(now, words):
 
 
 def node_ls(now, words):
-    osds = {host: [number for number, each in ceph_cluster.osds().items() if each == host] for host in ceph_cluster.hosts("osd")}
     mons = {host: [host] for host in ceph_cluster.hosts("mon")}
-    found = {"mon": mons, "osd": osds, "mgr": {host: [host] for host in now.managers()}}
+    found = {"mon": mons, "osd": osds_by_host(), "mgr": {host: [host] for host in now.managers()}}
     return pretty(found), found
 
 
@@ -456,7 +457,7 @@ def show(text, value, form):
         if text:
             print(text)
         return
-    # Always, also where nothing follows.
+    # Ceph begins JSON with an empty line, even if no value follows.
     print()
     if value is not None:
         print(value if isinstance(value, str) else compact(value) if form == "json" else pretty(value) + "\n")
@@ -468,13 +469,11 @@ def ceph(arguments):
         return daemon(words[1:])
     name, rest = command(words)
     if not wait_until(lambda now: now.quorum(), seconds):
-        sys.stderr.write("[errno 110] RADOS timed out (error connecting to the cluster)\n" if client else "timed out\n")
-        return 1
+        return fail("[errno 110] RADOS timed out (error connecting to the cluster)\n" if client else "timed out\n")
     if words[:1] == ["tell"]:
         return tell(words[1:], form)
     if name is None or (name in ("osd ls-tree", "osd ok-to-stop", "osd safe-to-destroy", "mon ok-to-stop", "osd set-group", "osd unset-group") and not rest):
-        sys.stderr.write("no valid command found, or none that the lab pretends: %s\nError EINVAL: invalid command\n" % " ".join(words))
-        return 22
+        return fail("no valid command found, or none that the lab pretends: %s\nError EINVAL: invalid command\n" % " ".join(words), 22)
     if name in OF_THE_MANAGER:
         wait_until(lambda now: now.quorum() and now.manager_answers())
     try:
@@ -494,8 +493,7 @@ def daemon(words):
     """Asks the local monitor for its own state. This needs no quorum."""
     now, here = Ceph.look(), node_state.NODE
     if words != ["mon." + here, "mon_status"] or here not in ceph_cluster.hosts("mon") or not now.is_running(here, "ceph-mon@" + here):
-        sys.stderr.write("admin_socket: exception getting command descriptions: [Errno 2] No such file or directory\n")
-        return 22
+        return fail("admin_socket: exception getting command descriptions: [Errno 2] No such file or directory\n", 22)
     names = now.quorum()
     state = "probing" if here not in names else "leader" if here == names[0] else "peon"
     ranks = [ceph_cluster.hosts("mon").index(name) for name in names]
@@ -506,8 +504,7 @@ def daemon(words):
 def tell(words, form):
     """Asks OSDs for the clients that watch an object. Only the first OSD of the object's group knows them."""
     if words != ["osd.*", "dump_watchers"]:
-        sys.stderr.write("not pretended here: tell %s\n" % " ".join(words))
-        return 22
+        return fail("not pretended here: tell %s\n" % " ".join(words), 22)
     now = Ceph.look()
     silent = [number for number in ceph_cluster.osds() if not now.osd(number)["up"]]
     for number in ceph_cluster.osds():
@@ -534,14 +531,12 @@ def watch(each):
 def rbd(arguments):
     words, form, _, _ = options(arguments)
     if words[:1] not in (["ls"], ["status"]) or len(words) != 2:
-        sys.stderr.write("rbd: not pretended here: %s\n" % " ".join(words))
-        return 22
+        return fail("rbd: not pretended here: %s\n" % " ".join(words), 22)
     pool = words[1].partition("/")[0]
     pools = {name: number for number, name in node_state.cluster()["pools"].items()}
     wait_until(lambda now: now.quorum())
     if pool not in pools:
-        sys.stderr.write("rbd: error opening pool '%s': (2) No such file or directory\n" % pool)
-        return 2
+        return fail("rbd: error opening pool '%s': (2) No such file or directory\n" % pool, 2)
     # Reads hang while the data cannot be reached.
     wait_until(lambda now: now.serves(pools[pool]))
     images = [each for each in node_state.cluster()["images"] if each.startswith(pool + "/")]
@@ -551,8 +546,7 @@ def rbd(arguments):
             print(compact(names) if form == "json" else "\n".join(names))
         return 0
     if words[1] not in images:
-        sys.stderr.write("rbd: error opening image %s: (2) No such file or directory\n" % words[1].partition("/")[2])
-        return 2
+        return fail("rbd: error opening image %s: (2) No such file or directory\n" % words[1].partition("/")[2], 2)
     return print_watchers(words[1], form)
 
 

@@ -8,16 +8,12 @@ import sys
 import cvm
 import inferred_vxvm
 import node_state
-import vcs
 import vx_files
 import vx_programs
+from cvm_changes import lock_key
+from exits import fail
 
 NOT_CONFIGURED = "Error: V-35-41: Cluster not configured for data sharing application\n"
-
-
-def refused(text, code=1):
-    sys.stderr.write(text)
-    return code
 
 
 def configured():
@@ -29,7 +25,7 @@ def configured():
 
 def cfscluster(arguments):
     if arguments != ["status"]:
-        return refused("  Error: V-35-1: cfscluster %s: not pretended here\n" % " ".join(arguments))
+        return fail("  Error: V-35-1: cfscluster %s: not pretended here\n" % " ".join(arguments))
     found = vx_programs.here()
     layout = node_state.cluster().get("cfsclusterLayout", "table")
     other = node_state.fault("cfscluster-layout")
@@ -54,7 +50,7 @@ def cfscluster(arguments):
 def cfsmntadm(arguments):
     words = [argument for argument in arguments if argument != "-v"]
     if words[:1] != ["display"]:
-        return refused("  Error: V-35-1: cfsmntadm %s: not pretended here\n" % " ".join(arguments))
+        return fail("  Error: V-35-1: cfsmntadm %s: not pretended here\n" % " ".join(arguments))
     found = vx_programs.here()
     wanted = [word for word in words[1:] if word.startswith("/")]
     nodes = [word for word in words[1:] if word in node_state.nodes()] or ([node_state.NODE] if "-v" not in arguments else node_state.nodes())
@@ -73,7 +69,7 @@ def cfsmntadm(arguments):
 
 def cfsdgadm(arguments):
     if arguments[:1] != ["display"]:
-        return refused("  Error: V-35-1: cfsdgadm %s: not pretended here\n" % " ".join(arguments))
+        return fail("  Error: V-35-1: cfsdgadm %s: not pretended here\n" % " ".join(arguments))
     for node in node_state.nodes():
         print("\n  Node Name : %s\n  DISK GROUP              ACTIVATION MODE" % node)
         for each in cvm.resources_of_type("CVMVolDg"):
@@ -88,7 +84,7 @@ def through_vcs(program, arguments):
     where = arguments[0] if arguments else ""
     resource = configured().get(where)
     if resource is None:
-        return refused(inferred_vxvm.CFS_UNKNOWN % where)
+        return fail(inferred_vxvm.CFS_UNKNOWN % where)
     nodes = arguments[1:] or node_state.nodes()
     code = 0
     for node in nodes:
@@ -113,7 +109,7 @@ def unmount_here(now, node, resource):
     where = resource["mountPoint"]
     mount = now.mount_at(node, where)
     if mount is not None:
-        if now.obstacle(mount, key=inferred_vxvm.CFS_VCS_KEY if now.lock_key(mount) else None, moves_primary=True) is not None:
+        if now.obstacle(mount, key=inferred_vxvm.CFS_VCS_KEY if lock_key(mount) else None, moves_primary=True) is not None:
             return 1, inferred_vxvm.CFS_UNMOUNT_FAILED % (where, node)
         now.unmount(mount)
     now.resource(resource["name"], node).update({"state": cvm.OFFLINE, "flags": []})
@@ -123,7 +119,7 @@ def unmount_here(now, node, resource):
 # By hand
 
 
-def umount(arguments, program):
+def umount(arguments):
     force = False
     key = None
     names = []
@@ -139,21 +135,21 @@ def umount(arguments, program):
         elif word in ("-t", "-V") and rest:
             rest.pop(0)
         elif word.startswith("-"):
-            return refused("umount: %s: not pretended here\n" % word)
+            return fail("umount: %s: not pretended here\n" % word)
         else:
             names.append(word)
     if len(names) != 1:
-        return refused("umount: bad usage\nTry 'umount --help' for more information.\n")
+        return fail("umount: bad usage\nTry 'umount --help' for more information.\n")
     return unmount_named(names[0].rstrip("/") or "/", force, key)
 
 
 def unmount_named(name, force, key):
     found = vx_programs.here()
     at = next((where for device, _, where, _ in vx_files.mounts(found, node_state.NODE) if name in (where, device)), None)
-    if at is None or found.mount_at(node_state.NODE, at) is None:
-        if at is None:
-            return refused(inferred_vxvm.CFS_NOT_MOUNTED % name, 32)
-        return refused("umount: %s: refused on a pretended node\n" % name)
+    if at is None:
+        return fail(inferred_vxvm.CFS_NOT_MOUNTED % name, 32)
+    if found.mount_at(node_state.NODE, at) is None:
+        return fail("umount: %s: refused on a pretended node\n" % name)
 
     def work(now):
         mount = now.mount_at(node_state.NODE, at)
@@ -166,7 +162,7 @@ def unmount_named(name, force, key):
         return why
 
     why = vx_programs.act(work)
-    return 0 if why is None else refused(why, 32)
+    return 0 if why is None else fail(why, 32)
 
 
 def mount(arguments):
@@ -187,16 +183,16 @@ def mount_cluster_file_system(found, arguments):
     known = {(where, "/dev/vx/dsk/" + name): name for where, name, _ in cvm.mount_definitions()}
     pair = (words[1].rstrip("/"), words[0]) if len(words) == 2 else None
     if pair not in known or "cluster" not in options.split(","):
-        return refused("mount: %s: refused on a pretended node: only its own cluster file systems can be mounted\n" % " ".join(arguments), 32)
+        return fail("mount: %s: refused on a pretended node: only its own cluster file systems can be mounted\n" % " ".join(arguments), 32)
     if found.mount_at(node_state.NODE, pair[0]) is not None:
-        return refused("UX:vxfs mount: ERROR: V-3-21264: %s is already mounted, %s is busy,\n\tor the allowable number of mount points has been exceeded.\n" % (pair[1], pair[0]), 32)
+        return fail("UX:vxfs mount: ERROR: V-3-21264: %s is already mounted, %s is busy,\n\tor the allowable number of mount points has been exceeded.\n" % (pair[1], pair[0]), 32)
     if not found.is_accessible(node_state.NODE, known[pair]):
-        return refused("UX:vxfs mount: ERROR: V-3-20003: Cannot open %s: No such device or address\n" % pair[1], 32)
+        return fail("UX:vxfs mount: ERROR: V-3-20003: Cannot open %s: No such device or address\n" % pair[1], 32)
     # Plain `-o cluster` means the default options. All nodes must mount with the same options.
     wanted = inferred_vxvm.CFS_OPTIONS if options == "cluster" else options
     for each in found.saved["mounts"]:
-        if each["mount"] == pair[0] and set(each["options"].split(",")) - {"mntlock=" + str(found_key(each))} != set(wanted.split(",")):
-            return refused(inferred_vxvm.CFS_OTHER_OPTIONS % pair, 32)
+        if each["mount"] == pair[0] and set(each["options"].split(",")) - {"mntlock=" + str(lock_key(each))} != set(wanted.split(",")):
+            return fail(inferred_vxvm.CFS_OTHER_OPTIONS % pair, 32)
 
     def work(now):
         now.mount(node_state.NODE, pair[0], known[pair], False)
@@ -206,23 +202,19 @@ def mount_cluster_file_system(found, arguments):
     return 0
 
 
-def found_key(mounted):
-    return next((option[len("mntlock="):] for option in mounted["options"].split(",") if option.startswith("mntlock=")), None)
-
-
 def fsclustadm(arguments):
     words = [argument for argument in arguments if argument != "-v"]
     if words == ["cfsdeinit"]:
         if vx_programs.here().mounts(node_state.NODE):
-            return refused(inferred_vxvm.CFS_STILL_MOUNTED)
+            return fail(inferred_vxvm.CFS_STILL_MOUNTED)
         vx_programs.act(lambda now: now.node(node_state.NODE).update({"cfs": False}))
         return 0
     if len(words) != 2 or words[0] not in ("showprimary", "setprimary", "listmount"):
-        return refused("UX:vxfs fsclustadm: ERROR: usage: fsclustadm [-v] showprimary|setprimary|listmount mount_point\n")
+        return fail("UX:vxfs fsclustadm: ERROR: usage: fsclustadm [-v] showprimary|setprimary|listmount mount_point\n")
     found = vx_programs.here()
     where = words[1].rstrip("/") or "/"
     if found.mount_at(node_state.NODE, where) is None:
-        return refused(inferred_vxvm.CFS_NOT_PRIMARY % words[1])
+        return fail(inferred_vxvm.CFS_NOT_PRIMARY % words[1])
     if words[0] == "showprimary":
         print(found.saved["primaries"].get(where))
     elif words[0] == "listmount":
@@ -240,7 +232,7 @@ def exportfs(arguments):
         vx_programs.act(lambda now: now.saved.update({"exports": [each for each in now.saved["exports"] if each["node"] != node_state.NODE or each["mount"] != where]}))
         return 0
     if arguments not in ([], ["-v"], ["-s"]):
-        return refused("exportfs: %s: not pretended here\n" % " ".join(arguments))
+        return fail("exportfs: %s: not pretended here\n" % " ".join(arguments))
     for each in found.saved["exports"]:
         if each["node"] == node_state.NODE:
             print("%-15s<world>" % each["mount"] if not arguments else "%-15s<world>(sync,wdelay,hide,no_subtree_check,sec=sys,rw,secure,root_squash,no_all_squash)" % each["mount"])
@@ -249,7 +241,7 @@ def exportfs(arguments):
 
 def losetup(arguments):
     if arguments not in ([], ["-a"], ["-l"], ["--all"], ["--list"]):
-        return refused("losetup: %s: refused on a pretended node\n" % " ".join(arguments))
+        return fail("losetup: %s: refused on a pretended node\n" % " ".join(arguments))
     found = vx_programs.here()
     loops = [each for each in found.saved["loops"] if each["node"] == node_state.NODE]
     if arguments in ([], ["-l"], ["--list"]):
@@ -264,12 +256,11 @@ def losetup(arguments):
 
 
 def main(program, arguments):
-    if program in ("cfscluster", "cfsmntadm", "cfsdgadm", "cfsmount", "cfsumount") and not vcs.groups():
-        return refused(NOT_CONFIGURED)
+    if program in ("cfscluster", "cfsmntadm", "cfsdgadm", "cfsmount", "cfsumount") and not cvm.groups():
+        return fail(NOT_CONFIGURED)
     if program in ("cfsmount", "cfsumount"):
         return through_vcs(program, arguments)
-    if program in ("umount", "vxumount"):
-        return umount(arguments, program)
     return {
-        "cfscluster": cfscluster, "cfsmntadm": cfsmntadm, "cfsdgadm": cfsdgadm, "fsclustadm": fsclustadm, "mount": mount, "exportfs": exportfs, "losetup": losetup,
+        "cfscluster": cfscluster, "cfsmntadm": cfsmntadm, "cfsdgadm": cfsdgadm, "fsclustadm": fsclustadm,
+        "mount": mount, "umount": umount, "vxumount": umount, "exportfs": exportfs, "losetup": losetup,
     }[program](arguments)

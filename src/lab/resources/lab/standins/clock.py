@@ -42,16 +42,10 @@ class Clock(units.Units):
         seen = node_state.signatures()
         now = node_state.now()
         self.at = min(self.at, now)
-        events = []
         for node in node_state.nodes():
             # A node that is new in graph.json has been up for long.
             self.saved["nodes"].setdefault(node, {"up": True, "bootedAt": None, "last": 0})
-            events += self._power_events(node, now)
-            if seen[node][1] != self.saved["seen"].get(node, [None, None])[1]:
-                moment = min(max(self.at, node_state.changed_at(node, "faults.json", now)), now)
-                events.append((moment, lambda node=node: self._faults_changed(node)))
-        self.saved["seen"] = seen
-        due = replay(self, self._settle, events, now)
+        due = replay(self, seen, now)
         self.saved["next"] = None if due == NEVER else due
 
     def _remember(self):
@@ -65,7 +59,7 @@ class Clock(units.Units):
                 node_state.write_json(os.path.join(node_state.node_dir(node), "services.json"), self.entries(node))
         node_state.write_json(graph.path(), self.saved)
 
-    def _power_events(self, node, now):
+    def power_events(self, node, now):
         """Returns the new events in a node's power.json: orderly stop, power off and boot."""
         known = self.saved["nodes"][node]
         power = node_state.power(node)
@@ -77,13 +71,13 @@ class Clock(units.Units):
         found = sorted(((moment, act) for moment, act in times if isinstance(moment, (int, float)) and moment > known["last"]), key=lambda each: each[0])
         is_on = power.get("power") == "on"
         runs = found[-1][1] == self._boot_node if found else known["up"]
-        stops = found[-1][1] == self._stop_node if found else known.get("stopping", False)
+        is_stopping = found[-1][1] == self._stop_node if found else known.get("stopping", False)
         # Somebody wrote the file without saying when.
-        if is_on != (runs or stops):
+        if is_on != (runs or is_stopping):
             found.append((max(changed, known["last"]), self._boot_node if is_on else self._cut_node))
         return [(max(moment, self.at), lambda moment=moment, act=act: act(node, moment)) for moment, act in found]
 
-    def _faults_changed(self, node):
+    def faults_changed(self, node):
         before = self.saved["faults"].get(node, {})
         switched = {}
         for name, parameters in node_state.faults(node).items():
@@ -132,7 +126,7 @@ class Clock(units.Units):
             if self.state(node, name) in (RUNNING, WAITING):
                 self.stop(node, name)
             self._forget_marks(node, name)
-        self._machines(node, lost=False)
+        self._end_guests(node, lost=False)
         known.update({"up": False, "stopping": True})
 
     def _cut_node(self, node, moment):
@@ -146,7 +140,7 @@ class Clock(units.Units):
                 self.brokers.leave(node, self.at, cut=True)
             entry.update({"state": STOPPED, "since": self.at})
             self._forget_marks(node, name)
-        self._machines(node, lost=True)
+        self._end_guests(node, lost=True)
         known["up"] = False
 
     def _boot_node(self, node, moment):
@@ -164,7 +158,7 @@ class Clock(units.Units):
         for mark in MARKS:
             entry.pop(mark, None)
 
-    def _machines(self, node, lost):
+    def _end_guests(self, node, lost):
         from domains import Domains
 
         with Domains(node) as domains:
@@ -172,7 +166,7 @@ class Clock(units.Units):
 
     # The clock
 
-    def _settle(self):
+    def settle(self):
         """Applies all events that are due at this moment. Returns the time of the next one."""
         changed = True
         while changed:
@@ -222,6 +216,6 @@ class Clock(units.Units):
         self._remember()
         self.at = max(self.at, node_state.now())
         work()
-        due = self._settle()
+        due = self.settle()
         self.saved["next"] = None if due == NEVER else min(due, self.saved["next"] or NEVER)
         self.write()

@@ -19,6 +19,7 @@ Effects, in the effects.jsonl of the node they happen to, with their objects:
     engine started, engine stopped                                                                  the node
 """
 import node_state
+from timeline import SavedState
 
 MEMBER = "member"
 JOINING = "joining"
@@ -43,10 +44,7 @@ def path():
 
 
 def disk_group(name):
-    for group in node_state.cluster().get("diskGroups", []):
-        if group["name"] == name:
-            return group
-    return None
+    return next((group for group in node_state.cluster().get("diskGroups", []) if group["name"] == name), None)
 
 
 def shared_groups():
@@ -56,22 +54,20 @@ def shared_groups():
 def volume(name):
     """Returns the definition of group/volume, or None."""
     group, _, rest = name.partition("/")
-    for each in (disk_group(group) or {"volumes": []})["volumes"]:
-        if each["name"] == rest:
-            return each
-    return None
+    return next((each for each in (disk_group(group) or {"volumes": []})["volumes"] if each["name"] == rest), None)
+
+
+def groups():
+    return node_state.cluster().get("groups", [])
 
 
 def group(name):
-    for each in node_state.cluster().get("groups", []):
-        if each["name"] == name:
-            return each
-    return None
+    return next((each for each in groups() if each["name"] == name), None)
 
 
 def resource(name):
     """Returns (group, resource) for a resource's name, or (None, None) if it is unknown."""
-    for each in node_state.cluster().get("groups", []):
+    for each in groups():
         for found in each["resources"]:
             if found["name"] == name:
                 return each, found
@@ -79,7 +75,7 @@ def resource(name):
 
 
 def resources_of_type(kind):
-    return [found for each in node_state.cluster().get("groups", []) for found in each["resources"] if found["type"] == kind]
+    return [found for each in groups() for found in each["resources"] if found["type"] == kind]
 
 
 def has_vcs():
@@ -97,27 +93,11 @@ def mount_definitions():
     return found + [(each["mountPoint"], each["volume"], each["name"]) for each in resources_of_type("CFSMount")]
 
 
-class Cvm:
-    def __init__(self, saved):
-        self.saved = saved
-        self.at = saved["at"]
-
+class Cvm(SavedState):
     # Reading
-
-    def is_current(self):
-        due = self.saved["next"]
-        return self.saved["seen"] == node_state.signatures() and (due is None or node_state.now() < due)
 
     def node(self, name):
         return self.saved["nodes"][name]
-
-    def fault(self, node, name):
-        """Returns the start time and parameters of a fault, or None if it is off."""
-        return self.saved["faults"].get(node, {}).get(name)
-
-    def parameters(self, node, name):
-        found = self.fault(node, name)
-        return None if found is None else found["parameters"]
 
     def anywhere(self, name):
         """(node, fault) for each node on which a fault is switched on."""
@@ -156,10 +136,7 @@ class Cvm:
         return [each for each in self.saved["mounts"] if each["node"] == node]
 
     def mount_at(self, node, where):
-        for each in self.mounts(node):
-            if each["mount"] == where:
-                return each
-        return None
+        return next((each for each in self.mounts(node) if each["mount"] == where), None)
 
     def mounted_on(self, where):
         """The nodes on which a cluster file system is mounted."""

@@ -13,6 +13,10 @@ BACKUP_PROGRAM = "dsmc"
 RECOVERY_IN_PROGRESS = "recovery in progress"
 
 
+def lock_key(mount):
+    return next((option[len("mntlock="):] for option in mount["options"].split(",") if option.startswith("mntlock=")), None)
+
+
 class Changes(cvm.Cvm):
     """Changes the cluster at the moment `at`."""
 
@@ -37,12 +41,6 @@ class Changes(cvm.Cvm):
         self.add_mount(node, where, volume, by_vcs)
         self.tell("mounted", where, node)
 
-    def lock_key(self, mount):
-        for option in mount["options"].split(","):
-            if option.startswith("mntlock="):
-                return option[len("mntlock="):]
-        return None
-
     def checkpoints_of(self, mount):
         return [each for each in self.mounts(mount["node"]) if each.get("checkpoint") and each["volume"] == mount["volume"]]
 
@@ -58,7 +56,7 @@ class Changes(cvm.Cvm):
     def obstacle(self, mount, force=False, key=None, moves_primary=False):
         """Returns umount's error text, or None if the file system can be unmounted."""
         where = mount["mount"]
-        locked = self.lock_key(mount)
+        locked = lock_key(mount)
         if locked is not None and locked != key:
             return inferred_vxvm.CFS_LOCKED % where if key is None else inferred_vxvm.CFS_WRONG_KEY % where
         if self.exports_of(mount) or (not mount.get("checkpoint") and self.checkpoints_of(mount)):
@@ -177,7 +175,7 @@ class Changes(cvm.Cvm):
             self.saved[each] = [thing for thing in self.saved[each] if thing["node"] != node]
         return lost
 
-    def may_join(self, node):
+    def join_refusal(self, node):
         """Returns why a join is refused at once, or None."""
         refused = self.parameters(node, "join-refused")
         if refused is not None:

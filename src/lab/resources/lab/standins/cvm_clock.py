@@ -5,6 +5,7 @@ There is one reconfiguration at a time. A leave that waits for volumes to close 
 """
 import cvm
 import cvm_faults
+import inferred_vxvm
 import node_state
 import vcs
 from cvm import ABORTING, JOINING, MEMBER, OUT
@@ -44,14 +45,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
         seen = node_state.signatures()
         now = node_state.now()
         self.at = min(self.at, now)
-        events = []
-        for node in node_state.nodes():
-            events += self._power_events(node, now)
-            if seen[node][1] != self.saved["seen"].get(node, [None, None])[1]:
-                moment = min(max(self.at, node_state.changed_at(node, "faults.json", now)), now)
-                events.append((moment, lambda node=node: self.faults_changed(node)))
-        due = replay(self, self.settle, events, now)
-        self.saved["seen"] = seen
+        due = replay(self, seen, now)
         self.saved["next"] = None if due == NEVER else due
 
     def write(self):
@@ -63,7 +57,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
             vx_files.write(self, node)
         self.switch_off_crashed()
 
-    def _power_events(self, node, now):
+    def power_events(self, node, now):
         """Returns the new events in a node's power.json. The others see the shutdown of a member as a crash."""
         known = self.node(node)
         power = node_state.power(node)
@@ -152,7 +146,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
             return None
         self.tell("join begun", node, node)
         # The others have not yet taken out what is left of it.
-        refused = RECOVERY_IN_PROGRESS if node in self.saved["members"] else self.may_join(node)
+        refused = RECOVERY_IN_PROGRESS if node in self.saved["members"] else self.join_refusal(node)
         if refused is not None:
             self._refuse_join(node, refused)
             return refused
@@ -239,8 +233,6 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
         return entry["kind"] in ("crash", "abort") or (entry["kind"] == "leave" and bool(running["tooLate"]))
 
     def _begin(self, entry, seconds):
-        import inferred_vxvm
-
         self.saved["seqnum"] += inferred_vxvm.SEQNUM_STEP
         ends = self.in_a_while(seconds)
         if entry["kind"] == "foreign":
@@ -291,7 +283,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
 
     def _joined(self, node):
         known = self.node(node)
-        refused = self.may_join(node)
+        refused = self.join_refusal(node)
         if refused is not None:
             self._refuse_join(node, refused)
             self.cluster_joined(node, False)

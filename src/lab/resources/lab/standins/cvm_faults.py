@@ -167,7 +167,8 @@ class Faults(Changes):
             return True
         for node in node_state.nodes():
             if self.fault(node, "crash-while-leaving") is not None and self.is_up(node) and self.node(node)["leave"] is not None:
-                self._lose_power(node)
+                self.node(node)["crashed"] = True
+                self.cut(node, self.at)
                 return True
         return False
 
@@ -184,10 +185,6 @@ class Faults(Changes):
         fault = self.fault(node, "volume-reopened")
         if fault is not None and not fault.get("over") and fault["parameters"].get("when") == "leave":
             self._reopen(node)
-
-    def _lose_power(self, node):
-        self.node(node)["crashed"] = True
-        self.cut(node, self.at)
 
     def switch_off_crashed(self):
         """Asks the lab to switch off the crashed nodes. That may kill this program, so save everything else first."""

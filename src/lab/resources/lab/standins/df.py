@@ -8,7 +8,9 @@ import sys
 
 import inferred
 import node_state
-from mounts import KIB, behind, is_stale, table, vpools_here, wait_if_hung
+import paths
+from exits import fail
+from mounts import KIB, is_stale, table, vpool_of, vpools_here, wait_if_hung
 
 BLOCK_SIZES = {"1": 1, "K": KIB, "1K": KIB, "M": KIB * KIB, "1M": KIB * KIB}
 
@@ -16,32 +18,21 @@ BLOCK_SIZES = {"1": 1, "K": KIB, "1K": KIB, "M": KIB * KIB, "1M": KIB * KIB}
 def _node_path(argument):
     """The node's own name for a path that may be relative to the login directory."""
     plain = os.path.normpath(argument if argument.startswith("/") else os.path.join(os.getcwd(), argument))
-    if plain == node_state.ROOT or plain.startswith(node_state.ROOT + "/"):
+    if paths.is_inside(plain, node_state.ROOT):
         plain = plain[len(node_state.ROOT):] or "/"
-    elif plain == node_state.NODE_DIR or plain.startswith(node_state.NODE_DIR + "/"):
+    elif paths.is_inside(plain, node_state.NODE_DIR):
         plain = "/root"
     return plain
 
 
 def _entry_for(path):
-    best = None
-    for entry in table():
-        where = entry[3]
-        if path == where or path.startswith(where.rstrip("/") + "/"):
-            if best is None or len(where) > len(best[3]):
-                best = entry
-    return best
+    """Returns the innermost file system that holds the path, or None."""
+    holding = [entry for entry in table() if paths.is_inside(path, entry[3].rstrip("/"))]
+    return max(holding, key=lambda entry: len(entry[3]), default=None)
 
 
 def _exists(path):
-    import paths
-
-    if path == "/root":
-        return True
-    try:
-        return os.path.lexists(paths.locate(path))
-    except (paths.Outside, paths.Stale):
-        return False
+    return path == "/root" or paths.exists(path)
 
 
 def _human(kib):
@@ -124,7 +115,7 @@ def _df_rows(wanted):
     """Returns (file system, argument) for each row, and the exit code. Complains about stale and missing paths."""
     code = 0
     rows = []
-    for vpool in vpools_here() if not wanted else [behind(_node_path(argument)) for argument in wanted]:
+    for vpool in vpools_here() if not wanted else [vpool_of(_node_path(argument)) for argument in wanted]:
         if vpool is not None:
             wait_if_hung(vpool)
             if is_stale(vpool):
@@ -132,7 +123,7 @@ def _df_rows(wanted):
                 code = 1
     for argument in wanted:
         path = _node_path(argument)
-        if behind(path) is not None and is_stale(behind(path)):
+        if vpool_of(path) is not None and is_stale(vpool_of(path)):
             continue
         if not _exists(path):
             sys.stderr.write("df: %s: No such file or directory\n" % argument)
@@ -140,7 +131,7 @@ def _df_rows(wanted):
         else:
             rows.append((_entry_for(path), argument))
     if not wanted:
-        rows = [(entry, "-") for entry in table() if behind(entry[3]) is None or not is_stale(behind(entry[3]))]
+        rows = [(entry, "-") for entry in table() if vpool_of(entry[3]) is None or not is_stale(vpool_of(entry[3]))]
     return rows, code
 
 
@@ -200,8 +191,7 @@ def findmnt(arguments):
         known = {"TARGET": where, "SOURCE": source, "FSTYPE": kind, "OPTIONS": options, "SIZE": _human(total), "USED": _human(used), "AVAIL": _human(total - used)}
         for column in columns:
             if column not in known:
-                sys.stderr.write("findmnt: unknown column: %s\n" % column)
-                return 1
+                return fail("findmnt: unknown column: %s\n" % column)
         grid.append([known[column] for column in columns])
     widths = [max(len(row[i]) for row in grid) for i in range(len(columns))]
     for row in grid:
@@ -213,15 +203,13 @@ def mountpoint(arguments):
     quiet = "-q" in arguments
     names = [argument for argument in arguments if not argument.startswith("-")]
     if len(names) != 1:
-        sys.stderr.write("mountpoint: bad usage\nTry 'mountpoint --help' for more information.\n")
-        return 1
+        return fail("mountpoint: bad usage\nTry 'mountpoint --help' for more information.\n")
     path = _node_path(names[0])
-    vpool = behind(path)
+    vpool = vpool_of(path)
     if vpool is not None:
         wait_if_hung(vpool)
         if is_stale(vpool):
-            sys.stderr.write("mountpoint: %s: %s\n" % (names[0], os.strerror(errno.ENOTCONN)))
-            return 1
+            return fail("mountpoint: %s: %s\n" % (names[0], os.strerror(errno.ENOTCONN)))
     if not _exists(path):
         if not quiet:
             sys.stderr.write("mountpoint: %s: No such file or directory\n" % names[0])

@@ -4,6 +4,7 @@ import sys
 
 import inferred
 import node_state
+from exits import fail
 
 FORMAT = "${Package} ${Version}\\n"
 
@@ -21,8 +22,7 @@ def installed():
 def main(program, arguments):
     rest = list(arguments)
     if not rest or rest.pop(0) not in ("-W", "--show") or rest[:1] not in (["-f"], ["--showformat"]) or rest[1:2] != [FORMAT]:
-        sys.stderr.write("dpkg-query: error: only -W -f '%s' is pretended\n" % FORMAT)
-        return 2
+        return fail("dpkg-query: error: only -W -f '%s' is pretended\n" % FORMAT, 2)
     found, missing = set(), []
     packages = installed()
     for pattern in rest[2:] or ["*"]:

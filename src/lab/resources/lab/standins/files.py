@@ -10,6 +10,7 @@ import sys
 
 import node_state
 import paths
+from exits import fail
 
 # For each program: options whose value is text; options whose value is a path; leading operands that are text; prints names?
 TEXT, PATHS, LEADING, NAMES = range(4)
@@ -185,7 +186,7 @@ def changing(real, program, command, environment, mapping):
     watch.note_all(program, mapping.pairs)
     refused = watch.refused() if program not in ("rm", "rmdir", "find") else None
     if refused is not None:
-        return vpools.input_output(program, refused)
+        return vpools.complain(program, refused, errno.EIO)
     code = run_and_rename(real, command, environment)
     watch.tell()
     return code
@@ -194,18 +195,16 @@ def changing(real, program, command, environment, mapping):
 def main(program, arguments):
     real = real_program(program)
     if real is None:
-        sys.stderr.write("%s: this machine does not have it\n" % program)
-        return 127
+        return fail("%s: this machine does not have it\n" % program, 127)
     mapping = Mapping(program)
     try:
         command = [program] + ArgumentReader(program, arguments, mapping).mapped()
     except paths.Outside as outside:
-        sys.stderr.write("%s: %s: Permission denied (outside of the pretended node)\n" % (program, outside))
-        return 1
+        return fail("%s: %s: Permission denied (outside of the pretended node)\n" % (program, outside))
     except paths.Stale as stale:
         import vpools
 
-        return vpools.stale(program, stale)
+        return vpools.complain(program, stale, errno.ENOTCONN)
     return run_mapped(real, program, arguments, command, mapping)
 
 
@@ -213,8 +212,7 @@ def run_mapped(real, program, arguments, command, mapping):
     environment = dict(os.environ, TMPDIR=node_state.ROOT + "/tmp") if program in ("mktemp", "sort") else os.environ
     protected = {os.path.realpath(node_state.ROOT), os.path.realpath(node_state.NODE_DIR)}
     if program in ("rm", "mv", "rmdir") and any(os.path.realpath(each) in protected for each in command[1:]):
-        sys.stderr.write("%s: it is dangerous to operate on '/'\n" % program)
-        return 1
+        return fail("%s: it is dangerous to operate on '/'\n" % program)
     if (program in CHANGING or (program == "find" and "-delete" in arguments)) and any(path.startswith("/mnt/") for path, _ in mapping.pairs):
         return changing(real, program, command, environment, mapping)
     shape = SHAPES.get(program, ("", "", 0, True))

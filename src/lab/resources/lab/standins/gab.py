@@ -3,12 +3,11 @@
 A membership is positional: a node that is missing leaves a blank. A port that this node has not opened is not shown. Port f, that of CFS,
 stays open when a node leaves CVM: only `fsclustadm cfsdeinit` closes it.
 """
-import sys
-
 import cvm
 import inferred_vxvm
 import node_state
 import vx_programs
+from exits import fail
 
 
 def ports(found):
@@ -30,8 +29,7 @@ def ports(found):
 
 def gabconfig(arguments):
     if arguments != ["-a"]:
-        sys.stderr.write("GAB gabconfig ERROR: %s: not pretended here\n" % " ".join(arguments))
-        return 1
+        return fail("GAB gabconfig ERROR: %s: not pretended here\n" % " ".join(arguments))
     found = vx_programs.here()
     print("GAB Port Memberships")
     print("=" * 63)
@@ -47,12 +45,10 @@ def gabconfig(arguments):
 
 def vxfenadm(arguments):
     if arguments != ["-d"]:
-        sys.stderr.write("VXFEN vxfenadm ERROR: %s: not pretended here\n" % " ".join(arguments))
-        return 1
+        return fail("VXFEN vxfenadm ERROR: %s: not pretended here\n" % " ".join(arguments))
     found = vx_programs.here()
     if not cvm.has_vcs():
-        sys.stderr.write(inferred_vxvm.GAB_NO_FENCING)
-        return 1
+        return fail(inferred_vxvm.GAB_NO_FENCING)
     up = [name for name in node_state.nodes() if found.is_up(name)]
     fencing = bool(found.anywhere("fencing-in-progress"))
     print("\nI/O Fencing Cluster Information:")

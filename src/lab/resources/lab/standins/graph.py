@@ -9,6 +9,7 @@ import os
 import inferred
 import node_state
 from node_state import RUNNING
+from timeline import SavedState
 
 FRAMEWORK = "ovs-watcher-framework"
 VOLUMEDRIVER = "ovs-watcher-volumedriver"
@@ -32,10 +33,9 @@ def begin(moment):
     }
 
 
-class Graph:
+class Graph(SavedState):
     def __init__(self, saved):
-        self.saved = saved if saved is not None else begin(node_state.now())
-        self.at = self.saved["at"]
+        super().__init__(saved if saved is not None else begin(node_state.now()))
         self._brokers = None
         self._entries = {}
 
@@ -68,14 +68,6 @@ class Graph:
 
     def is_running(self, node, name):
         return self.state(node, name) == RUNNING
-
-    def fault(self, node, name):
-        """Returns the start time and parameters of a fault, or None if it is off."""
-        return self.saved["faults"].get(node, {}).get(name)
-
-    def parameters(self, node, name):
-        found = self.fault(node, name)
-        return None if found is None else found["parameters"]
 
     def arakoon_nodes(self, database):
         return [master for master in node_state.nodes("master") if "ovs-arakoon-" + database in self.entries(master)]
@@ -117,10 +109,6 @@ class Graph:
 
     def is_stale(self, node, vpool):
         return self.is_mounted(node, vpool) and self.entries(node)["ovs-volumedriver_" + vpool].get("stale", False)
-
-    def is_current(self):
-        due = self.saved["next"]
-        return self.saved["seen"] == node_state.signatures() and (due is None or node_state.now() < due)
 
     # Who waits for whom
 

@@ -11,6 +11,7 @@ import inferred_vxvm
 import node_state
 import vcs
 import vx_programs
+from exits import fail
 
 PROMPTING = {"PromptClusStop": ("-all",), "PromptLocal": ("-local",), "PromptAlways": ("-all", "-local", "-sys")}
 
@@ -24,12 +25,7 @@ def engine():
     return found
 
 
-def refused(text):
-    sys.stderr.write(text)
-    return 1
-
-
-def table(kind, rows):
+def print_table(kind, rows):
     """The display of objects' attributes; `rows` are (object, attribute, system, value)."""
     print("%-12s %-21s %-10s %s" % ("#" + kind, "Attribute", "System", "Value"))
     for row in rows:
@@ -56,7 +52,7 @@ def options(arguments, *known):
 
 def hastatus(arguments):
     if not arguments or not "-summary".startswith(arguments[0]) or len(arguments[0]) < 4:
-        return refused("VCS ERROR V-16-1-10000 hastatus %s: not pretended here\n" % " ".join(arguments))
+        return fail("VCS ERROR V-16-1-10000 hastatus %s: not pretended here\n" % " ".join(arguments))
     found = engine()
     if found is None:
         return 1
@@ -64,7 +60,7 @@ def hastatus(arguments):
     for node in node_state.nodes():
         print("A  %-20s %-20s %-20d" % (node, found.engine(node), 0))
     print("\n-- GROUP STATE\n-- %-15s %-20s %-10s %-15s %-15s\n" % ("Group", "System", "Probed", "AutoDisabled", "State"))
-    for group in vcs.groups():
+    for group in cvm.groups():
         for node in node_state.nodes():
             print("B  %-15s %-20s %-10s %-15s %-15s" % (group["name"], node, "Y" if found.engine(node) == cvm.RUNNING else "N", "N", found.group_state(group["name"], node)))
     _section(inferred_vxvm.HASTATUS_FROZEN, ["C  %s" % name for name in found.saved["frozen"]])
@@ -74,7 +70,7 @@ def hastatus(arguments):
 
 def print_resource_sections(found):
     failed, offlining, onlining = [], [], []
-    for group in vcs.groups():
+    for group in cvm.groups():
         for each in group["resources"]:
             for node in node_state.nodes():
                 place = "%-15s %-20s %-20s %-20s" % (group["name"], each["type"], each["name"], node)
@@ -107,20 +103,17 @@ def internal_state(found, name, node):
 # hares
 
 
-def hares(arguments):
+def hares(found, arguments):
     words, given = options(arguments[1:], "-sys", "-attribute")
     verb = arguments[0] if arguments else ""
-    found = engine()
-    if found is None:
-        return 1
-    names = [each["name"] for group in vcs.groups() for each in group["resources"]]
+    names = [each["name"] for group in cvm.groups() for each in group["resources"]]
     unknown = [word for word in words[:1 if verb in ("-value", "-clear") else None] if word not in names and "=" not in word]
     if unknown:
-        return refused(inferred_vxvm.VCS_NO_RESOURCE % unknown[0])
+        return fail(inferred_vxvm.VCS_NO_RESOURCE % unknown[0])
     systems = given.get("-sys") or node_state.nodes()
     wrong = [each for each in systems if each not in node_state.nodes()]
     if wrong:
-        return refused(inferred_vxvm.VCS_NO_SYSTEM % wrong[0])
+        return fail(inferred_vxvm.VCS_NO_SYSTEM % wrong[0])
     return hares_verb(found, arguments, verb, words, given, names, systems)
 
 
@@ -132,20 +125,20 @@ def hares_verb(found, arguments, verb, words, given, names, systems):
         if len(words) == 1 and len(systems) == 1 and inferred_vxvm.VCS_BARE_STATE:
             print(found.resource_state(words[0], systems[0]))
             return 0
-        table("Resource", [(name, "State", node, found.resource_state(name, node)) for name in wanted for node in systems])
+        print_table("Resource", [(name, "State", node, found.resource_state(name, node)) for name in wanted for node in systems])
         return 0
     if verb == "-display":
         rows = [row for name in wanted for row in resource_rows(found, name, systems)]
-        table("Resource", [row for row in rows if not given.get("-attribute") or row[1] in given["-attribute"]])
+        print_table("Resource", [row for row in rows if not given.get("-attribute") or row[1] in given["-attribute"]])
         return 0
     if verb == "-value" and len(words) >= 2:
-        return _value(resource_rows(found, words[0], systems), words[1], words[2:] or given.get("-sys") or [])
+        return print_value(resource_rows(found, words[0], systems), words[1], words[2:] or given.get("-sys") or [])
     if verb == "-dep":
         return print_dependencies(words)
     if verb == "-clear" and len(words) == 1:
         vx_programs.act(lambda now: now.clear(words, systems))
         return 0
-    return refused("VCS ERROR V-16-1-10000 hares %s: not pretended here\n" % " ".join(arguments))
+    return fail("VCS ERROR V-16-1-10000 hares %s: not pretended here\n" % " ".join(arguments))
 
 
 def list_resources(words, names, systems):
@@ -159,7 +152,7 @@ def list_resources(words, names, systems):
 
 def print_dependencies(words):
     print("%-12s %-20s %s" % ("#Group", "Parent", "Child"))
-    for group in vcs.groups():
+    for group in cvm.groups():
         for each in group["resources"]:
             for child in each["requires"]:
                 if not words or each["name"] in words or child in words:
@@ -194,26 +187,23 @@ def resource_rows(found, name, systems):
     return rows
 
 
-def _value(rows, attribute, systems):
+def print_value(rows, attribute, systems):
     for name, known, system, value in rows:
         if known == attribute and (not systems or system in systems or system == "global"):
             print(value)
             return 0
-    return refused("VCS WARNING V-16-1-10131 Attribute %s does not exist\n" % attribute)
+    return fail("VCS WARNING V-16-1-10131 Attribute %s does not exist\n" % attribute)
 
 
 # hasys and haclus
 
 
-def hasys(arguments):
+def hasys(found, arguments):
     words, given = options(arguments[1:], "-attribute", "-sys")
     verb = arguments[0] if arguments else ""
-    found = engine()
-    if found is None:
-        return 1
     unknown = [word for word in words[:1 if verb == "-value" else None] if word not in node_state.nodes()]
     if unknown:
-        return refused(inferred_vxvm.VCS_NO_SYSTEM % unknown[0])
+        return fail(inferred_vxvm.VCS_NO_SYSTEM % unknown[0])
     return hasys_verb(found, arguments, verb, words, given)
 
 
@@ -226,18 +216,18 @@ def hasys_verb(found, arguments, verb, words, given):
         if len(words) == 1:
             print(found.engine(words[0]))
             return 0
-        table("System", [(node, "SysState", "", found.engine(node)) for node in wanted])
+        print_table("System", [(node, "SysState", "", found.engine(node)) for node in wanted])
         return 0
     if verb == "-display":
         rows = [row for node in wanted for row in system_rows(found, node)]
-        table("System", [row for row in rows if not given.get("-attribute") or row[1] in given["-attribute"]])
+        print_table("System", [row for row in rows if not given.get("-attribute") or row[1] in given["-attribute"]])
         return 0
     if verb == "-value" and len(words) == 2:
-        return _value(system_rows(found, words[0]), words[1], [])
+        return print_value(system_rows(found, words[0]), words[1], [])
     if verb == "-nodeid":
-        table("System", [(node, "NodeId", "", str(cvm.llt_id(node))) for node in wanted])
+        print_table("System", [(node, "NodeId", "", str(cvm.llt_id(node))) for node in wanted])
         return 0
-    return refused("VCS ERROR V-16-1-10000 hasys %s: not pretended here\n" % " ".join(arguments))
+    return fail("VCS ERROR V-16-1-10000 hasys %s: not pretended here\n" % " ".join(arguments))
 
 
 def system_rows(found, node):
@@ -251,17 +241,14 @@ def system_rows(found, node):
     return [(node, name, "", value) for name, value in values.items()]
 
 
-def haclus(arguments):
-    found = engine()
-    if found is None:
-        return 1
+def haclus(found, arguments):
     values = {
         "Administrators": "admin", "ClusState": "RUNNING", "ClusterName": node_state.cluster()["name"], "CounterInterval": "5", "EngineShutdown": found.saved["engineShutdown"],
         "GlobalCounter": str(int(node_state.now()) % 1000000), "ReadOnly": "1", "UseFence": "SCSI3", "VCSMode": "7",
     }
     rows = [("", name, "", value) for name, value in values.items()]
     if arguments[:1] == ["-value"] and len(arguments) == 2:
-        return _value(rows, arguments[1], [])
+        return print_value(rows, arguments[1], [])
     if arguments[:1] == ["-state"]:
         print("RUNNING")
         return 0
@@ -270,7 +257,7 @@ def haclus(arguments):
         for name, value in values.items():
             print(("%-21s %s" % (name, value)).rstrip())
         return 0
-    return refused("VCS ERROR V-16-1-10000 haclus %s: not pretended here\n" % " ".join(arguments))
+    return fail("VCS ERROR V-16-1-10000 haclus %s: not pretended here\n" % " ".join(arguments))
 
 
 # The engine
@@ -278,7 +265,7 @@ def haclus(arguments):
 
 def hastart(arguments):
     if vx_programs.here().engine(node_state.NODE) in (cvm.RUNNING, cvm.LEAVING):
-        return refused("VCS ERROR V-16-1-11033 GAB open failed. Had already running?\n")
+        return fail("VCS ERROR V-16-1-11033 GAB open failed. Had already running?\n")
     vx_programs.act(lambda now: now.node(node_state.NODE).update({"engineStartsAt": now.in_a_while(vcs.ENGINE_START_SECONDS)}))
     return 0
 
@@ -289,21 +276,21 @@ def hastop(arguments):
         return 1
     where = next((word for word in ("-local", "-all", "-sys") if word in arguments), None)
     if where is None:
-        return refused("VCS ERROR V-16-1-10000 hastop %s: usage: hastop -local [-force | -evacuate | -noautodisable]\n" % " ".join(arguments))
+        return fail("VCS ERROR V-16-1-10000 hastop %s: usage: hastop -local [-force | -evacuate | -noautodisable]\n" % " ".join(arguments))
     force = "-force" in arguments
     nodes = {"-local": [node_state.NODE], "-all": node_state.nodes()}.get(where) or arguments[arguments.index("-sys") + 1:][:1]
     if any(node not in node_state.nodes() for node in nodes) or not nodes:
-        return refused(inferred_vxvm.VCS_NO_SYSTEM % " ".join(nodes))
+        return fail(inferred_vxvm.VCS_NO_SYSTEM % " ".join(nodes))
     if not force and not (where == "-local" and "-evacuate" in arguments and "-noautodisable" in arguments):
         value = found.saved["engineShutdown"]
         if value == "Disable" or (value == "DisableClusStop" and where == "-all"):
-            return refused(inferred_vxvm.VCS_STOP_DISABLED % value)
+            return fail(inferred_vxvm.VCS_STOP_DISABLED % value)
         if where in PROMPTING.get(value, ()) and not agreed():
             return 0
     if not force:
-        waiting = next((each for each in (found.waiting_for_administrator(group["name"]) for group in vcs.groups()) if each is not None), None)
+        waiting = next((each for each in (found.waiting_for_administrator(group["name"]) for group in cvm.groups()) if each is not None), None)
         if waiting is not None:
-            return refused(inferred_vxvm.VCS_STOP_ADMIN_WAIT % waiting)
+            return fail(inferred_vxvm.VCS_STOP_ADMIN_WAIT % waiting)
     return stop_engines(nodes, force, "-evacuate" in arguments)
 
 
@@ -330,4 +317,8 @@ def agreed():
 
 
 def main(program, arguments):
-    return {"hastatus": hastatus, "hares": hares, "hasys": hasys, "haclus": haclus, "hastart": hastart, "hastop": hastop}[program](arguments)
+    queries = {"hares": hares, "hasys": hasys, "haclus": haclus}
+    if program in queries:
+        found = engine()
+        return 1 if found is None else queries[program](found, arguments)
+    return {"hastatus": hastatus, "hastart": hastart, "hastop": hastop}[program](arguments)

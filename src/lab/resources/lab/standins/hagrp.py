@@ -2,7 +2,6 @@
 
 -offline, -online and -switch only begin it and return at once. A frozen group is left as it is without a word.
 """
-import sys
 import time
 
 import cvm
@@ -11,42 +10,43 @@ import inferred_vxvm
 import node_state
 import vcs
 import vx_programs
+from exits import fail
 
 
 def main(program, arguments):
     verb = arguments[0] if arguments else ""
-    words, given = hacli.options([argument for argument in arguments[1:]], "-sys", "-attribute", "-to", "-time")
+    words, given = hacli.options(arguments[1:], "-sys", "-attribute", "-to", "-time")
     found = hacli.engine()
     if found is None:
         return 1
-    names = [each["name"] for each in vcs.groups()]
+    names = [each["name"] for each in cvm.groups()]
     many = verb in ("-state", "-display", "-dep", "-list")
     unknown = [word for word in (words if many else words[:1]) if word not in names and "=" not in word]
     if unknown:
-        return hacli.refused(inferred_vxvm.VCS_NO_GROUP % unknown[0])
+        return fail(inferred_vxvm.VCS_NO_GROUP % unknown[0])
     systems = given.get("-sys", [])
     wrong = [each for each in systems + given.get("-to", []) if each not in node_state.nodes()]
     if wrong:
-        return hacli.refused(inferred_vxvm.VCS_NO_SYSTEM % wrong[0])
+        return fail(inferred_vxvm.VCS_NO_SYSTEM % wrong[0])
     if verb in READING:
         return READING[verb](found, words, given, systems or node_state.nodes())
     if verb in ACTING and words:
         return ACTING[verb](found, words, given, systems)
-    return hacli.refused("VCS ERROR V-16-1-10000 hagrp %s: not pretended here\n" % " ".join(arguments))
+    return fail("VCS ERROR V-16-1-10000 hagrp %s: not pretended here\n" % " ".join(arguments))
 
 
 def state(found, words, given, systems):
     if len(words) == 1 and len(systems) == 1 and inferred_vxvm.VCS_BARE_STATE:
         print(found.group_state(words[0], systems[0]))
         return 0
-    names = words or [each["name"] for each in vcs.groups()]
-    hacli.table("Group", [(name, "State", node, "|%s|" % found.group_state(name, node)) for name in names for node in systems])
+    names = words or [each["name"] for each in cvm.groups()]
+    hacli.print_table("Group", [(name, "State", node, "|%s|" % found.group_state(name, node)) for name in names for node in systems])
     return 0
 
 
 def listing(found, words, given, systems):
     conditions = [word.partition("=") for word in words]
-    for each in vcs.groups():
+    for each in cvm.groups():
         values = {"Parallel": "1" if each["parallel"] else "0"}
         if all(values.get(key, value) == value for key, _, value in conditions):
             for node in systems:
@@ -55,9 +55,9 @@ def listing(found, words, given, systems):
 
 
 def display(found, words, given, systems):
-    names = words or [each["name"] for each in vcs.groups()]
+    names = words or [each["name"] for each in cvm.groups()]
     wanted = given.get("-attribute")
-    hacli.table("Group", [row for name in names for row in rows(found, name, systems) if not wanted or row[1] in wanted])
+    hacli.print_table("Group", [row for name in names for row in rows(found, name, systems) if not wanted or row[1] in wanted])
     return 0
 
 
@@ -83,14 +83,14 @@ def rows(found, name, systems):
 
 def value(found, words, given, systems):
     if len(words) < 2:
-        return hacli.refused("VCS ERROR V-16-1-10000 usage: hagrp -value group attribute [system]\n")
+        return fail("VCS ERROR V-16-1-10000 usage: hagrp -value group attribute [system]\n")
     wanted = words[2:] or given.get("-sys") or node_state.nodes()[:1]
-    return hacli._value(rows(found, words[0], node_state.nodes()), words[1], wanted)
+    return hacli.print_value(rows(found, words[0], node_state.nodes()), words[1], wanted)
 
 
 def dependencies(found, words, given, systems):
     print("%-12s %-12s %s" % ("#Parent", "Child", "Relationship"))
-    for each in vcs.groups():
+    for each in cvm.groups():
         for child in each["requires"]:
             if not words or each["name"] in words or child in words:
                 print("%-12s %-12s online local firm" % (each["name"], child))
@@ -106,26 +106,23 @@ def resources(found, words, given, systems):
 def wait(found, words, given, systems):
     """Waits until an attribute has a value. The timeout is in real seconds."""
     if len(words) != 3:
-        return hacli.refused("VCS ERROR V-16-1-10000 usage: hagrp -wait group attribute value [-sys system] [-time timeout]\n")
+        return fail("VCS ERROR V-16-1-10000 usage: hagrp -wait group attribute value [-sys system] [-time timeout]\n")
     limit = float(given["-time"][0]) if given.get("-time") else None
     began = node_state.now()
     while True:
         seen = [each[3].strip("|") for each in rows(found, words[0], systems) if each[1] == words[1] and (each[2] in systems or each[2] == "global")]
         if not seen:
-            return hacli.refused("VCS WARNING V-16-1-10131 Attribute %s does not exist\n" % words[1])
+            return fail("VCS WARNING V-16-1-10131 Attribute %s does not exist\n" % words[1])
         if all(each == words[2] for each in seen):
             return 0
         if limit is not None and node_state.now() - began >= limit:
-            return hacli.refused(inferred_vxvm.VCS_WAIT_OVER)
+            return fail(inferred_vxvm.VCS_WAIT_OVER)
         time.sleep(min(0.2, max(0.01, node_state.imposed(0.2))))
         found = vcs.Vcs(vx_programs.here().saved)
 
 
 def answer(refusal):
-    if refusal is None:
-        return 0
-    sys.stderr.write(refusal)
-    return 1
+    return 0 if refusal is None else fail(refusal)
 
 
 def targets(found, words, given, systems, online):
@@ -138,23 +135,19 @@ def targets(found, words, given, systems, online):
 
 
 def usage():
-    return hacli.refused("VCS ERROR V-16-1-10000 a system is missing: -sys system or -any\n")
-
-
-def frozen(found, name):
-    return name in found.saved["frozen"]
+    return fail("VCS ERROR V-16-1-10000 a system is missing: -sys system or -any\n")
 
 
 def offline(found, words, given, systems):
     nodes = targets(found, words, given, systems, False)
     if not nodes and "-any" not in given:
         return usage()
-    if frozen(found, words[0]):
+    if words[0] in found.saved["frozen"]:
         return inferred_vxvm.VCS_FROZEN_CODE
     for node in nodes:
         refusal = vx_programs.act(lambda now, node=node: now.offline(words[0], node, "-propagate" in given))
         if refusal is not None:
-            return answer(refusal)
+            return fail(refusal)
     return 0
 
 
@@ -162,7 +155,7 @@ def online(found, words, given, systems):
     nodes = targets(found, words, given, systems, True)
     if not nodes:
         return usage()
-    if frozen(found, words[0]):
+    if words[0] in found.saved["frozen"]:
         return inferred_vxvm.VCS_FROZEN_CODE
     return answer(vx_programs.act(lambda now: now.online(words[0], nodes[0])))
 
@@ -171,7 +164,7 @@ def switch(found, words, given, systems):
     to = given.get("-to") or (next(([node] for node in node_state.nodes() if found.can_run(words[0], node) and not found.is_anything_online(words[0], node)), []) if "-any" in given else [])
     if not to:
         return usage()
-    if frozen(found, words[0]):
+    if words[0] in found.saved["frozen"]:
         return inferred_vxvm.VCS_FROZEN_CODE
     return answer(vx_programs.act(lambda now: now.switch(words[0], to[0])))
 
@@ -184,7 +177,7 @@ def freeze(found, words, given, systems):
 def unfreeze(found, words, given, systems):
     how = "persistent" if "-persistent" in given else "temporary"
     if found.saved["frozen"].get(words[0]) != how:
-        return hacli.refused("VCS WARNING V-16-1-40202 Group is not %s frozen\n" % ("persistently" if how == "persistent" else "temporarily"))
+        return fail("VCS WARNING V-16-1-40202 Group is not %s frozen\n" % ("persistently" if how == "persistent" else "temporarily"))
     vx_programs.act(lambda now: now.saved["frozen"].pop(words[0], None))
     return 0
 

@@ -9,6 +9,7 @@ import sys
 import node_state
 import paths
 import vx_programs
+from exits import fail
 
 USERS = {"root": 0, "oracle": 1101, "apache": 48, "collect": 1203, "batch": 1204}
 FIELDS = "pcLufn"
@@ -18,17 +19,13 @@ def uid(user):
     return USERS.get(user, 1000 + sum(map(ord, user)) % 900)
 
 
-def device(volume):
-    return "/dev/vx/rdsk/" + volume
-
-
 def opened(process):
     """(descriptor, type, name) of each file that a process has open."""
     found = [("cwd", "DIR", "/")]
     for number, name in enumerate(process["files"]):
         found.append(("%du" % (20 + number), "REG", name))
     if process["volume"]:
-        found.append(("12u", "CHR", device(process["volume"])))
+        found.append(("12u", "CHR", "/dev/vx/rdsk/" + process["volume"]))
     return found
 
 
@@ -42,15 +39,8 @@ def file_system(found, name):
     return None
 
 
-def plain(name):
+def absolute(name):
     return os.path.normpath(name if name.startswith("/") else os.path.join("/root", name))
-
-
-def exists(name):
-    try:
-        return os.path.lexists(paths.locate(name))
-    except (paths.Outside, paths.Stale):
-        return False
 
 
 def matches(found, name, file):
@@ -66,11 +56,11 @@ def lsof(arguments):
     code = 0
     asked = []
     for name in names:
-        if not exists(plain(name)) and file_system(found, plain(name)) is None:
+        if not paths.exists(absolute(name)) and file_system(found, absolute(name)) is None:
             sys.stderr.write("lsof: status error on %s: No such file or directory\n" % name)
             code = 1
         else:
-            asked.append(plain(name))
+            asked.append(absolute(name))
     rows, met = open_files(found, pids, names, asked)
     if not rows or set(asked) - met:
         code = 1
@@ -149,16 +139,15 @@ def fuser(arguments):
     """Prints PIDs on standard output and everything else on standard error."""
     verbose, whole, kills, names = fuser_options(arguments)
     if not names:
-        sys.stderr.write("No process specification given\n")
-        return 1
+        return fail("No process specification given\n")
     found = vx_programs.look()
     code = 1
     for number, name in enumerate(names):
-        if not exists(plain(name)):
+        if not paths.exists(absolute(name)):
             sys.stderr.write("Specified filename %s does not exist.\n" % name)
             continue
         users = users_of(found, name, whole)
-        mounted = whole and file_system(found, plain(name)) is not None
+        mounted = whole and file_system(found, absolute(name)) is not None
         if users:
             code = 0
         if verbose and (users or mounted):
@@ -176,7 +165,7 @@ def fuser_options(arguments):
     for word in arguments:
         if word.startswith("-") and len(word) > 1 and word != "--":
             if set(word[1:]) - set("vmckuaM") and not word[1:].isupper():
-                sys.exit("%s: Invalid option %s" % ("fuser", word))
+                sys.exit("fuser: Invalid option %s" % word)
             verbose = verbose or "v" in word
             whole = whole or "m" in word or "c" in word
             kills = kills or "k" in word
@@ -188,7 +177,7 @@ def fuser_options(arguments):
 def users_of(found, name, whole):
     users = []
     for process in sorted(found.processes(node_state.NODE), key=lambda each: each["pid"]):
-        files = [each for each in opened(process)[1:] if (matches(found, plain(name), each[2]) if whole or is_block(found, plain(name)) else each[2] == plain(name))]
+        files = [each for each in opened(process)[1:] if (matches(found, absolute(name), each[2]) if whole or is_block(found, absolute(name)) else each[2] == absolute(name))]
         if files:
             users.append(process)
     return users
@@ -232,24 +221,3 @@ def kill(processes):
             now.end_process(process)
 
     vx_programs.act(work)
-
-
-class Shown:
-    """A pretended process as ps and pgrep show it."""
-
-    def __init__(self, process):
-        self.pid, self.parent, self.group, self.session = process["pid"], 1, process["pid"], process["pid"]
-        self.name = process["command"]
-        self.words = [process["command"]]
-        self.environment = []
-        self.state = "S"
-        self.started = 0.0
-        self.user = process["user"]
-        self.pretended = process
-
-    def command(self, with_environment=False):
-        return self.name
-
-
-def pretended_processes():
-    return [Shown(process) for process in vx_programs.look().processes(node_state.NODE)]

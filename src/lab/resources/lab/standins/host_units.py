@@ -73,26 +73,13 @@ def reset_failed(names):
     stack_class().act(work)
 
 
-class Shown:
-    """A process of a unit as ps and pgrep show it."""
-
-    def __init__(self, unit, entry, user, words):
-        self.pid = self.group = self.session = entry["pid"]
-        self.parent, self.state, self.started, self.environment = 1, "S", 0.0, []
-        self.name, self.user, self.words, self.pretended = words[0].rpartition("/")[2], user, words, unit
-
-    def command(self, with_environment=False):
-        return " ".join(self.words)
-
-
-def pretended_processes():
+def processes():
+    """Yields (unit, pid, user, command line) for each unit of this host that has a process."""
     now = stack_class().look()
-    found = []
     for name, entry in now.saved["units"][node_state.NODE].items():
         process = now.process(name)
         if process and entry["state"] in (RUNNING, STOPPING):
-            found.append(Shown(name, entry, *process))
-    return found
+            yield (name, entry["pid"], *process)
 
 
 def kill(units):

@@ -95,15 +95,11 @@ class Hosts:
 
     def advance(self):
         now, self.at = node_state.now(), self.saved["at"]
-        seen = node_state.signatures()
-        events = []
-        for node in node_state.nodes():
-            events += self._power_events(node, now)
-            if seen[node][1] != self.saved["seen"].get(node, [None, None])[1]:
-                switched = min(max(self.at, node_state.changed_at(node, "faults.json", now)), now)
-                events.append((switched, lambda node=node: self.saved["faults"].update({node: node_state.faults(node)})))
-        due = replay(self, self.settle, events, now)
-        self.saved.update({"seen": seen, "at": now, "next": due})
+        due = replay(self, node_state.signatures(), now)
+        self.saved.update({"at": now, "next": due})
+
+    def faults_changed(self, node):
+        self.saved["faults"][node] = node_state.faults(node)
 
     def settle(self):
         """Applies all events that are due at this moment. Returns the time of the next one."""
@@ -118,7 +114,7 @@ class Hosts:
 
     # Power
 
-    def _power_events(self, node, now):
+    def power_events(self, node, now):
         """Returns the new events in a node's power.json: orderly stop, power off and boot."""
         known = self.node(node)
         power = node_state.power(node)

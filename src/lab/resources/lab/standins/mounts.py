@@ -3,7 +3,6 @@
 The vPool's file system type and options are the vendor's (field notes 5.4). A mounted vPool is one tree for all its nodes,
 state/vpools/<name>; what is written to its directory while it is not mounted lands in <node>/root/.unmounted.
 """
-import os
 import time
 
 import inferred
@@ -15,10 +14,6 @@ KIB = 1024
 
 def vpools_here(node=None):
     return list(node_state.definition(node).get("vpools", []))
-
-
-def is_vpool_here(name, node=None):
-    return name in vpools_here(node)
 
 
 def is_mounted(name, node=None):
@@ -52,12 +47,12 @@ def wait_if_hung(name):
         services.forget()
 
 
-def behind(path):
+def vpool_of(path):
     """Returns the vPool of this node on which the path lies, or None."""
     if not path.startswith("/mnt/"):
         return None
     name = path.split("/")[2]
-    return name if is_vpool_here(name) else None
+    return name if name in vpools_here() else None
 
 
 def table():
@@ -86,15 +81,4 @@ def write_proc_mounts():
         return
     lines = ["proc /proc proc rw,nosuid,nodev,noexec,relatime 0 0", "sysfs /sys sysfs rw,nosuid,nodev,noexec,relatime 0 0"]
     lines += ["%s %s %s %s 0 0" % (source, where, kind, options) for source, kind, options, where, _, _ in table()]
-    path = node_state.ROOT + "/proc/mounts"
-    text = "\n".join(lines) + "\n"
-    try:
-        with open(path) as file:
-            if file.read() == text:
-                return
-    except OSError:
-        pass
-    temporary = path + ".%d.tmp" % os.getpid()
-    with open(temporary, "w") as file:
-        file.write(text)
-    os.replace(temporary, path)
+    node_state.write_if_changed(node_state.ROOT + "/proc/mounts", "\n".join(lines) + "\n")

@@ -50,11 +50,25 @@ def read_json(path, missing=None):
             return plain_json.loads(file.read())
 
 
-def write_json(path, value):
+def write_text(path, text):
     temporary = "%s.%d.tmp" % (path, os.getpid())
     with open(temporary, "w", encoding="utf-8") as file:
-        file.write(plain_json.dumps(value, 2) + "\n")
+        file.write(text)
     os.replace(temporary, path)
+
+
+def write_json(path, value):
+    write_text(path, plain_json.dumps(value, 2) + "\n")
+
+
+def write_if_changed(path, text):
+    try:
+        with open(path, encoding="utf-8") as file:
+            if file.read() == text:
+                return
+    except OSError:
+        pass
+    write_text(path, text)
 
 
 class Lock:
@@ -137,7 +151,7 @@ def faults(node=None):
     return read_json(os.path.join(node_dir(node), "faults.json"), {}) or {}
 
 
-def faults_changed(node=None):
+def faults_changed_at(node=None):
     return changed_at(node, "faults.json", 0.0)
 
 

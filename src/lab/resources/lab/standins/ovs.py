@@ -8,6 +8,7 @@ import inferred
 import node_state
 import services
 import store
+from exits import fail
 
 
 def main(program, arguments):
@@ -35,8 +36,7 @@ def monitor():
     if node_state.definition()["era"] != "A":
         return loop()
     if not os.environ.get("TERM") or not sys.stdout.isatty():
-        sys.stderr.write("Error opening terminal: unknown.\n")
-        return 1
+        return fail("Error opening terminal: unknown.\n")
     return 0
 
 
@@ -86,8 +86,7 @@ def config(words):
     try:
         keys = store.read()
     except store.NoMaster as fault:
-        sys.stderr.write(inferred.OVS_CONFIG_TRACEBACK % fault)
-        return 1
+        return fail(inferred.OVS_CONFIG_TRACEBACK % fault)
     wanted = words[1].strip("/") if len(words) > 1 else ""
     if words[0] == "list":
         for key in sorted(keys):

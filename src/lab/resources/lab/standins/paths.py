@@ -43,7 +43,7 @@ def locate(path):
             pid = plain.split("/")[2] if plain.startswith("/proc/") and plain not in MOUNTS else ""
             if pid == "self" or (pid.isdigit() and pid != "1" and _belongs_to_node(pid)):
                 return path
-            real = _dressed(plain)
+            real = _redirected(plain)
         if path.endswith("/") and not real.endswith("/"):
             real += "/"
     else:
@@ -54,13 +54,20 @@ def locate(path):
     return real
 
 
+def exists(path):
+    try:
+        return os.path.lexists(locate(path))
+    except (Outside, Stale):
+        return False
+
+
 def _is_on_a_vpool_here(resolved):
     import mounts
 
     return any(is_inside(resolved, os.path.realpath(mounts.shared(name))) for name in mounts.vpools_here())
 
 
-def _dressed(plain):
+def _redirected(plain):
     """Returns the path on the machine. A fault or a mount may redirect it."""
     if plain == "/":
         return node_state.ROOT
@@ -80,7 +87,7 @@ def _dressed(plain):
     elif plain.startswith("/mnt/"):
         import mounts
 
-        name = mounts.behind(plain)
+        name = mounts.vpool_of(plain)
         if name is not None:
             return _behind_mount(name, plain)
     return node_state.ROOT + plain
@@ -112,7 +119,4 @@ def _write_uptime():
         booted = services.look().booted_at(node_state.NODE)
     # Seeded as if it had been up for a day.
     up = 86400.0 if booted is None else node_state.now() - booted
-    temporary = node_state.ROOT + "/proc/uptime.%d.tmp" % os.getpid()
-    with open(temporary, "w") as file:
-        file.write("%.2f %.2f\n" % (up, up * 3.9))
-    os.replace(temporary, node_state.ROOT + "/proc/uptime")
+    node_state.write_text(node_state.ROOT + "/proc/uptime", "%.2f %.2f\n" % (up, up * 3.9))

@@ -4,10 +4,10 @@ The service postgresql has no process. It starts and stops postgresql@15-main, a
 """
 import getopt
 import os
-import sys
 
 import hosts
 import node_state
+from exits import fail
 from hosts import RUNNING, STOPPING
 
 SERVICE, INSTANCE = "postgresql", "postgresql@15-main"
@@ -85,16 +85,13 @@ def psql(arguments):
         print("psql (PostgreSQL) 15.18 (Debian 15.18-0+deb12u1)")
         return 0
     if words or not {"-A", "-t", "-c"} <= set(given):
-        sys.stderr.write("psql: the lab knows only psql -Atc QUESTION\n")
-        return 1
+        return fail("psql: the lab knows only psql -Atc QUESTION\n")
     wrong = connection_error(given)
     if wrong:
-        sys.stderr.write('psql: error: connection to server on socket "%s/.s.PGSQL.5432" failed: %s\n' % (SOCKET, wrong))
-        return 2
+        return fail('psql: error: connection to server on socket "%s/.s.PGSQL.5432" failed: %s\n' % (SOCKET, wrong), 2)
     question = " ".join(given["-c"].rstrip("; \n").lower().replace("=", " = ").replace("<>", " <> ").split())
     if question not in ANSWERS:
-        sys.stderr.write("ERROR:  the lab's psql knows only these questions:\n%s\n" % "\n".join(ANSWERS))
-        return 1
+        return fail("ERROR:  the lab's psql knows only these questions:\n%s\n" % "\n".join(ANSWERS))
     now, here = Databases.look(), node_state.NODE
     answer = str(ANSWERS[question](recovers(here), now.clients(here), now.standbys(here)))
     if answer:
@@ -104,16 +101,16 @@ def psql(arguments):
 
 def connection_error(given):
     user = os.environ.get("LAB_USER", "root")
-    wrong, server = None, server_state()
+    server = server_state()
     if server == STOPPING:
-        wrong = "FATAL:  the database system is shutting down"
-    elif server != RUNNING:
-        wrong = "No such file or directory\n\tIs the server running locally and accepting connections on that socket?"
-    elif given.get("-U", user) != user:
-        wrong = 'FATAL:  Peer authentication failed for user "%s"' % given["-U"]
-    elif user != "postgres":
-        wrong = 'FATAL:  role "%s" does not exist' % user
-    return wrong
+        return "FATAL:  the database system is shutting down"
+    if server != RUNNING:
+        return "No such file or directory\n\tIs the server running locally and accepting connections on that socket?"
+    if given.get("-U", user) != user:
+        return 'FATAL:  Peer authentication failed for user "%s"' % given["-U"]
+    if user != "postgres":
+        return 'FATAL:  role "%s" does not exist' % user
+    return None
 
 
 def pg_lsclusters(arguments):
@@ -141,8 +138,7 @@ def pg_isready(arguments):
 def pg_controldata(arguments):
     """Prints the first lines of the real output. After a power cut, they show the last state that the server wrote."""
     if [each for each in arguments if each != "-D"] != [DATA]:
-        sys.stderr.write("pg_controldata: error: no data directory specified\n")
-        return 1
+        return fail("pg_controldata: error: no data directory specified\n")
     entry = Databases.look().unit(node_state.NODE, INSTANCE)
     is_closed = entry["state"] not in (RUNNING, STOPPING) and entry.get("inOrder")
     if recovers(node_state.NODE):
@@ -161,5 +157,4 @@ def main(program, arguments):
     try:
         return PROGRAMS[program](arguments)
     except getopt.GetoptError as wrong:
-        sys.stderr.write("%s: %s\n" % (program, wrong))
-        return 1
+        return fail("%s: %s\n" % (program, wrong))

@@ -6,6 +6,7 @@ import os
 import sys
 
 import node_state
+from exits import fail
 
 LAUNCHER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "launch.py")
 SIGNALS = {"HUP": 1, "INT": 2, "QUIT": 3, "KILL": 9, "USR1": 10, "USR2": 12, "PIPE": 13, "ALRM": 14, "TERM": 15, "CONT": 18, "STOP": 19, "TSTP": 20}
@@ -41,6 +42,18 @@ class Process:
         return text + (" " + " ".join(self.environment) if with_environment and self.environment else "")
 
 
+class PretendedProcess:
+    """A process that exists only in the cluster's state. `pretended` is its unit or its entry there."""
+
+    def __init__(self, pretended, pid, user, name, words):
+        self.pid = self.group = self.session = pid
+        self.parent, self.state, self.started = 1, "S", 0.0
+        self.pretended, self.user, self.name, self.words = pretended, user, name, words
+
+    def command(self, with_environment=False):
+        return " ".join(self.words)
+
+
 def node_processes():
     """Returns this node's processes, except those that end during the scan."""
     marker = ("\0LAB_NODE_DIR=" + node_state.NODE_DIR + "\0").encode()
@@ -56,13 +69,15 @@ def node_processes():
         except (OSError, ValueError):
             continue
     if node_state.is_vxvm():
-        import holders
+        import vx_programs
 
-        found += holders.pretended_processes()
+        for each in vx_programs.look().processes(node_state.NODE):
+            found.append(PretendedProcess(each, each["pid"], each["user"], each["command"], [each["command"]]))
     elif node_state.has_plain_hosts():
         import host_units
 
-        found += host_units.pretended_processes()
+        for unit, pid, user, words in host_units.processes():
+            found.append(PretendedProcess(unit, pid, user, os.path.basename(words[0]), words))
     return sorted(found, key=lambda process: process.pid)
 
 
@@ -165,8 +180,7 @@ def pgrep(arguments):
         else:
             pattern = argument
     if pattern is None:
-        sys.stderr.write("pgrep: no matching criteria specified\n")
-        return 2
+        return fail("pgrep: no matching criteria specified\n", 2)
     found = [p for p in node_processes() if p.pid != os.getpid() and re.search(pattern, p.command() if full else p.name)]
     for process in found:
         print("%d %s" % (process.pid, process.command()) if listing else process.pid)
@@ -198,8 +212,7 @@ def kill(arguments):
             name = option[1:]
         name = name[3:] if name.startswith("SIG") else name
         if not name.isdigit() and name not in SIGNALS:
-            sys.stderr.write("kill: unknown signal %s\n" % name)
-            return 1
+            return fail("kill: unknown signal %s\n" % name)
         number = int(name) if name.isdigit() else SIGNALS[name]
         if rest and rest[0].startswith("-") and rest[0] != "--":
             break
@@ -215,8 +228,7 @@ def send_signal(number, rest):
         try:
             target = int(word)
         except ValueError:
-            sys.stderr.write("kill: failed to parse argument: '%s'\n" % word)
-            return 1
+            return fail("kill: failed to parse argument: '%s'\n" % word)
         owned = any(p.pid == target for p in found) if target > 0 else target < -1 and any(p.group == -target for p in found)
         if not owned:
             sys.stderr.write("kill: (%s): No such process\n" % word)

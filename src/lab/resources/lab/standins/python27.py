@@ -12,6 +12,7 @@ import re
 import sys
 
 import paths
+from exits import fail
 
 VERSION = "Python 2.7.6\n"
 MODULES = os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "pymodules")
@@ -175,7 +176,7 @@ def compiled(text, name):
         return compile(rewritten, name, "exec", dont_inherit=True)
 
 
-def tell(kind, value, trace):
+def print_traceback(kind, value, trace):
     """Prints a traceback as 2.7 does, with short module names. Omits the lab's frames."""
     lines = ["Traceback (most recent call last):\n"]
     while trace is not None:
@@ -221,22 +222,23 @@ def main(program, arguments):
     return load_and_run(program, arguments)
 
 
+def read_script(arguments):
+    """Returns the script's text, name and arguments."""
+    if arguments[:1] == ["-c"] and len(arguments) > 1:
+        return arguments[1], "<string>", ["-c"] + arguments[2:]
+    if not arguments or arguments[0] == "-":
+        return sys.stdin.read(), "<stdin>", arguments or [""]
+    with open(paths.locate(arguments[0]), encoding="utf-8") as file:
+        return file.read(), arguments[0], arguments
+
+
 def load_and_run(program, arguments):
-    if arguments and arguments[0] == "-c":
-        if len(arguments) < 2:
-            sys.stderr.write("Argument expected for the -c option\n")
-            return 2
-        text, name, argv = arguments[1], "<string>", ["-c"] + arguments[2:]
-    elif not arguments or arguments[0] == "-":
-        text, name, argv = sys.stdin.read(), "<stdin>", arguments or [""]
-    else:
-        name, argv = arguments[0], arguments
-        try:
-            with open(paths.locate(name), encoding="utf-8") as file:
-                text = file.read()
-        except (OSError, paths.Outside):
-            sys.stderr.write("%s: can't open file '%s': [Errno 2] No such file or directory\n" % (program, name))
-            return 2
+    if arguments == ["-c"]:
+        return fail("Argument expected for the -c option\n", 2)
+    try:
+        text, name, argv = read_script(arguments)
+    except (OSError, paths.Outside):
+        return fail("%s: can't open file '%s': [Errno 2] No such file or directory\n" % (program, arguments[0]), 2)
     return run_script(text, name, argv)
 
 
@@ -259,7 +261,7 @@ def run_script(text, name, argv):
         code = 130
     except BaseException:
         sys.stdout.flush()
-        tell(*sys.exc_info())
+        print_traceback(*sys.exc_info())
         code = 1
     if _watch is not None:
         _watch.tell()

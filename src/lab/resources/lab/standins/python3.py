@@ -7,6 +7,7 @@ import sys
 
 import paths
 import python27
+from exits import fail
 
 VERSION = "Python 3.11.2"
 MODULES = "base64 collections datetime functools itertools json math operator re statistics string sys textwrap time".split()
@@ -22,23 +23,13 @@ def node_open(file, *arguments, **named):
     return open(python27.mapped_file(file), *arguments, **named)
 
 
-def tell(kind, value, trace):
+def print_traceback(kind, value, trace):
     """Prints the traceback without the lab's frames."""
     import traceback
 
     while trace is not None and trace.tb_frame.f_code.co_filename == __file__:
         trace = trace.tb_next
     traceback.print_exception(kind, value, trace)
-
-
-def script(arguments):
-    """Returns the script's text, name and arguments."""
-    if arguments[:1] == ["-c"] and len(arguments) > 1:
-        return arguments[1], "<string>", ["-c"] + arguments[2:]
-    if not arguments or arguments[0] == "-":
-        return sys.stdin.read(), "<stdin>", arguments or [""]
-    with open(paths.locate(arguments[0]), encoding="utf-8") as file:
-        return file.read(), arguments[0], arguments
 
 
 def main(program, arguments):
@@ -48,20 +39,18 @@ def main(program, arguments):
     while arguments and arguments[0] in ("-u", "-s", "-S", "-E", "-I", "-B"):
         arguments = arguments[1:]
     try:
-        text, name, sys.argv = script(arguments)
+        text, name, sys.argv = python27.read_script(arguments)
     except (OSError, paths.Outside):
-        sys.stderr.write("python3: can't open file '%s': [Errno 2] No such file or directory\n" % arguments[0])
-        return 2
+        return fail("python3: can't open file '%s': [Errno 2] No such file or directory\n" % arguments[0], 2)
     names = dict(vars(builtins), open=node_open, __import__=node_import)
     try:
         exec(compile(text, name, "exec", dont_inherit=True), {"__name__": "__main__", "__builtins__": names})
     except SystemExit as left:
         if left.code is None or isinstance(left.code, int):
             return (left.code or 0) & 0xFF
-        sys.stderr.write("%s\n" % (left.code,))
-        return 1
+        return fail("%s\n" % (left.code,))
     except BaseException:
         sys.stdout.flush()
-        tell(*sys.exc_info())
+        print_traceback(*sys.exc_info())
         return 1
     return 0

@@ -10,6 +10,7 @@ import node_state
 import plain_json
 import services
 from brokers import rabbit
+from exits import fail
 
 BOLD, PLAIN = "\x1b[1m", "\x1b[0m"
 ERLANG = "25.2.3"
@@ -125,8 +126,7 @@ def old_list_queues(quiet, down, state, rest):
         return old_down()
     if state != brokers.RUNNING:
         sys.stdout.flush()
-        sys.stderr.write(inferred.RABBIT_OLD_NO_QUEUES)
-        return 2
+        return fail(inferred.RABBIT_OLD_NO_QUEUES, 2)
     columns = [each for each in rest if not each.startswith("-")] or ["name", "messages"]
     for name, messages in queues():
         print("\t".join(str({"name": name, "messages": messages}.get(column, 0)) for column in columns))
@@ -141,14 +141,12 @@ def old_done(quiet):
 
 def old_usage():
     """Prints the usage of 3.2.4. It also answers --formatter, which came with 3.7 (field notes 6.1)."""
-    sys.stderr.write("Error: could not recognise command\nUsage:\nrabbitmqctl [-n <node>] [-q] <command> [<command options>]\n")
-    return 1
+    return fail("Error: could not recognise command\nUsage:\nrabbitmqctl [-n <node>] [-q] <command> [<command options>]\n")
 
 
 def old_down():
     sys.stdout.flush()
-    sys.stderr.write(brokers.old_nodedown())
-    return 2
+    return fail(brokers.old_nodedown(), 2)
 
 
 def old_application(quiet, command, state):
@@ -158,8 +156,7 @@ def old_application(quiet, command, state):
         return old_down()
     if not application(command):
         sys.stdout.flush()
-        sys.stderr.write(inferred.RABBIT_OLD_START_FAILED)
-        return 2
+        return fail(inferred.RABBIT_OLD_START_FAILED, 2)
     return old_done(quiet)
 
 
@@ -289,15 +286,13 @@ def is_registered(state):
 def new(quiet, silent, as_json, command, rest, arguments):
     state = app()
     if command == "force_boot":
-        return force_boot(quiet or silent, state, arguments)
+        return force_boot(quiet, state, arguments)
     if command not in USAGES and command not in ("stop_app", "start_app"):
-        sys.stderr.write("Command '%s' not found. \n" % command)
-        return 64
+        return fail("Command '%s' not found. \n" % command, 64)
     if not is_registered(state):
-        sys.stderr.write(new_down())
-        return 69
+        return fail(new_down(), 69)
     if command in ("stop_app", "start_app"):
-        return new_application(quiet, silent, command)
+        return new_application(quiet, command)
     if state != brokers.RUNNING:
         return not_running(command, arguments)
     if command == "list_queues":
@@ -305,26 +300,25 @@ def new(quiet, silent, as_json, command, rest, arguments):
     if command == "status":
         print("Status of node %s ...\n%sRuntime%s\n\nOS PID: %d\nOS: Linux\nUptime (seconds): 86400\nRabbitMQ version: %s" % (rabbit(node_state.NODE), BOLD, PLAIN, services.pid("rabbitmq-server"), VERSION))
         return 0
-    return new_cluster_status(quiet, silent, as_json)
+    return new_cluster_status(quiet, as_json)
 
 
-def new_application(quiet, silent, command):
-    if not quiet and not silent:
+def new_application(quiet, command):
+    if not quiet:
         print(inferred.RABBIT_NEW_APPLICATION[command] % rabbit(node_state.NODE))
         sys.stdout.flush()
     if application(command):
         return 0
-    sys.stderr.write(inferred.RABBIT_NEW_START_FAILED)
-    return 70
+    return fail(inferred.RABBIT_NEW_START_FAILED, 70)
 
 
-def new_cluster_status(quiet, silent, as_json):
+def new_cluster_status(quiet, as_json):
     if as_json:
         import json
 
         print(json.dumps(new_json(), separators=(",", ":")))
         return 0
-    if not quiet and not silent:
+    if not quiet:
         print("Cluster status of node %s ..." % rabbit(node_state.NODE))
         sys.stdout.flush()
     sys.stdout.write(new_text())
@@ -340,7 +334,7 @@ def new_list_queues(quiet, silent, as_json, rest):
             print((",{" if number else "{") + ",".join(plain_json.dumps(key) + ":" + plain_json.dumps(value) for key, value in row.items()) + "}")
         print("]")
         return 0
-    if not quiet and not silent:
+    if not quiet:
         print("Timeout: 60.0 seconds ...\nListing queues for vhost / ...")
     if rows and not silent and "--no-table-headers" not in rest:
         print("\t".join(columns))
@@ -352,8 +346,7 @@ def new_list_queues(quiet, silent, as_json, rest):
 def force_boot(quiet, state, arguments):
     """Makes the broker skip the wait for others at its next boot. A running broker refuses (field notes 6.3)."""
     if state == brokers.RUNNING:
-        sys.stderr.write(inferred.RABBIT_STOP_APP_FIRST % (" ".join(arguments), BOLD, PLAIN))
-        return 64
+        return fail(inferred.RABBIT_STOP_APP_FIRST % (" ".join(arguments), BOLD, PLAIN), 64)
     services.act(lambda now: now.entries(node_state.NODE)[brokers.NAME].update({"forced": True}))
     if not quiet:
         print(inferred.RABBIT_FORCE_BOOT % rabbit(node_state.NODE))
@@ -372,17 +365,14 @@ def diagnostics(arguments):
         "ping": "Will ping %s. This only checks if the OS process is running and registered with epmd. Timeout: 60000 ms.",
     }
     if command not in opening:
-        sys.stderr.write("Command '%s' not found. \n" % command)
-        return 64
+        return fail("Command '%s' not found. \n" % command, 64)
     if "-q" not in arguments:
         print(opening[command] % node)
         sys.stdout.flush()
     if not is_registered(state):
-        sys.stderr.write(new_down())
-        return 69
+        return fail(new_down(), 69)
     if command == "check_running" and state != brokers.RUNNING:
-        sys.stderr.write("Error:\nRabbitMQ on node %s is not running or has not fully booted yet (check with is_booting)\n" % node)
-        return 69
+        return fail("Error:\nRabbitMQ on node %s is not running or has not fully booted yet (check with is_booting)\n" % node, 69)
     print({"check_running": "RabbitMQ on node %s is fully booted and running" % node, "check_local_alarms": "Node %s reported no local alarms" % node, "ping": "Ping succeeded"}[command])
     return 0
 
@@ -392,13 +382,12 @@ def main(program, arguments):
         return diagnostics(arguments)
     quiet, silent, as_json, command, rest = read_options(arguments)
     if command is None:
-        sys.stderr.write("Usage:\nrabbitmqctl [-n <node>] [-q] <command> [<command options>]\n")
-        return 64 if node_state.is_systemd() else 1
+        return fail("Usage:\nrabbitmqctl [-n <node>] [-q] <command> [<command options>]\n", 64 if node_state.is_systemd() else 1)
     if not node_state.is_systemd():
         if any(argument.startswith("--formatter") for argument in arguments):
             return old_usage()
         return old(quiet, command, rest)
-    return new(quiet, silent, as_json, command, rest, arguments)
+    return new(quiet or silent, silent, as_json, command, rest, arguments)
 
 
 def read_options(arguments):

@@ -1,7 +1,6 @@
 """runuser and su: runs a command under another user's name, with the rights of the login user."""
-import sys
-
 import sudo
+from exits import fail
 
 
 def main(program, arguments):
@@ -10,5 +9,4 @@ def main(program, arguments):
         return sudo.main(program, rest)
     if len(rest) == 3 and rest[1] == "-c":
         return sudo.main(program, ["-u", rest[0], "--", "sh", "-c", rest[2]])
-    sys.stderr.write("%s: the lab knows only 'su USER -c COMMAND' and 'runuser -u USER -- COMMAND'\n" % program)
-    return 1
+    return fail("%s: the lab knows only 'su USER -c COMMAND' and 'runuser -u USER -- COMMAND'\n" % program)

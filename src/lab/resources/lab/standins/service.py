@@ -8,14 +8,14 @@ import brokers
 import inferred
 import node_state
 import services
+from exits import fail
 
 TITLES = {"memcached": "memcached", "nginx": "nginx", "rabbitmq-server": "message broker", "cron": "periodic command scheduler"}
 
 
 def main(program, arguments):
     if len(arguments) < 2:
-        sys.stderr.write("Usage: service < option > | --status-all | [ service_name [ command | --full-restart ] ]\n")
-        return 1
+        return fail("Usage: service < option > | --status-all | [ service_name [ command | --full-restart ] ]\n")
     name, action = arguments[0], arguments[1]
     if node_state.is_systemd():
         import systemctl
@@ -23,8 +23,7 @@ def main(program, arguments):
         return systemctl.main("systemctl", [action, name])
     entry = services.declared().get(name)
     if entry is None:
-        sys.stderr.write("%s: unrecognized service\n" % name)
-        return 1
+        return fail("%s: unrecognized service\n" % name)
     if entry["manager"] == "upstart":
         import upstart
 

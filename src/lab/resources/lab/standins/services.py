@@ -71,18 +71,6 @@ def is_running(name, node=None):
     return state(name, node) == RUNNING
 
 
-def arakoon_nodes(database):
-    return look().arakoon_nodes(database)
-
-
-def arakoon_master(database):
-    return look().arakoon_master(database)
-
-
-def member_state(node, database):
-    return look().member_state(node, database)
-
-
 def pid(name, node=None):
     return declared(node).get(name, {}).get("pid", 0)
 

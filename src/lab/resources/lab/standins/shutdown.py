@@ -9,6 +9,7 @@ import time
 
 import inferred
 import node_state
+from exits import fail
 
 POWER_FILE = os.path.join(node_state.NODE_DIR, "power.json")
 
@@ -20,8 +21,7 @@ def main(program, arguments):
         if argument in ("-c", "--cancel"):
             cancel = True
         elif argument in ("-r", "--reboot", "-k", "--show"):
-            sys.stderr.write("shutdown: %s: not pretended here\n" % argument)
-            return 1
+            return fail("shutdown: %s: not pretended here\n" % argument)
         elif argument.startswith("-"):
             continue
         else:
@@ -34,8 +34,7 @@ def main(program, arguments):
     elif when.lstrip("+").isdigit():
         minutes = int(when.lstrip("+"))
     else:
-        sys.stderr.write("shutdown: time expected\nTry `shutdown --help' for more information.\n")
-        return 1
+        return fail("shutdown: time expected\nTry `shutdown --help' for more information.\n")
     return schedule(minutes)
 
 

@@ -25,8 +25,8 @@ class NoFile(Exception):
 def await_master(database):
     """Waits as a client does: up to 60 s (ARA_CFG_NO_MASTER_RETRY)."""
     until = node_state.now() + node_state.imposed(RETRY_SECONDS)
-    services.wait_while(lambda: services.arakoon_master(database) is None and node_state.now() < until)
-    if services.arakoon_master(database) is None:
+    services.wait_while(lambda: services.look().arakoon_master(database) is None and node_state.now() < until)
+    if services.look().arakoon_master(database) is None:
         raise NoMaster(NO_MASTER)
 
 

@@ -12,6 +12,7 @@ import brokers
 import inferred
 import node_state
 import services
+from exits import fail
 
 SHOWN = {
     services.RUNNING: ("active", "running"),
@@ -156,11 +157,9 @@ def act(action, units, waits):
     for unit in units:
         name = bare(unit)
         if name not in services.declared():
-            sys.stderr.write("Failed to %s %s: Unit %s not found.\n" % (action, full(name), full(name)))
-            return 5
+            return fail("Failed to %s %s: Unit %s not found.\n" % (action, full(name), full(name)), 5)
         if action != "start" and will_not_stop(name):
-            sys.stderr.write(REFUSED.format(action, full(name)))
-            return 4
+            return fail(REFUSED.format(action, full(name)), 4)
         if action in ("stop", "restart") and services.state(name) != services.STOPPED:
             services.change(name, services.STOPPED)
         if action in ("start", "restart") and not services.change(name, services.RUNNING, waits):
@@ -222,8 +221,7 @@ def run_action(words, properties, legend, everything, arguments):
         return 0
     if action in ("start", "stop", "restart"):
         return act(action, units, "--no-block" not in arguments)
-    sys.stderr.write("systemctl: %s: refused on a pretended node\n" % action)
-    return 1
+    return fail("systemctl: %s: refused on a pretended node\n" % action)
 
 
 def is_failed(units):

@@ -104,25 +104,20 @@ class Units(graph.Graph):
 
     def _held_down(self, node, name):
         """Returns the reason with which a fault keeps a service down, or None."""
-        switched = self.saved["faults"].get(node)
-        if not switched:
+        if not self.saved["faults"].get(node):
             return None
-
-        def on(fault):
-            return switched[fault]["parameters"] if fault in switched else None
-
-        refuses = on("service-will-not-start")
+        refuses = self.parameters(node, "service-will-not-start")
         if refuses is not None and refuses.get("service", "ovs-workers") == name:
             return refuses.get("reason") or inferred.WILL_NOT_START
-        down = on("arakoon-down")
+        down = self.parameters(node, "arakoon-down")
         if down is not None and name.startswith("ovs-arakoon-") and node_state.matches(down.get("database"), name[len("ovs-arakoon-"):]):
             return inferred.WILL_NOT_START
-        down = on("volumedriver-down")
+        down = self.parameters(node, "volumedriver-down")
         if down is not None and name.startswith("ovs-volumedriver_") and node_state.matches(down.get("vpool"), name[len("ovs-volumedriver_"):]):
             return inferred.WILL_NOT_START
         is_down = (
-            name == brokers.NAME and on("rabbitmq-down") is not None or name in LIBVIRT and on("libvirt-down") is not None
-            or name.startswith("alba-asd-") and on("asds-down") is not None)
+            name == brokers.NAME and self.parameters(node, "rabbitmq-down") is not None or name in LIBVIRT and self.parameters(node, "libvirt-down") is not None
+            or name.startswith("alba-asd-") and self.parameters(node, "asds-down") is not None)
         return inferred.WILL_NOT_START if is_down else None
 
     def gives_up(self, node, name):

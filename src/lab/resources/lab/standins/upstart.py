@@ -3,10 +3,9 @@
 Lines of the field notes 1.3 and 6.4: `X start/running, process N`, `X stop/waiting` (exit 0), `X start/pre-start, process N`,
 `Unknown job`, `Job is already running`, `Unknown instance`.
 """
-import sys
-
 import inferred
 import services
+from exits import fail
 
 # Jobs that every 14.04 host has beside those of Open vStorage.
 SYSTEM = (("rc", "stop/waiting"), ("rsyslog", "start/running, process 512"), ("tty1", "start/running, process 1188"), ("udev", "start/running, process 388"), ("network-interface (lo)", "start/running"), ("mountall", "stop/waiting"))
@@ -26,8 +25,7 @@ def line(name):
 
 
 def unknown(program, name):
-    sys.stderr.write("%s: Unknown job: %s\n" % (program, name))
-    return 1
+    return fail("%s: Unknown job: %s\n" % (program, name))
 
 
 def list_jobs():
@@ -53,11 +51,9 @@ def start(name, waits=True):
     if name not in jobs():
         return unknown("start", name)
     if services.state(name) in (services.RUNNING, services.WAITING):
-        sys.stderr.write("start: Job is already running: %s\n" % name)
-        return 1
+        return fail("start: Job is already running: %s\n" % name)
     if not services.change(name, services.RUNNING, waits):
-        sys.stderr.write(inferred.UPSTART_START_FAILED)
-        return 1
+        return fail(inferred.UPSTART_START_FAILED)
     print(line(name))
     return 0
 
@@ -66,8 +62,7 @@ def stop(name, program="stop"):
     if name not in jobs():
         return unknown(program, name)
     if services.state(name) in (services.STOPPED, services.FAILED):
-        sys.stderr.write("%s: Unknown instance: \n" % program)
-        return 1
+        return fail("%s: Unknown instance: \n" % program)
     services.change(name, services.STOPPED)
     if program == "stop":
         print("%s stop/waiting" % name)
@@ -88,8 +83,7 @@ def main(program, arguments):
     action = program
     if program == "initctl":
         if not rest:
-            sys.stderr.write("initctl: missing command\nTry `initctl --help' for more information.\n")
-            return 1
+            return fail("initctl: missing command\nTry `initctl --help' for more information.\n")
         action, rest = rest[0], rest[1:]
         if action == "list":
             return list_jobs()
@@ -97,11 +91,9 @@ def main(program, arguments):
             print("init (upstart 1.12.1)")
             return 0
     if action not in ACTIONS:
-        sys.stderr.write("initctl: invalid command: %s\nTry `initctl --help' for more information.\n" % action)
-        return 1
+        return fail("initctl: invalid command: %s\nTry `initctl --help' for more information.\n" % action)
     if not rest:
-        sys.stderr.write("%s: missing job name\nTry `%s --help' for more information.\n" % (program, program))
-        return 1
+        return fail("%s: missing job name\nTry `%s --help' for more information.\n" % (program, program))
     if action == "start":
         return start(rest[0], waits=not {"-n", "--no-wait"} & set(arguments))
     return ACTIONS[action](rest[0])

@@ -6,21 +6,17 @@ A resource that does not go offline blocks the operation for ever; flushing the 
 import cvm
 import inferred_vxvm
 import node_state
-from cvm import EXITED, FAULTED, LEAVING, MEMBER, OFFLINE, ONLINE, OUT, RUNNING
-from cvm_changes import RECOVERY_IN_PROGRESS, Changes
+from cvm import EXITED, FAULTED, LEAVING, MEMBER, OFFLINE, ONLINE, OUT, RUNNING, groups
+from cvm_changes import RECOVERY_IN_PROGRESS, Changes, lock_key
 
 RESOURCE_SECONDS = 2
 ENGINE_START_SECONDS = 2
 # How often the engine tries again, once it has started, while what the node had open is being recovered.
 RETRY_SECONDS = 30
 UNABLE = "UNABLE_TO_OFFLINE"
-WAITING = "ADMIN_WAIT"
-# Sections 3: started, restarted, never stopped; it does not count for whether its group is offline.
+ADMIN_WAIT = "ADMIN_WAIT"
+# Section 3: started, restarted, never stopped; it does not count for whether its group is offline.
 ON_ONLY = ("CVMVxconfigd",)
-
-
-def groups():
-    return node_state.cluster().get("groups", [])
 
 
 def parents(name):
@@ -63,12 +59,12 @@ class Vcs(Changes):
 
     def resource_state(self, name, node):
         found = self.resource(name, node)
-        return inferred_vxvm.VCS_FLAG.join([found["state"]] + found["flags"]) if found["flags"] else found["state"]
+        return inferred_vxvm.VCS_FLAG.join([found["state"]] + found["flags"])
 
     def waiting_for_administrator(self, group):
         for each in cvm.group(group)["resources"]:
             for node in node_state.nodes():
-                if WAITING in self.resource(each["name"], node)["flags"]:
+                if ADMIN_WAIT in self.resource(each["name"], node)["flags"]:
                     return each["name"]
         return None
 
@@ -158,8 +154,8 @@ class Vcs(Changes):
     def clear_admin_wait(self, name, node, fault):
         for each in cvm.group(name)["resources"]:
             found = self.resource(each["name"], node)
-            if WAITING in found["flags"]:
-                self._clear(found, WAITING)
+            if ADMIN_WAIT in found["flags"]:
+                self._clear(found, ADMIN_WAIT)
                 if fault:
                     found["flags"].append(UNABLE if found["state"] == ONLINE else "FAULTED")
 
@@ -412,7 +408,7 @@ class Vcs(Changes):
                 self.end_process(process, by_itself=True)
         elif resource["type"] == "CFSMount":
             mount = self._mount(operation)
-            key = self.lock_key(mount)
+            key = lock_key(mount)
             if self.obstacle(mount, force=True, key=inferred_vxvm.CFS_VCS_KEY if key is not None else None, moves_primary=True) is not None:
                 return False
             self.unmount(mount)

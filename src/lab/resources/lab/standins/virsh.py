@@ -6,13 +6,13 @@ off later, or never. At a boot libvirt starts what is marked for it before the v
 """
 import errno
 import os
-import sys
 
 import inferred
 import mounts
 import node_state
 import services
 from domains import OFF, PAUSED, RUNNING, SAVED, Domains, disks
+from exits import fail
 
 
 class CurrentDomains(Domains):
@@ -26,7 +26,7 @@ class CurrentDomains(Domains):
             self.settle(domain, node_state.now())
 
 
-def trouble(domain):
+def start_obstacle(domain):
     """Returns why a machine cannot start; None if all its disks can be opened."""
     for vpool, path in disks(domain):
         if not mounts.is_mounted(vpool):
@@ -46,14 +46,13 @@ def quoted(name):
     return "'%s'" % name if node_state.is_systemd() else name
 
 
-def fail(text):
-    sys.stdout.write("\n")
-    sys.stderr.write(text)
-    return 1
+def error(text):
+    print()
+    return fail(text)
 
 
 def no_domain(name):
-    return fail("error: failed to get domain '%s'\n" % name if node_state.is_systemd() else inferred.VIRSH_OLD_NO_DOMAIN % (name, name))
+    return error("error: failed to get domain '%s'\n" % name if node_state.is_systemd() else inferred.VIRSH_OLD_NO_DOMAIN % (name, name))
 
 
 def list_domains(options):
@@ -70,7 +69,7 @@ def list_domains(options):
         elif option in ("--autostart", "--no-autostart"):
             autostart_option = option
         elif option not in ("--all", "--table", "--persistent"):
-            return fail("error: command 'list' doesn't support option %s\n" % option)
+            return error("error: command 'list' doesn't support option %s\n" % option)
     with CurrentDomains() as domains:
         shown = [d for d in domains.ordered() if (d["state"] in wanted if wanted else everything or d["state"] != OFF)]
         if autostart_option:
@@ -101,131 +100,101 @@ def print_table(rows):
     return 0
 
 
-def domstate(name, options):
-    with CurrentDomains() as domains:
-        domain = domains.named(name)
-        if domain is None:
-            return no_domain(name)
-        print(domain["state"] + (" (%s)" % domain["reason"] if "--reason" in options else ""))
-        print()
+def domstate(domains, domain, name, options):
+    print(domain["state"] + (" (%s)" % domain["reason"] if "--reason" in options else ""))
+    print()
     return 0
 
 
-def dominfo(name):
-    with CurrentDomains() as domains:
-        domain = domains.named(name)
-        if domain is None:
-            return no_domain(name)
-        rows = [
-            ("Id", "-" if domain["id"] is None else domain["id"]), ("Name", domain["name"]), ("UUID", domain["uuid"]), ("OS Type", "hvm"),
-            ("State", domain["state"]), ("CPU(s)", domain["vcpus"]), ("CPU time", "3.4s"), ("Max memory", "%d KiB" % domain["memoryKiB"]),
-            ("Used memory", "%d KiB" % domain["memoryKiB"]), ("Persistent", "yes"), ("Autostart", "enable" if domain["autostart"] else "disable"),
-            ("Managed save", "yes" if domain["reason"] == SAVED else "no"), ("Security model", "none"), ("Security DOI", "0"),
-        ]
-        if domain["state"] == OFF:
-            rows = [row for row in rows if row[0] != "CPU time"]
-        for label, value in rows:
-            print("%-15s %s" % (label + ":", value))
-        print()
+def dominfo(domains, domain, name, options):
+    rows = [
+        ("Id", "-" if domain["id"] is None else domain["id"]), ("Name", domain["name"]), ("UUID", domain["uuid"]), ("OS Type", "hvm"),
+        ("State", domain["state"]), ("CPU(s)", domain["vcpus"]), ("CPU time", "3.4s"), ("Max memory", "%d KiB" % domain["memoryKiB"]),
+        ("Used memory", "%d KiB" % domain["memoryKiB"]), ("Persistent", "yes"), ("Autostart", "enable" if domain["autostart"] else "disable"),
+        ("Managed save", "yes" if domain["reason"] == SAVED else "no"), ("Security model", "none"), ("Security DOI", "0"),
+    ]
+    if domain["state"] == OFF:
+        rows = [row for row in rows if row[0] != "CPU time"]
+    for label, value in rows:
+        print("%-15s %s" % (label + ":", value))
+    print()
     return 0
 
 
 def not_running(verb, name):
-    return fail("error: Failed to %s domain %s\nerror: Requested operation is not valid: domain is not running\n" % (verb, quoted(name)))
+    return error("error: Failed to %s domain %s\nerror: Requested operation is not valid: domain is not running\n" % (verb, quoted(name)))
 
 
-def shutdown(name):
-    with CurrentDomains() as domains:
-        domain = domains.named(name)
-        if domain is None:
-            return no_domain(name)
-        if domain["state"] != RUNNING:
-            return not_running("shutdown", name)
-        if domain.get("offAt") is None:
-            slow = node_state.fault("slow-vm-shutdown")
-            seconds = float(slow.get("seconds", 60)) if slow is not None else domain.get("shutdownSeconds", 5)
-            domain["offAt"] = node_state.now() + node_state.imposed(seconds)
-        domains.changed = True
-        node_state.effect("vm shutdown asked", domain["name"])
+def shutdown(domains, domain, name, options):
+    if domain["state"] != RUNNING:
+        return not_running("shutdown", name)
+    if domain.get("offAt") is None:
+        slow = node_state.fault("slow-vm-shutdown")
+        seconds = float(slow.get("seconds", 60)) if slow is not None else domain.get("shutdownSeconds", 5)
+        domain["offAt"] = node_state.now() + node_state.imposed(seconds)
+    domains.changed = True
+    node_state.effect("vm shutdown asked", domain["name"])
     print("Domain %s is being shutdown\n" % quoted(name))
     return 0
 
 
-def destroy(name):
-    with CurrentDomains() as domains:
-        domain = domains.named(name)
-        if domain is None:
-            return no_domain(name)
-        if domain["state"] == OFF:
-            return not_running("destroy", name)
-        domains.off(domain, "destroyed", "vm destroyed", None)
+def destroy(domains, domain, name, options):
+    if domain["state"] == OFF:
+        return not_running("destroy", name)
+    domains.off(domain, "destroyed", "vm destroyed", None)
     print("Domain %s destroyed\n" % quoted(name))
     return 0
 
 
-def start(name):
+def wait_for_disks(name):
     with CurrentDomains() as domains:
         domain = domains.named(name)
     # Not under the lock: a hung mount holds up whoever looks at it.
     for vpool, _ in disks(domain) if domain is not None else ():
         mounts.wait_if_hung(vpool)
-    with CurrentDomains() as domains:
-        domain = domains.named(name)
-        if domain is None:
-            return no_domain(name)
-        if domain["state"] != OFF:
-            return fail("error: Domain is already active\n")
-        why = trouble(domain)
-        if why is not None:
-            return fail("error: Failed to start domain %s\nerror: %s\n" % (quoted(name), why))
-        domains.on(domain)
+
+
+def start(domains, domain, name, options):
+    if domain["state"] != OFF:
+        return error("error: Domain is already active\n")
+    why = start_obstacle(domain)
+    if why is not None:
+        return error("error: Failed to start domain %s\nerror: %s\n" % (quoted(name), why))
+    domains.on(domain)
     print("Domain %s started\n" % quoted(name))
     return 0
 
 
-def suspend(name):
-    with CurrentDomains() as domains:
-        domain = domains.named(name)
-        if domain is None:
-            return no_domain(name)
-        if domain["state"] != RUNNING:
-            return not_running("suspend", name)
-        domain.update({"state": PAUSED, "reason": "user"})
-        domains.changed = True
-        node_state.effect("vm paused", domain["name"])
+def suspend(domains, domain, name, options):
+    if domain["state"] != RUNNING:
+        return not_running("suspend", name)
+    domain.update({"state": PAUSED, "reason": "user"})
+    domains.changed = True
+    node_state.effect("vm paused", domain["name"])
     print("Domain %s suspended\n" % quoted(name))
     return 0
 
 
-def resume(name):
-    with CurrentDomains() as domains:
-        domain = domains.named(name)
-        if domain is None:
-            return no_domain(name)
-        if domain["state"] != PAUSED:
-            return not_running("resume", name)
-        domain.update({"state": RUNNING, "reason": "unpaused"})
-        domains.changed = True
-        node_state.effect("vm resumed", domain["name"])
+def resume(domains, domain, name, options):
+    if domain["state"] != PAUSED:
+        return not_running("resume", name)
+    domain.update({"state": RUNNING, "reason": "unpaused"})
+    domains.changed = True
+    node_state.effect("vm resumed", domain["name"])
     print("Domain %s resumed\n" % quoted(name))
     return 0
 
 
-def autostart(name, options):
-    with CurrentDomains() as domains:
-        domain = domains.named(name)
-        if domain is None:
-            return no_domain(name)
-        domain["autostart"] = "--disable" not in options
-        domains.changed = True
-        node_state.effect("vm autostart " + ("on" if domain["autostart"] else "off"), domain["name"])
+def autostart(domains, domain, name, options):
+    domain["autostart"] = "--disable" not in options
+    domains.changed = True
+    node_state.effect("vm autostart " + ("on" if domain["autostart"] else "off"), domain["name"])
     word = "" if domain["autostart"] else "un"
     print("Domain %s %smarked as autostarted\n" % (quoted(name), word))
     return 0
 
 
-ONE = {"dominfo": dominfo, "shutdown": shutdown, "destroy": destroy, "start": start, "suspend": suspend, "resume": resume}
-WITH_OPTIONS = {"domstate": domstate, "autostart": autostart}
+ON_A_DOMAIN = {"dominfo": dominfo, "shutdown": shutdown, "destroy": destroy, "start": start, "suspend": suspend, "resume": resume, "domstate": domstate, "autostart": autostart}
 
 
 def main(program, arguments):
@@ -241,20 +210,18 @@ def main(program, arguments):
             print("9.0.0" if node_state.is_systemd() else "1.2.2")
             return 0
     if not rest:
-        sys.stderr.write("error: this stand-in has no interactive terminal\n")
-        return 1
-    command, rest = rest[0], rest[1:]
-    return run_command(uri, command, rest)
+        return fail("error: this stand-in has no interactive terminal\n")
+    return run_command(uri, rest[0], rest[1:])
 
 
 def run_command(uri, command, rest):
     libvirt = "libvirtd" if node_state.is_systemd() else "libvirt-bin"
     if not services.is_running(libvirt):
         if node_state.is_systemd():
-            return fail("error: failed to connect to the hypervisor\nerror: Failed to connect socket to '/var/run/libvirt/libvirt-sock': No such file or directory\n")
-        return fail(inferred.VIRSH_OLD_CONNECT)
+            return error("error: failed to connect to the hypervisor\nerror: Failed to connect socket to '/var/run/libvirt/libvirt-sock': No such file or directory\n")
+        return error(inferred.VIRSH_OLD_CONNECT)
     if uri not in ("qemu:///system", "qemu:///session"):
-        return fail("error: failed to connect to the hypervisor\nerror: no connection driver available for %s\n" % uri)
+        return error("error: failed to connect to the hypervisor\nerror: no connection driver available for %s\n" % uri)
     if command == "uri":
         print(uri + "\n")
         return 0
@@ -270,16 +237,16 @@ def run_command(uri, command, rest):
 def run_on_domain(command, rest):
     operands = [each for each in rest if not each.startswith("-")]
     options = [each for each in rest if each.startswith("-")]
-    if rest and rest[0] == "--domain":
-        options.remove("--domain")
-    for option in list(options):
+    for option in options:
         if option.startswith("--domain="):
             operands.insert(0, option[9:])
-            options.remove(option)
-    if command not in ONE and command not in WITH_OPTIONS:
-        return fail("error: unknown command: '%s'\n" % command)
+    if command not in ON_A_DOMAIN:
+        return error("error: unknown command: '%s'\n" % command)
     if not operands:
-        return fail("error: command '%s' requires <domain> option\n" % command)
-    if command in ONE:
-        return ONE[command](operands[0])
-    return WITH_OPTIONS[command](operands[0], options)
+        return error("error: command '%s' requires <domain> option\n" % command)
+    name = operands[0]
+    if command == "start":
+        wait_for_disks(name)
+    with CurrentDomains() as domains:
+        domain = domains.named(name)
+        return no_domain(name) if domain is None else ON_A_DOMAIN[command](domains, domain, name, options)

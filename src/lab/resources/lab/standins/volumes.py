@@ -56,7 +56,7 @@ class Volumes:
         upload = self.uploads.setdefault(node, {"at": self.now, "conditions": self._conditions(node), "jobs": []})
         conditions = self._conditions(node)
         if upload["jobs"]:
-            changed = node_state.faults_changed(node)
+            changed = node_state.faults_changed_at(node)
             if conditions != upload["conditions"] and upload["at"] < changed < self.now:
                 self._run(node, upload, changed, upload["conditions"])
             self._run(node, upload, self.now, conditions)
@@ -114,7 +114,7 @@ class Volumes:
                 self.changed = True
             return
         if seen is None:
-            since = node_state.faults_changed(node)
+            since = node_state.faults_changed_at(node)
             names = []
             for name, volume in self.owned_by(node).items():
                 if volume["type"] != "TEMPLATE" and node_state.matches(parameters.get("volume"), *_names(name, volume)):
@@ -200,10 +200,7 @@ class Volumes:
         return bool(mine) and mine[0] == name
 
     def snapshot(self, name, snapshot_name):
-        for snapshot in self.volumes[name]["snapshots"]:
-            if snapshot["name"] == snapshot_name:
-                return snapshot
-        return None
+        return next((snapshot for snapshot in self.volumes[name]["snapshots"] if snapshot["name"] == snapshot_name), None)
 
     def make_snapshot(self, name, snapshot_name, metadata):
         volume = self.volumes[name]

@@ -3,9 +3,7 @@
 Behind a mounted vPool a new *.raw is a volume, owned by the node that made it, if the backend takes it; any other file is a file.
 While the vPool is not mounted the same programs succeed, and what they make lies on the root disk, in the volumedriver's way.
 """
-import errno
 import os
-import sys
 
 import inferred
 import logs
@@ -13,6 +11,7 @@ import mounts
 import node_state
 import services
 import volumes
+from exits import fail
 
 INTO_DIRECTORY = ("cp", "mv", "ln")
 BELOW = ("rm", "gzip", "find")
@@ -27,7 +26,7 @@ class Watch:
     def note(self, path, real):
         """Remembers whether a path on a vPool exists. `real` is its path on the machine."""
         plain = os.path.normpath(path) if path.startswith("/") else ""
-        vpool = mounts.behind(plain)
+        vpool = mounts.vpool_of(plain)
         if vpool is not None and plain != "/mnt/" + vpool and plain not in self.before:
             self.before[plain] = (vpool, real.rstrip("/"), os.path.lexists(real.rstrip("/")), mounts.is_mounted(vpool))
 
@@ -74,13 +73,4 @@ class Watch:
 
 def complain(program, path, number):
     """Prints a file program's error for a path on a vPool, and returns its exit code."""
-    sys.stderr.write("%s: %s: %s\n" % (program, inferred.CANNOT.get(program, "%s") % path, os.strerror(number)))
-    return 2 if program == "ls" else 1
-
-
-def stale(program, path):
-    return complain(program, path, errno.ENOTCONN)
-
-
-def input_output(program, path):
-    return complain(program, path, errno.EIO)
+    return fail("%s: %s: %s\n" % (program, inferred.CANNOT.get(program, "%s") % path, os.strerror(number)), 2 if program == "ls" else 1)

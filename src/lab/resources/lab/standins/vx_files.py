@@ -47,33 +47,20 @@ def mount_lines(cluster, node):
     return lines + ["%s %s vxfs %s 0 0" % (device, where, options) for device, options, where, _ in mounts(cluster, node)]
 
 
-def _put(path, text):
-    try:
-        with open(path, encoding="utf-8") as file:
-            if file.read() == text:
-                return
-    except OSError:
-        pass
-    temporary = "%s.%d.tmp" % (path, os.getpid())
-    with open(temporary, "w", encoding="utf-8") as file:
-        file.write(text)
-    os.replace(temporary, path)
-
-
 def write(cluster, node):
     directory = node_state.node_dir(node)
     root = os.path.join(directory, "root")
     if not os.path.isdir(root + "/proc"):
         return
-    _put(root + "/proc/mounts", "\n".join(mount_lines(cluster, node)) + "\n")
+    node_state.write_if_changed(root + "/proc/mounts", "\n".join(mount_lines(cluster, node)) + "\n")
     swaps = [("/dev/sda2", "partition", 4194300, 0, -2)]
     for each in cluster.saved["kernel"]:
         if each["node"] == node and each["of"] == "swap-on-volume":
             swaps.append(("/dev/vx/dsk/" + each["volume"], "partition", cvm.volume(each["volume"])["sizeGiB"] * KIB_OF_GIB - 4, 20480, -3))
     lines = ["Filename\t\t\t\tType\t\tSize\t\tUsed\t\tPriority"] + ["%-40s%s\t%d\t\t%d\t\t%d" % each for each in swaps]
-    _put(root + "/proc/swaps", "\n".join(lines) + "\n")
+    node_state.write_if_changed(root + "/proc/swaps", "\n".join(lines) + "\n")
     exports = [EXPORT % each["mount"] for each in cluster.saved["exports"] if each["node"] == node]
-    _put(root + "/var/lib/nfs/etab", "".join(line + "\n" for line in exports))
+    node_state.write_if_changed(root + "/var/lib/nfs/etab", "".join(line + "\n" for line in exports))
     _write_devices(cluster, node, root)
     _write_serviceguard(cluster, node, directory + "/bin/cmviewcl")
 

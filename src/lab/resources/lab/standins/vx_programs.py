@@ -54,7 +54,7 @@ def here():
     return found
 
 
-def ask_vxconfigd(program):
+def ask_vxconfigd():
     """Blocks while vxconfigd hangs. Returns the current cluster; None if vxconfigd is disabled."""
     if node_state.fault("vxconfigd-hangs") is not None:
         for number in (_signal.SIGHUP, _signal.SIGINT, _signal.SIGQUIT, _signal.SIGTERM):
@@ -65,15 +65,29 @@ def ask_vxconfigd(program):
     return None if found.fault(node_state.NODE, "vxconfigd-disabled") is not None else found
 
 
-def suspended(found):
-    """Delays a read of the configuration, because I/O stands still during a reconfiguration (section 5.3)."""
-    if found.reconfiguration() is None:
-        return found
+def read_configuration():
+    """As ask_vxconfigd, but delayed during a reconfiguration, when I/O stands still (section 5.3)."""
+    found = ask_vxconfigd()
+    if found is None:
+        return None
     until = node_state.now() + node_state.imposed(SLOW_SECONDS)
     while found.reconfiguration() is not None and node_state.now() < until:
         time.sleep(max(0.005, min(0.1, until - node_state.now())))
         found = here()
     return found
+
+
+def split_options(arguments, *with_value):
+    """Returns the other arguments, and the value of each of these options that is given."""
+    words, values = [], {}
+    rest = list(arguments)
+    while rest:
+        word = rest.pop(0)
+        if word in with_value and rest:
+            values[word] = rest.pop(0)
+        else:
+            words.append(word)
+    return words, values
 
 
 def worded(text):

@@ -28,5 +28,8 @@ def change(name, wanted):
 
     if name != "vcs":
         return False
-    (hacli.hastart if wanted == "running" else lambda arguments: hacli.hastop(["-local"]))([])
+    if wanted == "running":
+        hacli.hastart([])
+    else:
+        hacli.hastop(["-local"])
     return True

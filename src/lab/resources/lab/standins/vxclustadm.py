@@ -10,6 +10,7 @@ import cvm
 import inferred_vxvm
 import node_state
 import vx_programs
+from exits import fail
 
 USAGE = """Usage:
     vxclustadm getpreference
@@ -29,47 +30,31 @@ SETMASTER_PROTOCOL = 100
 
 
 def main(program, arguments):
-    verbose, words, options = read_options(arguments)
+    rest, options = vx_programs.split_options(arguments, "-m", "-t", "-C", "-j")
+    words = [word for word in rest if word != "-v"]
     keyword = words[0] if words else ""
-    if keyword == "nodestate" and len(words) == 1:
-        return nodestate(verbose)
-    if keyword == "nidmap" and len(words) == 1:
+    if words == ["nodestate"]:
+        return nodestate("-v" in rest)
+    if words == ["nidmap"]:
         return nidmap()
     if keyword in ("setmaster", "setprimary") and len(words) == 2:
         return setmaster(words[1])
-    if keyword == "stopnode" and len(words) == 1:
+    if words == ["stopnode"]:
         return stopnode()
-    if keyword == "abortnode" and len(words) == 1:
+    if words == ["abortnode"]:
         return abortnode()
     if keyword == "startnode" and options.get("-m") == "vcs" and options.get("-t") == "gab":
         return startnode()
     if keyword == "reinit" and options.get("-m") == "vcs":
         return 0
-    if keyword == "getpreference" and len(words) == 1:
+    if words == ["getpreference"]:
         print("preference: %d" % vx_programs.here().node(node_state.NODE)["preference"])
         print("preference delta: 0")
         return 0
     if keyword == "setpreference" and len(words) == 2 and words[1].lstrip("-").isdigit():
         vx_programs.act(lambda now: now.node(node_state.NODE).update({"preference": int(words[1])}))
         return 0
-    sys.stderr.write(USAGE)
-    return inferred_vxvm.FAILED_CODE
-
-
-def read_options(arguments):
-    verbose = False
-    words = []
-    options = {}
-    rest = list(arguments)
-    while rest:
-        word = rest.pop(0)
-        if word == "-v":
-            verbose = True
-        elif word in ("-m", "-t", "-C", "-j") and rest:
-            options[word] = rest.pop(0)
-        else:
-            words.append(word)
-    return verbose, words, options
+    return fail(USAGE, inferred_vxvm.FAILED_CODE)
 
 
 def seen_members(found):
@@ -146,25 +131,20 @@ def nidmap():
 
 
 def setmaster(name):
-    found = vx_programs.ask_vxconfigd("vxclustadm")
+    found = vx_programs.ask_vxconfigd()
     if found is None:
-        sys.stderr.write(inferred_vxvm.NOT_ACCESSIBLE % "vxclustadm")
-        return inferred_vxvm.FAILED_CODE
+        return fail(inferred_vxvm.NOT_ACCESSIBLE % "vxclustadm", inferred_vxvm.FAILED_CODE)
     if node_state.cluster()["protocol"] < SETMASTER_PROTOCOL:
-        sys.stderr.write(inferred_vxvm.SETMASTER_PROTOCOL)
-        return inferred_vxvm.FAILED_CODE
+        return fail(inferred_vxvm.SETMASTER_PROTOCOL, inferred_vxvm.FAILED_CODE)
     if not found.is_member(node_state.NODE):
-        sys.stderr.write(inferred_vxvm.STOP_OUTSIDE)
-        return inferred_vxvm.FAILED_CODE
+        return fail(inferred_vxvm.STOP_OUTSIDE, inferred_vxvm.FAILED_CODE)
     if not found.is_member(name):
-        sys.stderr.write(inferred_vxvm.SETMASTER_NO_MEMBER % name)
-        return inferred_vxvm.FAILED_CODE
+        return fail(inferred_vxvm.SETMASTER_NO_MEMBER % name, inferred_vxvm.FAILED_CODE)
     if found.master() == name:
         sys.stderr.write(vx_programs.worded(inferred_vxvm.SETMASTER_ALREADY % name))
         return 0
     if not vx_programs.act(lambda now: now.move_master(name)):
-        sys.stderr.write(SETMASTER_BUSY)
-        return inferred_vxvm.FAILED_CODE
+        return fail(SETMASTER_BUSY, inferred_vxvm.FAILED_CODE)
     if inferred_vxvm.SETMASTER_WAITS:
         vx_programs.wait_while(lambda now: (now.reconfiguration() or {}).get("kind") == "move")
     return 0
@@ -175,13 +155,11 @@ def stopnode():
     if found.is_out(node_state.NODE) or found.node(node_state.NODE)["leave"] is not None:
         node_state.effect("leave asked again", node_state.NODE)
     if found.node(node_state.NODE)["cvm"] != cvm.MEMBER:
-        sys.stderr.write(inferred_vxvm.STOP_OUTSIDE)
-        return inferred_vxvm.FAILED_CODE
+        return fail(inferred_vxvm.STOP_OUTSIDE, inferred_vxvm.FAILED_CODE)
     refuses = found.parameters(node_state.NODE, "stopnode-refuses")
     if refuses is not None and found.open_volumes(node_state.NODE):
         time.sleep(node_state.imposed(float(refuses.get("seconds") or 0)))
-        sys.stderr.write(inferred_vxvm.STOP_REFUSED)
-        return inferred_vxvm.FAILED_CODE
+        return fail(inferred_vxvm.STOP_REFUSED, inferred_vxvm.FAILED_CODE)
     vx_programs.act(lambda now: now.leave(node_state.NODE, "stopnode"))
     vx_programs.wait_while(lambda now: now.node(node_state.NODE)["leave"] is not None)
     return 0
@@ -189,8 +167,7 @@ def stopnode():
 
 def abortnode():
     if vx_programs.here().node(node_state.NODE)["cvm"] != cvm.MEMBER:
-        sys.stderr.write(inferred_vxvm.STOP_OUTSIDE)
-        return inferred_vxvm.FAILED_CODE
+        return fail(inferred_vxvm.STOP_OUTSIDE, inferred_vxvm.FAILED_CODE)
     vx_programs.act(lambda now: now.abort(node_state.NODE))
     vx_programs.wait_while(lambda now: now.node(node_state.NODE)["cvm"] == cvm.ABORTING)
     return 0
@@ -210,5 +187,4 @@ def startnode():
         return 0
     if vx_programs.here().anywhere("fencing-in-progress"):
         sys.stderr.write(inferred_vxvm.FENCING_LOG)
-    sys.stderr.write(inferred_vxvm.START_REFUSED % refused)
-    return inferred_vxvm.FAILED_CODE
+    return fail(inferred_vxvm.START_REFUSED % refused, inferred_vxvm.FAILED_CODE)

@@ -1,10 +1,9 @@
 """vxdctl: -c mode, mode, protocolversion, list (reference vxvm.md 2.4)."""
-import sys
-
 import cvm
 import inferred_vxvm
 import node_state
 import vx_programs
+from exits import fail
 
 USAGE = "VxVM vxdctl ERROR V-5-1-0 Usage: vxdctl [-c] mode | list | protocolversion\n"
 
@@ -12,14 +11,12 @@ USAGE = "VxVM vxdctl ERROR V-5-1-0 Usage: vxdctl [-c] mode | list | protocolvers
 def main(program, arguments):
     words = [argument for argument in arguments if argument != "-c"]
     if words not in (["mode"], ["list"], ["protocolversion"]):
-        sys.stderr.write(USAGE)
-        return inferred_vxvm.FAILED_CODE
-    found = vx_programs.ask_vxconfigd("vxdctl")
+        return fail(USAGE, inferred_vxvm.FAILED_CODE)
+    found = vx_programs.ask_vxconfigd()
     if words == ["mode"]:
         return mode(found, "-c" in arguments)
     if found is None:
-        sys.stderr.write(inferred_vxvm.NOT_ACCESSIBLE % "vxdctl")
-        return inferred_vxvm.FAILED_CODE
+        return fail(inferred_vxvm.NOT_ACCESSIBLE % "vxdctl", inferred_vxvm.FAILED_CODE)
     protocol = node_state.cluster()["protocol"]
     if words == ["protocolversion"]:
         print("Cluster running at protocol %d" % protocol)

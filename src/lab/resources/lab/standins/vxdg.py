@@ -2,13 +2,12 @@
 
 A node that has left lists no shared group any more. Everything else of vxdg is refused: deporting is no part of a clean leave.
 """
-import sys
-
 import cvm
 import inferred_vxvm
 import node_state
 import vx_files
 import vx_programs
+from exits import fail
 
 CREATED = 1231954112
 
@@ -21,11 +20,8 @@ def group_id(name):
 def main(program, arguments):
     words = [argument for argument in arguments if argument != "-q"]
     if not words or words[0] != "list" or len(words) > 2:
-        sys.stderr.write("VxVM vxdg ERROR V-5-1-0 %s: not pretended here\n" % (words[0] if words else "vxdg"))
-        return inferred_vxvm.FAILED_CODE
-    found = vx_programs.ask_vxconfigd("vxdg")
-    if found is not None:
-        found = vx_programs.suspended(found)
+        return fail("VxVM vxdg ERROR V-5-1-0 %s: not pretended here\n" % (words[0] if words else "vxdg"), inferred_vxvm.FAILED_CODE)
+    found = vx_programs.read_configuration()
     if len(words) == 2:
         return details(found, words[1])
     if "-q" not in arguments:
@@ -43,8 +39,7 @@ def imported(found):
 def details(found, name):
     group = next((each for each in imported(found) if each["name"] == name), None)
     if group is None:
-        sys.stderr.write(inferred_vxvm.NO_SUCH_GROUP % ("vxdg", name))
-        return inferred_vxvm.NO_SUCH_GROUP_CODE
+        return fail(inferred_vxvm.NO_SUCH_GROUP % ("vxdg", name), inferred_vxvm.NO_SUCH_GROUP_CODE)
     print("Group:     " + name)
     print("dgid:      " + group_id(name))
     print("import-id: %s" % ("33792.8" if group["shared"] else "1024.10"))

@@ -8,6 +8,8 @@ import inferred_vxvm
 import node_state
 import vx_files
 import vx_programs
+import vxdg
+from exits import fail
 
 SECTORS_OF_GIB = 2 * 1024 * 1024
 DCO_LOG_SECTORS = 67840
@@ -30,21 +32,15 @@ SP NAME         SNAPVOL      DCO"""
 def main(program, arguments):
     letters, group, names = read_options(arguments)
     if not letters or set(letters) - set("lvhtAq"):
-        sys.stderr.write("VxVM vxprint ERROR V-5-1-0 %s: not pretended here\n" % " ".join(arguments))
-        return inferred_vxvm.FAILED_CODE
-    found = vx_programs.ask_vxconfigd("vxprint")
-    if found is None:
-        if group is None:
-            return 0
-        sys.stderr.write(inferred_vxvm.NO_SUCH_GROUP % ("vxprint", group))
-        return inferred_vxvm.NO_SUCH_GROUP_CODE
-    found = vx_programs.suspended(found)
-    groups = vx_files.visible_groups(found, node_state.NODE)
+        return fail("VxVM vxprint ERROR V-5-1-0 %s: not pretended here\n" % " ".join(arguments), inferred_vxvm.FAILED_CODE)
+    found = vx_programs.read_configuration()
+    if found is None and group is None:
+        return 0
+    groups = vxdg.imported(found)
     if group is not None:
         groups = [each for each in groups if each["name"] == group]
         if not groups:
-            sys.stderr.write(inferred_vxvm.NO_SUCH_GROUP % ("vxprint", group))
-            return inferred_vxvm.NO_SUCH_GROUP_CODE
+            return fail(inferred_vxvm.NO_SUCH_GROUP % ("vxprint", group), inferred_vxvm.NO_SUCH_GROUP_CODE)
     return show(found, groups, names, letters)
 
 
@@ -149,8 +145,6 @@ def logging_line(volume):
 
 
 def group_rows(group):
-    import vxdg
-
     print("dg %-12s default      default  33000    %s\n" % (group["name"], vxdg.group_id(group["name"])))
     for index in (1, 2):
         print("dm %-12s %-12s auto     65536    419360512 -" % ("%s%02d" % (group["name"], index), "disk_%d" % index))

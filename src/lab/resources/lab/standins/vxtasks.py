@@ -11,6 +11,7 @@ import node_state
 import vx_files
 import vx_programs
 import vxprint
+from exits import fail
 
 HEADER = "TASKID  PTID TYPE/STATE    PCT   PROGRESS"
 STAT_HEADER = """                      OPERATIONS          BLOCKS           AVG TIME(ms)
@@ -39,12 +40,10 @@ def sectors(name):
 def vxtask(arguments):
     words = [argument for argument in arguments if not argument.startswith("-")]
     if words[:1] != ["list"]:
-        sys.stderr.write("VxVM vxtask ERROR V-5-1-0 %s: not pretended here\n" % " ".join(arguments))
-        return inferred_vxvm.FAILED_CODE
-    found = vx_programs.ask_vxconfigd("vxtask")
+        return fail("VxVM vxtask ERROR V-5-1-0 %s: not pretended here\n" % " ".join(arguments), inferred_vxvm.FAILED_CODE)
+    found = vx_programs.ask_vxconfigd()
     if found is None:
-        sys.stderr.write(inferred_vxvm.NOT_ACCESSIBLE % "vxtask")
-        return inferred_vxvm.FAILED_CODE
+        return fail(inferred_vxvm.NOT_ACCESSIBLE % "vxtask", inferred_vxvm.FAILED_CODE)
     print(HEADER)
     if found.master() != node_state.NODE or found.fault(node_state.NODE, "vxtask-unsupported") is not None:
         return 0
@@ -56,20 +55,11 @@ def vxtask(arguments):
 
 
 def vxstat(arguments):
-    given = {}
-    names = []
-    rest = list(arguments)
-    while rest:
-        word = rest.pop(0)
-        if word in ("-g", "-i", "-c", "-n", "-f", "-o") and rest:
-            given[word] = rest.pop(0)
-        elif word in ("-v", "-p", "-d", "-s"):
-            continue
-        elif word.startswith("-"):
-            sys.stderr.write("VxVM vxstat ERROR V-5-1-0 %s: not pretended here\n" % word)
-            return inferred_vxvm.FAILED_CODE
-        else:
-            names.append(word)
+    words, given = vx_programs.split_options(arguments, "-g", "-i", "-c", "-n", "-f", "-o")
+    names = [word for word in words if word not in ("-v", "-p", "-d", "-s")]
+    for word in names:
+        if word.startswith("-"):
+            return fail("VxVM vxstat ERROR V-5-1-0 %s: not pretended here\n" % word, inferred_vxvm.FAILED_CODE)
     interval = float(given["-i"]) if "-i" in given else None
     count = int(given.get("-c", 1 if interval is None else sys.maxsize))
     return print_statistics(given.get("-g"), names, given.get("-n"), "b" in given.get("-f", ""), interval, count)
@@ -83,8 +73,7 @@ def print_statistics(group, names, node, recovery, interval, count):
         found = vx_programs.here()
         groups = [each for each in vx_files.visible_groups(found, node_state.NODE) if group is None or each["name"] == group]
         if not groups:
-            sys.stderr.write(inferred_vxvm.NO_SUCH_GROUP % ("vxstat", group))
-            return inferred_vxvm.NO_SUCH_GROUP_CODE
+            return fail(inferred_vxvm.NO_SUCH_GROUP % ("vxstat", group), inferred_vxvm.NO_SUCH_GROUP_CODE)
         if round_ == 0:
             print(RECOVERY_HEADER if recovery else STAT_HEADER)
         if interval is not None:
@@ -104,13 +93,13 @@ def print_row(found, name, node, recovery, last_blocks):
         record = found.recovering().get(name)
         done = progress(record, node_state.now()) if record else 0.0
         blocks = int((found.times_recovered(name) + done) * sectors(name))
-        shown = blocks - last_blocks.get(name, 0) if name in last_blocks else blocks
+        shown = blocks - last_blocks.get(name, 0)
         last_blocks[name] = blocks
         print(inferred_vxvm.VXSTAT_RECOVERY % ("vol", short, shown // 128, shown))
         return
     nodes = node_state.nodes() if node is None else [each for each in node_state.nodes() if str(found.node(each)["nid"]) == node]
     users = sum(1 for each in nodes if found.openers(each, name))
-    blocks = int(node_state.now() % 1000000 * USED_BLOCKS_PER_SECOND) * users if users else 0
+    blocks = int(node_state.now() % 1000000 * USED_BLOCKS_PER_SECOND) * users
     shown = max(0, blocks - last_blocks[name]) if name in last_blocks else blocks
     last_blocks[name] = blocks
     print("vol %-12s %9d %9d %9d %9d %6.2f %6.2f" % (short, shown // 32, shown // 64, shown, shown // 2, 8.3 if users else 0, 0.47 if users else 0))
@@ -118,30 +107,19 @@ def print_row(found, name, node, recovery, last_blocks):
 
 def vxvol(arguments):
     """Supports only resync, which is harmless."""
-    group = None
-    words = []
-    rest = list(arguments)
-    while rest:
-        word = rest.pop(0)
-        if word == "-g" and rest:
-            group = rest.pop(0)
-        else:
-            words.append(word)
-    if group is None or len(words) != 2 or words[0] != "resync":
-        sys.stderr.write("VxVM vxvol ERROR V-5-1-0 %s: not pretended here\n" % " ".join(arguments))
-        return inferred_vxvm.FAILED_CODE
-    return resync(group, words[1])
+    words, given = vx_programs.split_options(arguments, "-g")
+    if "-g" not in given or len(words) != 2 or words[0] != "resync":
+        return fail("VxVM vxvol ERROR V-5-1-0 %s: not pretended here\n" % " ".join(arguments), inferred_vxvm.FAILED_CODE)
+    return resync(given["-g"], words[1])
 
 
 def resync(group, volume):
     name = group + "/" + volume
-    found = vx_programs.ask_vxconfigd("vxvol")
+    found = vx_programs.ask_vxconfigd()
     if found is None or cvm.volume(name) is None or not found.is_accessible(node_state.NODE, name):
-        sys.stderr.write(inferred_vxvm.NO_SUCH_GROUP % ("vxvol", group))
-        return inferred_vxvm.NO_SUCH_GROUP_CODE
+        return fail(inferred_vxvm.NO_SUCH_GROUP % ("vxvol", group), inferred_vxvm.NO_SUCH_GROUP_CODE)
     if found.reconfiguration() is not None and found.reconfiguration()["kind"] == "move":
-        sys.stderr.write(MOVING)
-        return inferred_vxvm.FAILED_CODE
+        return fail(MOVING, inferred_vxvm.FAILED_CODE)
 
     def begin(cluster):
         cluster.needs_resync(name, None)

@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
  * The Redfish service of one machine's management controller, which reports and switches the power. Follows DMTF
@@ -46,14 +47,14 @@ final class Controller {
 
     ControllerAnswer answer(ControllerRequest request) {
         if (request.path().equals("/redfish")) {
-            return get(request, StateFile.JSON.createObjectNode().put("v1", ROOT + "/"));
+            return get(request, StateFile.object().put("v1", ROOT + "/"));
         }
         if (request.path().equals(ROOT)) {
             return get(request, serviceRoot());
         }
         // this POST is the login itself, and the only one that needs no authentication
         if (request.path().equals(SESSIONS) && request.is("POST")) {
-            return login(request);
+            return withJsonBody(request, this::login);
         }
         if (!isLoggedIn(request)) {
             return unauthorized(ControllerRefusal.NO_SESSION.answer());
@@ -61,7 +62,7 @@ final class Controller {
         return switch (request.path()) {
             case SYSTEMS -> get(request, collection(SYSTEMS, "ComputerSystem", List.of("1")));
             case SYSTEM -> get(request, system());
-            case RESET -> request.is("POST") ? reset(request) : methodNotAllowed("POST", request);
+            case RESET -> request.is("POST") ? withJsonBody(request, this::reset) : methodNotAllowed("POST", request);
             case SESSION_SERVICE -> get(request, sessionService());
             case SESSIONS ->
                 request.is("GET")
@@ -129,22 +130,13 @@ final class Controller {
         return !machine.faults().on("bmc-wrong-password") && access.admits(user, password);
     }
 
-    private ControllerAnswer login(ControllerRequest request) {
-        if (!isJson(request)) {
-            return ControllerRefusal.MEDIA_TYPE.answer();
-        }
-        Optional<ObjectNode> body = parseObject(request.body());
-        if (body.isEmpty()) {
-            return ControllerRefusal.NO_JSON.answer();
-        }
+    private ControllerAnswer login(ObjectNode body) {
         for (String property : List.of("UserName", "Password")) {
-            if (!body.get().path(property).isTextual()) {
+            if (!body.path(property).isTextual()) {
                 return ControllerRefusal.PROPERTY_MISSING.answer(property);
             }
         }
-        if (!admits(
-                body.get().path("UserName").asText(),
-                body.get().path("Password").asText())) {
+        if (!admits(body.path("UserName").asText(), body.path("Password").asText())) {
             return unauthorized(ControllerRefusal.WRONG_LOGIN.answer(SESSIONS, "Invalid username or password"));
         }
         return sessions.begin()
@@ -167,8 +159,7 @@ final class Controller {
     // Resources
 
     private static ObjectNode resource(String path, String type, String id, String name) {
-        return StateFile.JSON
-                .createObjectNode()
+        return StateFile.object()
                 .put("@odata.type", "#" + type)
                 .put("@odata.id", path)
                 .put("Id", id)
@@ -176,8 +167,7 @@ final class Controller {
     }
 
     private static ObjectNode collection(String path, String of, List<String> ids) {
-        ObjectNode collection = StateFile.JSON
-                .createObjectNode()
+        ObjectNode collection = StateFile.object()
                 .put("@odata.type", "#%1$sCollection.%1$sCollection".formatted(of))
                 .put("@odata.id", path)
                 .put("Name", of + " Collection")
@@ -239,21 +229,14 @@ final class Controller {
 
     // The reset
 
-    private ControllerAnswer reset(ControllerRequest request) {
-        if (!isJson(request)) {
-            return ControllerRefusal.MEDIA_TYPE.answer();
-        }
-        Optional<ObjectNode> body = parseObject(request.body());
-        if (body.isEmpty()) {
-            return ControllerRefusal.NO_JSON.answer();
-        }
-        for (Iterator<String> names = body.get().fieldNames(); names.hasNext(); ) {
+    private ControllerAnswer reset(ObjectNode body) {
+        for (Iterator<String> names = body.fieldNames(); names.hasNext(); ) {
             String name = names.next();
             if (!name.equals(RESET_TYPE)) {
                 return ControllerRefusal.UNKNOWN.answer("ComputerSystem.Reset", name);
             }
         }
-        JsonNode type = body.get().path(RESET_TYPE);
+        JsonNode type = body.path(RESET_TYPE);
         if (type.isMissingNode()) {
             return ControllerRefusal.MISSING.answer("ComputerSystem.Reset", RESET_TYPE);
         }
@@ -263,10 +246,10 @@ final class Controller {
         if (!RESET_TYPES.contains(type.asText())) {
             return ControllerRefusal.NOT_IN_LIST.answer(type.asText(), RESET_TYPE);
         }
-        return reset(type.asText());
+        return switchPower(type.asText());
     }
 
-    private ControllerAnswer reset(String type) {
+    private ControllerAnswer switchPower(String type) {
         boolean isOn = machine.powerState().isOn();
         if (type.equals("On")) {
             if (isOn) {
@@ -288,10 +271,13 @@ final class Controller {
         return ControllerAnswer.noContent();
     }
 
-    private static boolean isJson(ControllerRequest request) {
-        return request.header("content-type")
-                .filter(type -> type.split(";", 2)[0].strip().equalsIgnoreCase("application/json"))
-                .isPresent();
+    private static ControllerAnswer withJsonBody(
+            ControllerRequest request, Function<ObjectNode, ControllerAnswer> handler) {
+        String mediaType = request.header("content-type").orElse("").split(";", 2)[0];
+        if (!mediaType.strip().equalsIgnoreCase("application/json")) {
+            return ControllerRefusal.MEDIA_TYPE.answer();
+        }
+        return parseObject(request.body()).map(handler).orElseGet(ControllerRefusal.NO_JSON::answer);
     }
 
     private static Optional<ObjectNode> parseObject(String body) {

@@ -31,18 +31,11 @@ final class ControllerAccess {
     private final byte[] password;
     private final SSLContext tls;
 
-    private ControllerAccess(Path certificate, Path passwordFile, byte[] password, SSLContext tls) {
-        this.certificate = certificate;
-        this.passwordFile = passwordFile;
-        this.password = password;
-        this.tls = tls;
-    }
-
     /** Loads the certificate, the key and the password from the lab's directory. Creates them if they are missing. */
-    static ControllerAccess in(Path directory) {
-        Path certificate = directory.resolve("controllers.pem");
+    ControllerAccess(Path directory) {
+        certificate = directory.resolve("controllers.pem");
         Path key = directory.resolve("controllers.key");
-        Path passwordFile = directory.resolve("controllers.password");
+        passwordFile = directory.resolve("controllers.password");
         try {
             if (!Files.exists(certificate) || !Files.exists(key)) {
                 SelfSigned.write(certificate, key);
@@ -50,12 +43,8 @@ final class ControllerAccess {
             if (!Files.exists(passwordFile)) {
                 SecretFile.write(passwordFile, (freshPassword() + "\n").getBytes(StandardCharsets.UTF_8));
             }
-            byte[] password = Files.readString(passwordFile).strip().getBytes(StandardCharsets.UTF_8);
-            return new ControllerAccess(
-                    certificate,
-                    passwordFile,
-                    password,
-                    tls(SelfSigned.readKey(key), SelfSigned.readCertificate(certificate)));
+            password = Files.readString(passwordFile).strip().getBytes(StandardCharsets.UTF_8);
+            tls = tls(SelfSigned.readKey(key), SelfSigned.readCertificate(certificate));
         } catch (IOException | GeneralSecurityException e) {
             throw new LabFailure("cannot use the certificate and the login of the management controllers", e);
         }

@@ -1,6 +1,7 @@
 package io.quiesce.lab;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
 import java.time.Instant;
 
@@ -20,20 +21,13 @@ final class ControllerJournal {
 
     /** @param arrived when the request arrived, which for a slow controller is long before its answer */
     synchronized void answered(Instant arrived, String request, int status) {
-        StateFile.appendLine(
-                file,
-                StateFile.JSON
-                        .createObjectNode()
-                        .put("time", arrived.toString())
-                        .put("request", request)
-                        .put("status", status));
+        ObjectNode line = StateFile.object().put("time", arrived.toString());
+        StateFile.appendLine(file, line.put("request", request).put("status", status));
     }
 
     /** Returns all entries as {@code [{"time", "request", "status"}]}. */
     synchronized ArrayNode entries() {
-        ArrayNode entries = StateFile.JSON.createArrayNode();
-        StateFile.readLines(file).forEach(entries::add);
-        return entries;
+        return StateFile.JSON.createArrayNode().addAll(StateFile.readLines(file));
     }
 
     synchronized void clear() {

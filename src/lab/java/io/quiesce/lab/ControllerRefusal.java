@@ -74,7 +74,7 @@ enum ControllerRefusal {
 
     /** @param arguments the values for the placeholders of the sentence, in order */
     ControllerAnswer answer(String... arguments) {
-        ObjectNode body = StateFile.JSON.createObjectNode();
+        ObjectNode body = StateFile.object();
         ObjectNode error = body.putObject("error");
         error.put("code", "Base.1.8.GeneralError").put("message", GENERAL);
         ObjectNode message = error.putArray("@Message.ExtendedInfo").addObject();

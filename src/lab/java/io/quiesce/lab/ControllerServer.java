@@ -3,25 +3,22 @@ package io.quiesce.lab;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The HTTPS port of one management controller: open, silent (connects, no TLS) or closed. The port does not depend on
- * the machine's power. Not thread-safe: {@link LabNode} synchronizes access.
- */
+/** The HTTPS server of one management controller. It answers whether the machine is on or off. */
 final class ControllerServer {
 
     private static final Logger log = LoggerFactory.getLogger(ControllerServer.class);
@@ -34,73 +31,45 @@ final class ControllerServer {
     private final ControlledMachine machine;
     private final ControllerJournal journal;
     private final Lab lab;
-    private PortMode mode = PortMode.CLOSED;
+    private final LabPort port;
     private volatile @Nullable HttpsServer server;
-    private @Nullable ServerSocket silence;
 
-    ControllerServer(ControlledMachine machine, ControllerJournal journal, Lab lab) {
-        this.machine = machine;
-        this.journal = journal;
+    ControllerServer(LabNode node, Lab lab, int knownPort) {
+        this.machine = node;
+        this.journal = new ControllerJournal(node.directory().resolve("controller.jsonl"));
         this.lab = lab;
+        this.port = new LabPort("the controller of " + node.fullName(), lab.ports(), knownPort, this::open);
     }
 
-    PortMode mode() {
-        return mode;
+    ControllerJournal journal() {
+        return journal;
     }
 
-    void become(PortMode wanted, int port) throws IOException {
-        if (wanted == mode) {
-            return;
-        }
-        close();
-        switch (wanted) {
-            case OPEN -> open(port);
-            case SILENT -> silence = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
-            case CLOSED -> {}
-        }
-        mode = wanted;
+    LabPort port() {
+        return port;
     }
 
-    private void close() throws IOException {
-        HttpsServer open = server;
-        if (open != null) {
-            server = null;
-            open.stop(0);
-        }
-        if (silence != null) {
-            silence.close();
-            silence = null;
-        }
-        mode = PortMode.CLOSED;
-    }
-
-    private void open(int port) throws IOException {
-        HttpsServer https = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+    private Closeable open(int number) throws IOException {
+        HttpsServer https = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), number), 0);
         https.setHttpsConfigurator(new HttpsConfigurator(lab.controllerAccess().tls()));
-        Controller controller = new Controller(
-                machine,
-                lab.controllerAccess(),
-                new ControllerSessions(
-                        lab.clock(), Duration.ofMillis(lab.options().scaledMillis(SESSION_IDLE_MILLIS))));
+        Duration idle = Duration.ofMillis(lab.options().scaledMillis(SESSION_IDLE_MILLIS));
+        ControllerSessions sessions = new ControllerSessions(Clock.systemUTC(), idle);
+        Controller controller = new Controller(machine, lab.controllerAccess(), sessions);
         https.createContext("/", exchange -> received(https, controller, exchange));
-        https.setExecutor(lab.threads());
+        https.setExecutor(lab.scheduler());
         server = https;
         https.start();
+        return () -> {
+            server = null;
+            https.stop(0);
+        };
     }
 
     private void received(HttpsServer https, Controller controller, HttpExchange exchange) throws IOException {
-        Instant arrived = lab.clock().instant();
+        Instant arrived = Instant.now();
         ControllerRequest request = request(exchange);
-        Runnable answering = () -> answer(https, controller, exchange, request, arrived);
-        long delayMillis = machine.faults()
-                .parameters("bmc-slow")
-                .map(p -> lab.options().scaledMillis(p.path("delay").asLong(0)))
-                .orElse(0L);
-        if (delayMillis > 0) {
-            lab.timer().schedule(() -> lab.threads().execute(answering), delayMillis, TimeUnit.MILLISECONDS);
-        } else {
-            answering.run();
-        }
+        long delayMillis = machine.faults().delayMillis("bmc-slow", 0);
+        lab.scheduler().after(delayMillis, () -> answer(https, controller, exchange, request, arrived));
     }
 
     private static ControllerRequest request(HttpExchange exchange) throws IOException {

@@ -2,11 +2,9 @@ package io.quiesce.lab;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.jspecify.annotations.Nullable;
 
 /** Keeps a second lab out of a directory. Two labs there would use the same ports and hosts. */
 final class DirectoryLock implements AutoCloseable {
@@ -38,8 +36,7 @@ final class DirectoryLock implements AutoCloseable {
 
     private static boolean locked(FileChannel channel) throws IOException {
         try {
-            @Nullable FileLock lock = channel.tryLock();
-            return lock != null;
+            return channel.tryLock() != null;
         } catch (OverlappingFileLockException inThisProcess) {
             return false;
         }

@@ -59,7 +59,7 @@ final class FaultCatalogue {
         if (!given.isObject()) {
             throw new IllegalArgumentException("the parameters of " + name + " must be a JSON object, not " + given);
         }
-        ObjectNode complete = StateFile.JSON.createObjectNode();
+        ObjectNode complete = StateFile.object();
         known.fields()
                 .forEachRemaining(
                         each -> complete.set(each.getKey(), each.getValue().path("default")));

@@ -3,8 +3,6 @@ package io.quiesce.lab;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
-import java.util.Iterator;
-import java.util.Map;
 import java.util.Optional;
 
 /** The faults that are switched on at one node; the stand-ins read the same file. Thread-safe. */
@@ -20,6 +18,11 @@ final class Faults {
 
     synchronized Optional<JsonNode> parameters(String fault) {
         return Optional.ofNullable(current.get(fault));
+    }
+
+    /** Returns the delay that a fault imposes; 0 if it is off. */
+    long delayMillis(String fault, long byDefault) {
+        return parameters(fault).map(p -> p.path("delay").asLong(byDefault)).orElse(0L);
     }
 
     synchronized boolean on(String fault) {
@@ -63,14 +66,5 @@ final class Faults {
             StateFile.write(file, current);
         }
         return true;
-    }
-
-    @Override
-    public synchronized String toString() {
-        StringBuilder names = new StringBuilder();
-        for (Iterator<Map.Entry<String, JsonNode>> each = current.fields(); each.hasNext(); ) {
-            names.append(names.isEmpty() ? "" : ", ").append(each.next().getKey());
-        }
-        return names.toString();
     }
 }

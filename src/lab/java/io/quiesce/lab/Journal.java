@@ -2,7 +2,7 @@ package io.quiesce.lab;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.file.Path;
-import java.time.Clock;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +24,10 @@ final class Journal {
     record Entry(String time, String command, @Nullable Integer exit) {}
 
     private final Path file;
-    private final Clock clock;
     private long lastId;
 
-    Journal(Path file, Clock clock) {
+    Journal(Path file) {
         this.file = file;
-        this.clock = clock;
         this.lastId = StateFile.readLines(file).stream()
                 .mapToLong(l -> l.path("id").asLong())
                 .max()
@@ -38,24 +36,14 @@ final class Journal {
 
     synchronized long received(String command) {
         lastId++;
-        StateFile.appendLine(
-                file,
-                StateFile.JSON
-                        .createObjectNode()
-                        .put("id", lastId)
-                        .put("time", clock.instant().toString())
-                        .put("command", command));
+        ObjectNode line = StateFile.object().put("id", lastId);
+        StateFile.appendLine(file, line.put("time", Instant.now().toString()).put("command", command));
         return lastId;
     }
 
     synchronized void ended(long id, int exit) {
-        StateFile.appendLine(
-                file,
-                StateFile.JSON
-                        .createObjectNode()
-                        .put("id", id)
-                        .put("ended", clock.instant().toString())
-                        .put("exit", exit));
+        ObjectNode line = StateFile.object().put("id", id);
+        StateFile.appendLine(file, line.put("ended", Instant.now().toString()).put("exit", exit));
     }
 
     synchronized List<Entry> entries() {
@@ -64,15 +52,11 @@ final class Journal {
             long id = line.path("id").asLong();
             Entry known = entries.get(id);
             if (line.has("command")) {
-                entries.put(
-                        id,
-                        new Entry(
-                                line.path("time").asText(), line.path("command").asText(), null));
+                String time = line.path("time").asText();
+                entries.put(id, new Entry(time, line.path("command").asText(), null));
             } else if (known != null) {
-                entries.put(
-                        id,
-                        new Entry(
-                                known.time(), known.command(), line.path("exit").asInt()));
+                int exit = line.path("exit").asInt();
+                entries.put(id, new Entry(known.time(), known.command(), exit));
             }
         }
         return List.copyOf(entries.values());

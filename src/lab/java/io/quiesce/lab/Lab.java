@@ -4,15 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
-import java.time.Clock;
+import java.security.PublicKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
@@ -32,30 +27,24 @@ public final class Lab implements AutoCloseable {
 
     private final DirectoryLock lock;
     private final Path directory;
-    private final LabOptions options;
-    private final Clock clock;
     private final LabPrograms programs;
     private final Launcher launcher;
     private final KeyPair client;
     private final ControllerAccess controllerAccess;
     private final Ports ports = new Ports();
-    private final ExecutorService threads;
-    private final ScheduledExecutorService timer;
+    private final LabScheduler scheduler;
     private final List<LabCluster> clusters = new ArrayList<>();
     private final AtomicInteger shutdowns = new AtomicInteger();
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private Lab(Path directory, LabOptions options, Clock clock, String resources, DirectoryLock lock) {
+    private Lab(Path directory, LabOptions options, String resources, DirectoryLock lock) {
         this.lock = lock;
         this.directory = directory;
-        this.options = options;
-        this.clock = clock;
         programs = LabPrograms.extract(resources, directory.resolve("programs"));
         client = KeyFiles.keyPair(directory.resolve("identity"), "quiesce-lab");
-        controllerAccess = ControllerAccess.in(directory);
+        controllerAccess = new ControllerAccess(directory);
         launcher = new Launcher(programs.python(), programs.file(LabPrograms.LAUNCHER), directory.resolve(".pipes"));
-        threads = Executors.newCachedThreadPool(daemon("lab-stream"));
-        timer = Executors.newSingleThreadScheduledExecutor(daemon("lab-clock"));
+        scheduler = new LabScheduler(options);
     }
 
     /**
@@ -78,7 +67,7 @@ public final class Lab implements AutoCloseable {
         DirectoryLock lock = DirectoryLock.take(real);
         Lab lab;
         try {
-            lab = new Lab(real, options, Clock.systemUTC(), resources, lock);
+            lab = new Lab(real, options, resources, lock);
         } catch (RuntimeException e) {
             lock.close();
             throw e;
@@ -98,7 +87,7 @@ public final class Lab implements AutoCloseable {
         }
         LabInventoryFiles.write(directory, clusters, controllerAccess);
         clusters.forEach(cluster -> cluster.nodes().forEach(LabNode::look));
-        timer.scheduleWithFixedDelay(this::look, LOOK_EVERY_MILLIS, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        scheduler.every(LOOK_EVERY_MILLIS, this::look);
     }
 
     private void look() {
@@ -148,11 +137,7 @@ public final class Lab implements AutoCloseable {
     }
 
     LabOptions options() {
-        return options;
-    }
-
-    Clock clock() {
-        return clock;
+        return scheduler.options();
     }
 
     LabPrograms programs() {
@@ -163,8 +148,8 @@ public final class Lab implements AutoCloseable {
         return launcher;
     }
 
-    KeyPair client() {
-        return client;
+    PublicKey clientKey() {
+        return client.getPublic();
     }
 
     ControllerAccess controllerAccess() {
@@ -175,21 +160,13 @@ public final class Lab implements AutoCloseable {
         return ports;
     }
 
-    Path hostKeys() {
-        return directory.resolve("host_keys");
-    }
-
-    ExecutorService threads() {
-        return threads;
-    }
-
-    ScheduledExecutorService timer() {
-        return timer;
+    LabScheduler scheduler() {
+        return scheduler;
     }
 
     /** Updates the state of the VMs after a node went off. Works in the background, because it runs Python. */
     void settleSoon(String cluster) {
-        threads.execute(() -> cluster(cluster).ifPresent(it -> {
+        scheduler.execute(() -> cluster(cluster).ifPresent(it -> {
             try {
                 it.settle();
             } catch (LabFailure e) {
@@ -209,20 +186,11 @@ public final class Lab implements AutoCloseable {
         if (closed.getAndSet(true)) {
             return;
         }
-        timer.shutdownNow();
+        scheduler.stopTimer();
         ports.releaseAll();
         clusters.forEach(LabCluster::close);
         launcher.close();
-        threads.shutdownNow();
+        scheduler.stopThreads();
         lock.close();
-    }
-
-    private static ThreadFactory daemon(String name) {
-        AtomicInteger number = new AtomicInteger();
-        return task -> {
-            Thread thread = new Thread(task, name + "-" + number.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        };
     }
 }

@@ -26,8 +26,7 @@ final class LabCluster {
             seed();
         }
         for (String node : nodeNames()) {
-            nodes.add(new LabNode(
-                    lab, name, directory.resolve(node), lab.hostKeys().resolve(name)));
+            nodes.add(new LabNode(lab, directory.resolve(node)));
         }
     }
 

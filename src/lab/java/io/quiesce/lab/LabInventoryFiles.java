@@ -26,12 +26,8 @@ final class LabInventoryFiles {
         StringBuilder lines = new StringBuilder();
         for (LabCluster cluster : clusters) {
             for (LabNode node : cluster.nodes()) {
-                lines.append("[127.0.0.1]:%d %s %s/%s\n"
-                        .formatted(
-                                node.port(),
-                                KeyFiles.line(node.trueHostKey().getPublic()),
-                                cluster.name(),
-                                node.name()));
+                String key = KeyFiles.line(node.trueHostKey().getPublic());
+                lines.append("[127.0.0.1]:%d %s %s\n".formatted(node.port(), key, node.fullName()));
             }
         }
         return lines.toString();

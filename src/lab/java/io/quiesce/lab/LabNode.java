@@ -6,13 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.apache.sshd.common.session.Session;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,52 +27,42 @@ final class LabNode implements ControlledMachine {
     /** After a shutdown begins, the connections and the port close at a random moment within this time. */
     private static final double CUT_WITHIN_MILLIS = 600;
 
-    private final String cluster;
-    private final String name;
     private final Path directory;
-    private final Path keys;
     private final Lab lab;
     private final Journal journal;
     private final Faults faults;
     private final NodeServer server;
     private final ControllerServer controller;
-    private final ControllerJournal controllerJournal;
-    private final KeyPair hostKey;
-    private final int port;
-    private final int controllerPort;
     private final PowerFile powerFile;
-    private @Nullable KeyPair otherHostKey;
     private boolean goingDown;
     private boolean shutdownAnswered;
     private long cutAtMillis;
     private boolean closed;
 
-    LabNode(Lab lab, String cluster, Path directory, Path keys) {
+    LabNode(Lab lab, Path directory) {
         this.lab = lab;
-        this.cluster = cluster;
         this.directory = directory;
-        this.name = String.valueOf(directory.getFileName());
-        this.keys = keys;
-        this.journal = new Journal(directory.resolve("journal.jsonl"), lab.clock());
+        this.journal = new Journal(directory.resolve("journal.jsonl"));
         this.faults = new Faults(directory.resolve("faults.json"));
-        this.hostKey = KeyFiles.keyPair(keys.resolve(name), cluster + "/" + name);
-        this.server = new NodeServer(this, lab.client(), lab.launcher(), lab.threads());
-        this.controllerJournal = new ControllerJournal(directory.resolve("controller.jsonl"));
-        this.controller = new ControllerServer(this, controllerJournal, lab);
         this.powerFile = new PowerFile(directory.resolve("power.json"));
         ObjectNode known = StateFile.read(directory.resolve("node.json"));
-        this.port = lab.ports().reserve(known.path("port").asInt(0));
-        this.controllerPort = lab.ports().reserve(known.path("controllerPort").asInt(0));
+        this.server = new NodeServer(this, lab, known.path("port").asInt(0));
+        this.controller =
+                new ControllerServer(this, lab, known.path("controllerPort").asInt(0));
         rememberPorts();
     }
 
     @Override
     public String name() {
-        return name;
+        return String.valueOf(directory.getFileName());
     }
 
-    String cluster() {
-        return cluster;
+    private String cluster() {
+        return directory.getName(directory.getNameCount() - 2).toString();
+    }
+
+    String fullName() {
+        return cluster() + "/" + name();
     }
 
     Path directory() {
@@ -86,19 +74,19 @@ final class LabNode implements ControlledMachine {
     }
 
     int port() {
-        return port;
+        return server.port().number();
     }
 
     int controllerPort() {
-        return controllerPort;
+        return controller.port().number();
     }
 
     ControllerJournal controllerJournal() {
-        return controllerJournal;
+        return controller.journal();
     }
 
     synchronized boolean controllerAnswers() {
-        return controller.mode() == PortMode.OPEN;
+        return controller.port().isOpen();
     }
 
     Journal journal() {
@@ -129,20 +117,8 @@ final class LabNode implements ControlledMachine {
         return now.path("goingDownAt").isNumber() || now.path("bootingUntil").isNumber();
     }
 
-    /** Returns the node's original key, even while the fault {@code host-key-changed} is on. */
     KeyPair trueHostKey() {
-        return hostKey;
-    }
-
-    /** Returns the key that the node currently presents to clients. */
-    synchronized KeyPair hostKey() {
-        if (!faults.on("host-key-changed")) {
-            return hostKey;
-        }
-        if (otherHostKey == null) {
-            otherHostKey = KeyFiles.keyPair(keys.resolve(name + "-changed"), cluster + "/" + name);
-        }
-        return otherHostKey;
+        return server.trueHostKey();
     }
 
     synchronized boolean admitsLogins() {
@@ -160,7 +136,7 @@ final class LabNode implements ControlledMachine {
                 Map.entry("SHELL", "/bin/sh"),
                 Map.entry("LAB_NODE_DIR", directory.toString()),
                 Map.entry("LAB_CLUSTER_DIR", String.valueOf(directory.getParent())),
-                Map.entry("LAB_NODE", name),
+                Map.entry("LAB_NODE", name()),
                 Map.entry("LAB_PACE", Double.toString(lab.options().pace())));
     }
 
@@ -173,25 +149,10 @@ final class LabNode implements ControlledMachine {
             cutAll();
             return;
         }
-        long delayMillis =
-                faults.parameters("slow").map(p -> p.path("delay").asLong(1000)).orElse(0L);
-        if (delayMillis > 0) {
-            lab.timer()
-                    .schedule(
-                            () -> lab.threads().execute(run),
-                            lab.options().scaledMillis(delayMillis),
-                            TimeUnit.MILLISECONDS);
-        } else {
-            run.run();
-        }
+        lab.scheduler().after(faults.delayMillis("slow", 1000), run);
     }
 
-    /** Closes one connection without a disconnect message. */
-    void cut(Session session) {
-        session.close(true);
-    }
-
-    synchronized void cutAll() {
+    private synchronized void cutAll() {
         server.cutAll();
     }
 
@@ -215,7 +176,7 @@ final class LabNode implements ControlledMachine {
         if (closed) {
             return;
         }
-        settleController();
+        controller.port().become(mode("bmc-dead"));
         ObjectNode power = powerFile.read();
         double now = seconds();
         boolean on = isRunning(power);
@@ -229,7 +190,7 @@ final class LabNode implements ControlledMachine {
         shutdownAnswered = false;
         JsonNode bootingUntil = power.path("bootingUntil");
         if (!on && bootingUntil.isNumber() && now >= bootingUntil.asDouble() && !faults.on("does-not-boot")) {
-            comeUp();
+            finishBoot();
         } else {
             setSshPortOpen(on);
         }
@@ -238,40 +199,19 @@ final class LabNode implements ControlledMachine {
     private void advanceShutdown(boolean powerOffIsDue) {
         if (!goingDown) {
             goingDown = true;
-            cutAtMillis = lab.clock().millis()
+            cutAtMillis = System.currentTimeMillis()
                     + lab.options().scaledMillis(ThreadLocalRandom.current().nextDouble(CUT_WITHIN_MILLIS));
         }
         if (powerOffIsDue && !faults.on("hangs-in-shutdown")) {
-            goDark(NodeProcesses::endAll);
+            switchOff(NodeProcesses::endAll);
         } else {
             // sshd stops early in a shutdown, so the port closes long before the power goes off
-            setSshPortOpen(lab.clock().millis() < cutAtMillis);
+            setSshPortOpen(System.currentTimeMillis() < cutAtMillis);
         }
     }
 
     private void setSshPortOpen(boolean on) {
-        PortMode wanted = on ? mode("unreachable") : PortMode.CLOSED;
-        lab.ports().release(port);
-        try {
-            server.become(wanted, port);
-        } catch (IOException e) {
-            throw new LabFailure(cluster + "/" + name + " cannot listen on port " + port, e);
-        }
-    }
-
-    /** The controller has its own supply: it answers whether the node is on or off. */
-    private void settleController() {
-        setControllerMode(mode("bmc-dead"));
-    }
-
-    private void setControllerMode(PortMode wanted) {
-        lab.ports().release(controllerPort);
-        try {
-            controller.become(wanted, controllerPort);
-        } catch (IOException e) {
-            throw new LabFailure(
-                    "the controller of " + cluster + "/" + name + " cannot listen on port " + controllerPort, e);
-        }
+        server.port().become(on ? mode("unreachable") : PortMode.CLOSED);
     }
 
     /** Returns the mode of a port under this fault: silent or closed while the fault is on, otherwise open. */
@@ -282,7 +222,7 @@ final class LabNode implements ControlledMachine {
     }
 
     /** Ends all processes of the node, including those in detached sessions, and marks the node as off. */
-    private void goDark(Consumer<Path> ending) {
+    private void switchOff(Consumer<Path> ending) {
         setSshPortOpen(false);
         ending.accept(directory);
         ObjectNode off = powerFile.read().deepCopy();
@@ -292,20 +232,20 @@ final class LabNode implements ControlledMachine {
         powerFile.write(off);
         goingDown = false;
         shutdownAnswered = false;
-        effect("node off");
-        lab.settleSoon(cluster);
-        log.info("{}/{} is off", cluster, name);
+        recordEffect("node off");
+        lab.settleSoon(cluster());
+        log.info("{} is off", fullName());
     }
 
-    private void comeUp() {
+    private void finishBoot() {
         ObjectNode on = powerFile.read().deepCopy();
         on.put("power", "on").put("bootedAt", seconds());
         on.putNull("goingDownAt");
         on.remove(List.of("bootingUntil", "bootingSince"));
         powerFile.write(on);
-        effect("node on");
+        recordEffect("node on");
         setSshPortOpen(true);
-        log.info("{}/{} is on", cluster, name);
+        log.info("{} is on", fullName());
     }
 
     @Override
@@ -339,7 +279,7 @@ final class LabNode implements ControlledMachine {
     public synchronized void powerOff() {
         ObjectNode power = powerFile.read();
         if (isRunning(power)) {
-            goDark(NodeProcesses::killAll);
+            switchOff(NodeProcesses::killAll);
         } else {
             ObjectNode off = power.deepCopy();
             off.remove(List.of("bootingUntil", "bootingSince"));
@@ -360,24 +300,18 @@ final class LabNode implements ControlledMachine {
         return power.path("power").asText("on").equals("on");
     }
 
-    private void effect(String effect) {
-        StateFile.appendLine(
-                directory.resolve("effects.jsonl"),
-                StateFile.JSON
-                        .createObjectNode()
-                        .put("time", lab.clock().instant().toString())
-                        .put("effect", effect)
-                        .put("object", name));
+    private void recordEffect(String effect) {
+        ObjectNode line =
+                StateFile.object().put("time", Instant.now().toString()).put("effect", effect);
+        StateFile.appendLine(directory.resolve("effects.jsonl"), line.put("object", name()));
     }
 
     /** Stops the node and clears its journals, effects and faults, before the cluster is seeded again. */
     synchronized void suspend() {
-        closed = true;
-        setSshPortOpen(false);
-        setControllerMode(PortMode.CLOSED);
+        close();
         NodeProcesses.killAll(directory);
         journal.clear();
-        controllerJournal.clear();
+        controller.journal().clear();
         try {
             Files.deleteIfExists(directory.resolve("effects.jsonl"));
             Files.deleteIfExists(directory.resolve("faults.json"));
@@ -399,19 +333,19 @@ final class LabNode implements ControlledMachine {
     synchronized void close() {
         closed = true;
         setSshPortOpen(false);
-        setControllerMode(PortMode.CLOSED);
+        controller.port().become(PortMode.CLOSED);
     }
 
     private void rememberPorts() {
         Path file = directory.resolve("node.json");
         ObjectNode known = StateFile.read(file);
-        ObjectNode now = known.deepCopy().put("port", port).put("controllerPort", controllerPort);
+        ObjectNode now = known.deepCopy().put("port", port()).put("controllerPort", controllerPort());
         if (!now.equals(known)) {
             StateFile.write(file, now);
         }
     }
 
-    private double seconds() {
-        return lab.clock().millis() / 1000.0;
+    private static double seconds() {
+        return System.currentTimeMillis() / 1000.0;
     }
 }

@@ -3,9 +3,6 @@ package io.quiesce.lab;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 
 /** Builds the JSON views of the lab from its state files. */
@@ -22,11 +19,11 @@ final class LabView {
     }
 
     private static ObjectNode named(LabCluster cluster) {
-        return StateFile.JSON.createObjectNode().put("name", cluster.name()).put("stack", cluster.stack());
+        return StateFile.object().put("name", cluster.name()).put("stack", cluster.stack());
     }
 
     private static ObjectNode node(LabNode node) {
-        ObjectNode view = StateFile.JSON.createObjectNode();
+        ObjectNode view = StateFile.object();
         view.put("name", node.name());
         view.put("role", node.role());
         view.put("port", node.port());
@@ -52,9 +49,9 @@ final class LabView {
     /** Like {@link #cluster}, plus each node's last command, VMs, volumes, VxVM membership and services. */
     static ObjectNode details(LabCluster cluster) {
         ObjectNode view = named(cluster);
-        JsonNode volumes = readState(cluster.directory().resolve("state/volumes.json"));
-        JsonNode members = readState(cluster.directory().resolve("state/vxvm.json"));
-        JsonNode hosts = readState(cluster.directory().resolve("state/hosts.json"));
+        JsonNode volumes = StateFile.readAny(cluster.directory().resolve("state/volumes.json"));
+        JsonNode members = StateFile.readAny(cluster.directory().resolve("state/vxvm.json"));
+        JsonNode hosts = StateFile.readAny(cluster.directory().resolve("state/hosts.json"));
         ArrayNode nodes = view.putArray("nodes");
         for (LabNode node : cluster.nodes()) {
             ObjectNode each = nodes.addObject().setAll(node(node));
@@ -77,7 +74,7 @@ final class LabView {
     }
 
     private static void addMachines(ArrayNode machines, LabNode node) {
-        for (JsonNode machine : readState(node.directory().resolve("vms.json"))) {
+        for (JsonNode machine : StateFile.readAny(node.directory().resolve("vms.json"))) {
             machines.addObject()
                     .put("name", machine.path("name").asText())
                     .put("state", machine.path("state").asText());
@@ -85,9 +82,9 @@ final class LabView {
     }
 
     private static void addServices(ArrayNode services, JsonNode units) {
-        units.fields()
-                .forEachRemaining(unit -> services.add(
-                        unit.getKey() + " " + unit.getValue().path("state").asText()));
+        for (var unit : units.properties()) {
+            services.add(unit.getKey() + " " + unit.getValue().path("state").asText());
+        }
     }
 
     private static void putCommands(ObjectNode view, List<Journal.Entry> journal) {
@@ -100,7 +97,7 @@ final class LabView {
     /** Returns a node's VxVM membership, with its mounts, online resources and programs. */
     private static ObjectNode member(JsonNode cluster, String node) {
         JsonNode known = cluster.path("nodes").path(node);
-        ObjectNode view = StateFile.JSON.createObjectNode();
+        ObjectNode view = StateFile.object();
         view.put("state", known.path("cvm").asText());
         view.put("master", cluster.path("master").asText().equals(node));
         view.put("leaving", known.path("leave").isObject());
@@ -126,27 +123,16 @@ final class LabView {
     }
 
     private static ObjectNode volume(JsonNode volume) {
-        int snapshots = 0;
         int onTheWay = 0;
         for (JsonNode snapshot : volume.path("snapshots")) {
-            snapshots++;
             onTheWay += snapshot.path("inBackend").asBoolean() ? 0 : 1;
         }
-        return StateFile.JSON
-                .createObjectNode()
+        return StateFile.object()
                 .put("name", volume.path("devicename").asText().replaceFirst("^/", ""))
                 .put("vpool", volume.path("vpool").asText())
                 .put("type", volume.path("type").asText())
                 .put("pendingBytes", volume.path("pendingBytes").asLong())
-                .put("snapshots", snapshots)
+                .put("snapshots", volume.path("snapshots").size())
                 .put("onTheWay", onTheWay);
-    }
-
-    private static JsonNode readState(Path file) {
-        try {
-            return Files.exists(file) ? StateFile.JSON.readTree(file.toFile()) : StateFile.JSON.createObjectNode();
-        } catch (IOException e) {
-            throw new LabFailure("cannot read " + file, e);
-        }
     }
 }

@@ -5,6 +5,7 @@ import static org.springframework.web.servlet.function.RequestPredicates.GET;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,7 +71,7 @@ public class LabWeb {
     private static HandlerFunction<ServerResponse> page(String file, MediaType type) {
         ClassPathResource resource = new ClassPathResource("page/" + file, LabWeb.class);
         return request -> ServerResponse.ok()
-                .contentType(new MediaType(type, java.nio.charset.StandardCharsets.UTF_8))
+                .contentType(new MediaType(type, StandardCharsets.UTF_8))
                 .header("Cache-Control", "no-cache")
                 .body(resource.getContentAsByteArray());
     }
@@ -87,17 +88,13 @@ public class LabWeb {
     }
 
     private static ServerResponse clusters(Lab lab) throws Exception {
-        var all = StateFile.JSON.createArrayNode();
-        lab.clusters().forEach(cluster -> all.add(LabView.cluster(cluster)));
-        return json(all);
+        return json(lab.clusters().stream().map(LabView::cluster).toList());
     }
 
     private static ServerResponse effects(Lab lab, ServerRequest request) throws Exception {
         LabNode node = node(lab, request);
         settle(cluster(lab, request));
-        var all = StateFile.JSON.createArrayNode();
-        node.effects().forEach(all::add);
-        return json(all);
+        return json(node.effects());
     }
 
     private static ServerResponse power(Lab lab, ServerRequest request) throws Exception {
@@ -167,7 +164,7 @@ public class LabWeb {
         }
         byte[] body = request.servletRequest().getInputStream().readAllBytes();
         if (body.length == 0) {
-            return StateFile.JSON.createObjectNode();
+            return StateFile.object();
         }
         try {
             return StateFile.JSON.readTree(body);
@@ -191,11 +188,9 @@ public class LabWeb {
     }
 
     private static ServerResponse refusal(int status, Throwable problem) {
+        ObjectNode error = StateFile.object().put("error", String.valueOf(problem.getMessage()));
         return ServerResponse.status(status)
                 .contentType(MediaType.APPLICATION_JSON)
-                .body(StateFile.JSON
-                        .createObjectNode()
-                        .put("error", String.valueOf(problem.getMessage()))
-                        .toString());
+                .body(error.toString());
     }
 }

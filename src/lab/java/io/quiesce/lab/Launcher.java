@@ -102,10 +102,7 @@ final class Launcher implements AutoCloseable {
         long id = ids.incrementAndGet();
         watchers.put(id, watcher);
         ObjectNode job = JSON.createObjectNode().put("id", id).put("cwd", directory.toString());
-        ArrayNode argv = job.putArray("argv");
-        command.forEach(argv::add);
-        ObjectNode env = job.putObject("env");
-        environment.forEach(env::put);
+        job.putPOJO("argv", command).putPOJO("env", environment);
         job.put("in", pipes.get(0).toString());
         job.put("out", pipes.get(1).toString());
         job.put("err", pipes.get(2).toString());

@@ -131,7 +131,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
             input.to(processIn);
         }
         if (node.faults().dropsLine(unescapedLine, "during")) {
-            node.cut(channel.getSession());
+            channel.getSession().close(true);
         }
     }
 
@@ -161,7 +161,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
     public void ended(ProcessEnding how) {
         node.journal().ended(entry, how.code());
         if (node.faults().dropsLine(unescapedLine, "after") || node.cutsThisAnswer()) {
-            node.cut(channel.getSession());
+            channel.getSession().close(true);
         }
         try {
             if (!channel.isClosing()) {

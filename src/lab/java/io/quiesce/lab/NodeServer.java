@@ -1,103 +1,86 @@
 package io.quiesce.lab;
 
+import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Executor;
 import org.apache.sshd.common.channel.Channel;
 import org.apache.sshd.common.channel.ChannelFactory;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.session.Session;
-import org.apache.sshd.common.session.helpers.AbstractSession;
 import org.apache.sshd.common.util.net.SshdSocketAddress;
 import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.auth.pubkey.UserAuthPublicKeyFactory;
 import org.apache.sshd.server.forward.DirectTcpipFactory;
 import org.apache.sshd.server.forward.ForwardingFilter;
+import org.apache.sshd.server.forward.TcpForwardingFilter;
 import org.jspecify.annotations.Nullable;
 
-/** A node's SSH port: open, silent (connects, no banner) or closed. Not thread-safe: {@link LabNode} synchronizes. */
+/** A node's SSH server, with its host keys. */
 final class NodeServer {
 
     private static final Duration NEVER = Duration.ofDays(365);
+    private static final String KEYS = "host_keys/";
 
     private final LabNode node;
-    private final KeyPair client;
-    private final Launcher launcher;
-    private final Executor threads;
-    private PortMode mode = PortMode.CLOSED;
+    private final Lab lab;
+    private final LabPort port;
+    private final KeyPair hostKey;
+    private @Nullable KeyPair changedHostKey;
     private @Nullable SshServer server;
-    private @Nullable ServerSocket silence;
 
-    NodeServer(LabNode node, KeyPair client, Launcher launcher, Executor threads) {
+    NodeServer(LabNode node, Lab lab, int knownPort) {
         this.node = node;
-        this.client = client;
-        this.launcher = launcher;
-        this.threads = threads;
+        this.lab = lab;
+        this.hostKey = KeyFiles.keyPair(lab.directory().resolve(KEYS + node.fullName()), node.fullName());
+        this.port = new LabPort(node.fullName(), lab.ports(), knownPort, this::open);
     }
 
-    PortMode mode() {
-        return mode;
+    /** Returns the node's original key, even while the fault {@code host-key-changed} is on. */
+    KeyPair trueHostKey() {
+        return hostKey;
     }
 
-    void become(PortMode wanted, int port) throws IOException {
-        if (wanted == mode) {
-            return;
+    private synchronized KeyPair presentedHostKey() {
+        if (!node.faults().on("host-key-changed")) {
+            return hostKey;
         }
-        close();
-        switch (wanted) {
-            case OPEN -> server = open(port);
-            case SILENT -> silence = silentSocket(port);
-            case CLOSED -> {}
+        if (changedHostKey == null) {
+            Path file = lab.directory().resolve(KEYS + node.fullName() + "-changed");
+            changedHostKey = KeyFiles.keyPair(file, node.fullName());
         }
-        mode = wanted;
-    }
-
-    private void close() throws IOException {
-        if (server != null) {
-            server.stop(true);
-            server = null;
-        }
-        if (silence != null) {
-            silence.close();
-            silence = null;
-        }
-        mode = PortMode.CLOSED;
+        return changedHostKey;
     }
 
     /** Cuts every connection; the port stays as it is. */
     void cutAll() {
-        if (server != null) {
-            for (AbstractSession session : server.getActiveSessions()) {
-                session.close(true);
-            }
+        if (server != null && port.isOpen()) {
+            server.getActiveSessions().forEach(session -> session.close(true));
         }
     }
 
-    /** Listens but never accepts. The kernel completes the connection, and the client waits for a banner. */
-    private static ServerSocket silentSocket(int port) throws IOException {
-        return new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
+    LabPort port() {
+        return port;
     }
 
-    private SshServer open(int port) throws IOException {
+    private Closeable open(int number) throws IOException {
         SshServer ssh = SshServer.setUpDefaultServer();
         ssh.setHost("127.0.0.1");
-        ssh.setPort(port);
-        ssh.setKeyPairProvider(session -> List.of(node.hostKey()));
+        ssh.setPort(number);
+        ssh.setKeyPairProvider(session -> List.of(presentedHostKey()));
         ssh.setUserAuthFactories(List.of(UserAuthPublicKeyFactory.INSTANCE));
         ssh.setPublickeyAuthenticator((user, key, session) ->
-                node.admitsLogins() && "root".equals(user) && KeyUtils.compareKeys(key, client.getPublic()));
+                node.admitsLogins() && "root".equals(user) && KeyUtils.compareKeys(key, lab.clientKey()));
         ssh.setShellFactory(null);
         ssh.setSubsystemFactories(List.of());
         ssh.setChannelFactories(List.of(new CommandChannels(), DirectTcpipFactory.INSTANCE));
         ssh.setForwardingFilter(ForwardingFilter.asForwardingFilter(null, null, new LoopbackOnly()));
-        ssh.setCommandFactory(
-                (channel, line) -> new NodeCommand(node, line, (CommandChannel) channel, launcher, threads));
+        ssh.setCommandFactory((channel, line) ->
+                new NodeCommand(node, line, (CommandChannel) channel, lab.launcher(), lab.scheduler()));
         CoreModuleProperties.TCP_NODELAY.set(ssh, true);
         CoreModuleProperties.SOCKET_REUSEADDR.set(ssh, true);
         CoreModuleProperties.IDLE_TIMEOUT.set(ssh, Duration.ZERO);
@@ -107,7 +90,8 @@ final class NodeServer {
         CoreModuleProperties.WAIT_FOR_SPACE_TIMEOUT.set(ssh, NEVER);
         CoreModuleProperties.COMMAND_EXIT_TIMEOUT.set(ssh, NEVER);
         ssh.start();
-        return ssh;
+        server = ssh;
+        return () -> ssh.stop(true);
     }
 
     private static final class CommandChannels implements ChannelFactory {
@@ -123,7 +107,7 @@ final class NodeServer {
     }
 
     /** Allows forwarding only to loopback addresses, so that a node can be a jump host to other lab nodes. */
-    private static final class LoopbackOnly implements org.apache.sshd.server.forward.TcpForwardingFilter {
+    private static final class LoopbackOnly implements TcpForwardingFilter {
         @Override
         public boolean canListen(SshdSocketAddress address, Session session) {
             return false;

@@ -30,7 +30,7 @@ final class PowerFile {
                 version = present;
             }
         } catch (NoSuchFileException e) {
-            content = StateFile.JSON.createObjectNode();
+            content = StateFile.object();
         } catch (IOException e) {
             throw new LabFailure("cannot read " + file, e);
         }

@@ -18,20 +18,25 @@ import org.jspecify.annotations.Nullable;
 final class StateFile {
 
     static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
-    private static final ObjectMapper LINE = new ObjectMapper();
 
     private StateFile() {}
 
+    static ObjectNode object() {
+        return JSON.createObjectNode();
+    }
+
     /** The object in a file; an absent file is an empty object. */
     static ObjectNode read(Path file) {
+        if (readAny(file) instanceof ObjectNode object) {
+            return object;
+        }
+        throw new LabFailure(file + " must hold a JSON object");
+    }
+
+    /** As {@link #read}, for a file that may hold an array. */
+    static JsonNode readAny(Path file) {
         try {
-            if (!Files.exists(file)) {
-                return JSON.createObjectNode();
-            }
-            if (JSON.readTree(file.toFile()) instanceof ObjectNode object) {
-                return object;
-            }
-            throw new LabFailure(file + " must hold a JSON object");
+            return Files.exists(file) ? JSON.readTree(file.toFile()) : object();
         } catch (IOException e) {
             throw new LabFailure("cannot read " + file, e);
         }
@@ -49,13 +54,9 @@ final class StateFile {
 
     /** Appends one object as one line, in a single write. */
     static void appendLine(Path file, JsonNode content) {
+        byte[] line = (content + "\n").getBytes(StandardCharsets.UTF_8);
         try {
-            Files.write(
-                    file,
-                    (LINE.writeValueAsString(content) + "\n").getBytes(StandardCharsets.UTF_8),
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.APPEND);
+            Files.write(file, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new LabFailure("cannot write " + file, e);
         }
@@ -77,8 +78,7 @@ final class StateFile {
         }
         try {
             for (String line : Files.readAllLines(file)) {
-                JsonNode parsed = parse(line);
-                if (parsed instanceof ObjectNode object) {
+                if (parse(line) instanceof ObjectNode object) {
                     read.add(object);
                 }
             }

@@ -18,11 +18,11 @@ class ControllerAccessTest {
 
     @Test
     void isTheSameAfterARestart() throws Exception {
-        ControllerAccess first = ControllerAccess.in(directory);
+        ControllerAccess first = new ControllerAccess(directory);
         String password = Files.readString(first.passwordFile()).strip();
         String certificate = Files.readString(first.certificate());
 
-        ControllerAccess second = ControllerAccess.in(directory);
+        ControllerAccess second = new ControllerAccess(directory);
 
         assertThat(second.admits("admin", password)).isTrue();
         assertThat(Files.readString(second.certificate())).isEqualTo(certificate);
@@ -30,7 +30,7 @@ class ControllerAccessTest {
 
     @Test
     void keepsWhatIsSecretToItsOwner() throws IOException {
-        ControllerAccess access = ControllerAccess.in(directory);
+        ControllerAccess access = new ControllerAccess(directory);
 
         for (Path secret : List.of(access.passwordFile(), directory.resolve("controllers.key"))) {
             assertThat(Files.getPosixFilePermissions(secret)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
@@ -39,7 +39,7 @@ class ControllerAccessTest {
 
     @Test
     void admitsOnlyTheOneUserWithItsPassword() throws IOException {
-        ControllerAccess access = ControllerAccess.in(directory);
+        ControllerAccess access = new ControllerAccess(directory);
         String password = Files.readString(access.passwordFile()).strip();
 
         assertThat(password).hasSizeGreaterThan(20);
@@ -50,8 +50,8 @@ class ControllerAccessTest {
 
     @Test
     void hasAPasswordAndAKeyOfItsOwnInEachLab(@TempDir Path other) throws IOException {
-        ControllerAccess here = ControllerAccess.in(directory);
-        ControllerAccess there = ControllerAccess.in(other);
+        ControllerAccess here = new ControllerAccess(directory);
+        ControllerAccess there = new ControllerAccess(other);
 
         assertThat(Files.readString(here.passwordFile())).isNotEqualTo(Files.readString(there.passwordFile()));
         assertThat(Files.readString(here.certificate())).isNotEqualTo(Files.readString(there.certificate()));
@@ -59,8 +59,8 @@ class ControllerAccessTest {
 
     @Test
     void vouchesForLoopbackAndForItself() throws Exception {
-        X509Certificate certificate = (X509Certificate)
-                SelfSigned.readCertificate(ControllerAccess.in(directory).certificate());
+        X509Certificate certificate =
+                (X509Certificate) SelfSigned.readCertificate(new ControllerAccess(directory).certificate());
 
         certificate.verify(certificate.getPublicKey());
         certificate.checkValidity();
@@ -71,11 +71,11 @@ class ControllerAccessTest {
 
     @Test
     void isMadeAnewAsAWholeIfHalfOfItIsMissing() throws Exception {
-        ControllerAccess first = ControllerAccess.in(directory);
+        ControllerAccess first = new ControllerAccess(directory);
         String certificate = Files.readString(first.certificate());
         Files.delete(directory.resolve("controllers.key"));
 
-        ControllerAccess second = ControllerAccess.in(directory);
+        ControllerAccess second = new ControllerAccess(directory);
 
         assertThat(Files.readString(second.certificate())).isNotEqualTo(certificate);
     }

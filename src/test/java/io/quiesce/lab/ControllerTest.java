@@ -41,7 +41,7 @@ class ControllerTest {
 
     @BeforeAll
     static void makeACertificateOnce() throws IOException {
-        access = ControllerAccess.in(kept);
+        access = new ControllerAccess(kept);
         password = Files.readString(access.passwordFile()).strip();
     }
 
@@ -288,7 +288,7 @@ class ControllerTest {
     @Test
     void refusesEveryLoginWithTheFaultForIt() {
         ControllerAnswer before = beginSession("admin", password);
-        machine.faults().switchOn("bmc-wrong-password", StateFile.JSON.createObjectNode());
+        machine.faults().switchOn("bmc-wrong-password", StateFile.object());
 
         assertThat(ask("GET", SYSTEM, login(), "").status()).isEqualTo(401);
         assertThat(ask("GET", SYSTEM, sessionLogin(before), "").status()).isEqualTo(401);
@@ -298,7 +298,7 @@ class ControllerTest {
 
     @Test
     void saysYesAndDoesNothingWithTheFaultForIt() {
-        machine.faults().switchOn("power-stuck-off", StateFile.JSON.createObjectNode());
+        machine.faults().switchOn("power-stuck-off", StateFile.object());
         machine.power = LabPowerState.OFF;
 
         assertThat(reset("{\"ResetType\": \"On\"}").status()).isEqualTo(204);
@@ -308,9 +308,9 @@ class ControllerTest {
     @Test
     void showsAnotherUuidOrNoneWithTheFaultForIt() {
         String own = shownUuid();
-        machine.faults().switchOn("bmc-uuid", StateFile.JSON.createObjectNode());
+        machine.faults().switchOn("bmc-uuid", StateFile.object());
         String none = shownUuid();
-        machine.faults().switchOn("bmc-uuid", StateFile.JSON.createObjectNode().put("uuid", "03000200"));
+        machine.faults().switchOn("bmc-uuid", StateFile.object().put("uuid", "03000200"));
 
         assertThat(own).hasSize(36);
         assertThat(none).isEmpty();

@@ -34,7 +34,7 @@ class VxLabIT {
     static Path directory;
 
     /** Slows a resynchronisation so that the test can observe it. */
-    private static final ObjectNode SLOW = StateFile.JSON.createObjectNode().put("factor", 20);
+    private static final ObjectNode SLOW = StateFile.object().put("factor", 20);
 
     private static Lab lab;
 
@@ -88,7 +88,7 @@ class VxLabIT {
     @Test
     void aNodeWhoseLeaveWaitsCanLoseItsPower() throws IOException {
         node("vx-2").faults().switchOn("slow-resync", SLOW);
-        node("vx-1").faults().switchOn("crash-while-leaving", StateFile.JSON.createObjectNode());
+        node("vx-1").faults().switchOn("crash-while-leaving", StateFile.object());
         run("vx-1", "nohup vxclustadm stopnode >/dev/null 2>&1 </dev/null & sleep 0.5; vxclustadm nodestate; sleep 20");
 
         await().until(() -> node("vx-1").power().equals("off"));

@@ -14,13 +14,15 @@ import org.junit.jupiter.api.Test;
 
 class ImportsTest {
 
-    // also matches an import inside a function
-    private static final Pattern IMPORT = Pattern.compile("(?m)^ *(?:import|from) (\\w+)");
+    // also matches an import inside a function, and the quoted names of the modules that seed.py imports
+    private static final Pattern IMPORT = Pattern.compile("(?m)(?:^ *(?:import|from) |\"(?=seed_))(\\w+)");
 
     @Test
-    void theStandInsImportEachOtherInNoCircle() throws IOException {
-        Map<String, List<String>> imports = importsByModule();
+    void theSeedsAndStandInsImportEachOtherInNoCircle() throws IOException {
+        Map<String, List<String>> imports = importsOfModulesBeside("/lab/seed.py");
+        imports.putAll(importsOfModulesBeside("/lab/standins/launch.py"));
         assertThat(imports.get("services")).contains("node_state", "clock");
+        assertThat(imports.get("seed")).contains("seed_vxvm");
 
         // remove the modules layer by layer, from the bottom
         boolean removed = true;
@@ -31,10 +33,10 @@ class ImportsTest {
         assertThat(imports).as("modules in a circle, or above one").isEmpty();
     }
 
-    private static Map<String, List<String>> importsByModule() throws IOException {
+    private static Map<String, List<String>> importsOfModulesBeside(String resource) throws IOException {
         Map<String, List<String>> imports = new TreeMap<>();
         try (DirectoryStream<Path> files =
-                Files.newDirectoryStream(PretendedCluster.resource("/lab/standins"), "*.py")) {
+                Files.newDirectoryStream(PretendedCluster.resource(resource).getParent(), "*.py")) {
             for (Path file : files) {
                 imports.put(
                         file.getFileName().toString().replace(".py", ""),
