@@ -6,11 +6,8 @@ import static jakarta.servlet.DispatcherType.FORWARD;
 
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.AuthorizationService;
-import org.camunda.bpm.engine.FilterService;
 import org.camunda.bpm.engine.IdentityService;
-import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.ProcessEngine;
-import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.engine.authorization.Groups;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
@@ -90,19 +87,15 @@ class AccessConfiguration {
 
     /** Runs before the first request. Without an administrator, Camunda's setup page lets anybody create one. */
     @Bean
-    SmartInitializingSingleton firstPeople(
-            IdentityService identities,
-            AuthorizationService authorizations,
-            ManagementService management,
-            FilterService filters,
-            TaskService tasks,
-            AccessSettings settings) {
+    SmartInitializingSingleton firstPeople(ProcessEngine engine, AccessSettings settings) {
         return () -> {
-            Rights rights = new Rights(identities, authorizations);
+            IdentityService identities = engine.getIdentityService();
+            Rights rights = new Rights(identities, engine.getAuthorizationService());
             rights.establish();
             rights.establishGroup(Groups.CAMUNDA_ADMIN, "Camunda administrators");
-            rights.letEverybodyRead(new AllTasks(filters, tasks).establish());
-            People people = new People(identities, management, LoginsFile.orTerminal(settings.loginsFile()));
+            rights.letEverybodyRead(AllTasks.establish(engine.getFilterService(), engine.getTaskService()));
+            People people =
+                    new People(identities, engine.getManagementService(), LoginsFile.orTerminal(settings.loginsFile()));
             if (settings.lab()) {
                 people.establishLab(settings.resetAdmin());
             } else {
@@ -116,7 +109,7 @@ class AccessConfiguration {
     FilterRegistrationBean<RelativeRedirectFilter> redirects() {
         RelativeRedirectFilter relative = new RelativeRedirectFilter();
         relative.setRedirectStatus(HttpStatus.FOUND);
-        FilterRegistrationBean<RelativeRedirectFilter> filter = new FilterRegistrationBean<>(relative);
+        var filter = new FilterRegistrationBean<>(relative);
         filter.setOrder(Ordered.HIGHEST_PRECEDENCE);
         return filter;
     }
@@ -124,7 +117,7 @@ class AccessConfiguration {
     /** Runs before the filters of Camunda's pages and of Spring Security. */
     @Bean
     FilterRegistrationBean<PageNonceFilter> pageNonce() {
-        FilterRegistrationBean<PageNonceFilter> filter = new FilterRegistrationBean<>(new PageNonceFilter());
+        var filter = new FilterRegistrationBean<>(new PageNonceFilter());
         filter.addUrlPatterns("/camunda/app/*");
         filter.setOrder(Ordered.HIGHEST_PRECEDENCE);
         return filter;
@@ -132,7 +125,7 @@ class AccessConfiguration {
 
     @Bean
     FilterRegistrationBean<PlainRefusals> plainRefusals() {
-        FilterRegistrationBean<PlainRefusals> filter = new FilterRegistrationBean<>(new PlainRefusals());
+        var filter = new FilterRegistrationBean<>(new PlainRefusals());
         filter.addUrlPatterns("/camunda/api/engine/*");
         return filter;
     }
@@ -141,8 +134,7 @@ class AccessConfiguration {
     @Bean
     FilterRegistrationBean<NumbersOfRuns> numbersOfRuns(
             IdentityService identities, AuthorizationService authorizations) {
-        FilterRegistrationBean<NumbersOfRuns> filter =
-                new FilterRegistrationBean<>(new NumbersOfRuns(identities, authorizations));
+        var filter = new FilterRegistrationBean<>(new NumbersOfRuns(identities, authorizations));
         filter.addUrlPatterns("/engine-rest/*", "/camunda/api/*");
         return filter;
     }
@@ -151,7 +143,7 @@ class AccessConfiguration {
     @Order(1)
     SecurityFilterChain rest(HttpSecurity http, EngineLogin login, IdentityService identities, OpenLines lines)
             throws Exception {
-        return withBasicLogin(http, login, LoginFirst.forRest())
+        return withBasicLogin(http, login, LoginFirst.REST)
                 .securityMatcher(paths("/engine-rest/**"))
                 .authorizeHttpRequests(requests -> requests.dispatcherTypeMatchers(ERROR, FORWARD)
                         .permitAll()
@@ -189,7 +181,7 @@ class AccessConfiguration {
     SecurityFilterChain pages(
             HttpSecurity http, EngineLogin login, IdentityService identities, OpenLines lines, ProcessEngine engine)
             throws Exception {
-        return withBasicLogin(http, login, LoginFirst.forPages())
+        return withBasicLogin(http, login, LoginFirst.PAGES)
                 .securityMatcher(paths(OUR_PAGES))
                 .headers(headers -> headers.frameOptions(FrameOptionsConfig::sameOrigin)
                         .contentSecurityPolicy(policy -> policy.policyDirectives(CONTENT_SECURITY))
@@ -216,7 +208,7 @@ class AccessConfiguration {
     @Bean
     @Order(4)
     SecurityFilterChain monitoring(HttpSecurity http, EngineLogin login) throws Exception {
-        return withBasicLogin(http, login, LoginFirst.forRest())
+        return withBasicLogin(http, login, LoginFirst.REST)
                 .securityMatcher(paths("/actuator/health", "/actuator/health/**", "/actuator/prometheus"))
                 .exceptionHandling(
                         refused -> refused.accessDeniedHandler((request, response, why) -> AccessRefusal.write(

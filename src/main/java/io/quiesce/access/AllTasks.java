@@ -16,16 +16,10 @@ final class AllTasks {
 
     private static final String NAME = "All tasks";
 
-    private final FilterService filters;
-    private final TaskService tasks;
-
-    AllTasks(FilterService filters, TaskService tasks) {
-        this.filters = filters;
-        this.tasks = tasks;
-    }
+    private AllTasks() {}
 
     /** Creates or updates the Tasklist filter and returns its id. */
-    String establish() {
+    static String establish(FilterService filters, TaskService tasks) {
         Filter filter = filters.createTaskFilterQuery().filterName(NAME).list().stream()
                 .findFirst()
                 .orElseGet(() -> filters.newTaskFilter(NAME));

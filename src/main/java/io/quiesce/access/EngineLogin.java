@@ -8,8 +8,7 @@ import org.springframework.security.authentication.AuthenticationProvider;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.Authentication;
-import org.springframework.security.core.GrantedAuthority;
-import org.springframework.security.core.authority.SimpleGrantedAuthority;
+import org.springframework.security.core.authority.AuthorityUtils;
 
 /**
  * Authenticates people against the engine's own logins.
@@ -50,10 +49,10 @@ final class EngineLogin implements AuthenticationProvider {
     }
 
     private Authentication authenticated(String user) {
-        List<GrantedAuthority> groups = identities.createGroupQuery().groupMember(user).list().stream()
+        List<String> groups = identities.createGroupQuery().groupMember(user).list().stream()
                 .map(Group::getId)
-                .<GrantedAuthority>map(SimpleGrantedAuthority::new)
                 .toList();
-        return UsernamePasswordAuthenticationToken.authenticated(user, null, groups);
+        return UsernamePasswordAuthenticationToken.authenticated(
+                user, null, AuthorityUtils.createAuthorityList(groups));
     }
 }

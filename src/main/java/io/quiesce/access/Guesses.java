@@ -96,14 +96,13 @@ final class Guesses {
         boolean mayWait = waiting.merge(address, 1, Integer::sum) <= AT_ONCE_OF_ONE_ADDRESS && room.tryAcquire();
         try {
             if (mayWait) {
-                try {
-                    pause.accept(due);
-                } finally {
-                    room.release();
-                }
+                pause.accept(due);
             }
             return mayWait;
         } finally {
+            if (mayWait) {
+                room.release();
+            }
             waiting.computeIfPresent(address, (same, count) -> count == 1 ? null : count - 1);
         }
     }

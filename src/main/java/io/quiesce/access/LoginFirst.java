@@ -17,40 +17,25 @@ import org.springframework.security.web.AuthenticationEntryPoint;
  * blocking dialog, even for a script's request. It would also attach those credentials to later requests that other web
  * sites trigger.
  */
-final class LoginFirst implements AuthenticationEntryPoint {
+enum LoginFirst implements AuthenticationEntryPoint {
+    PAGES,
+    REST;
 
     private static final String WRONG = "The login was refused: unknown name or wrong password.";
     private static final String ENDED = "You are not logged in, or your session has ended. Log in again, then repeat.";
 
-    private final boolean pages;
-
-    private LoginFirst(boolean pages) {
-        this.pages = pages;
-    }
-
-    static LoginFirst forPages() {
-        return new LoginFirst(true);
-    }
-
-    static LoginFirst forRest() {
-        return new LoginFirst(false);
-    }
-
     @Override
     public void commence(HttpServletRequest request, HttpServletResponse response, AuthenticationException why)
             throws IOException {
-        if (pages && opensPage(request)) {
+        if (this == PAGES && opensPage(request)) {
             response.sendRedirect(request.getContextPath() + "/login?to=" + encodedTarget(request));
             return;
         }
-        if (!pages && !isBrowser(request)) {
+        if (this == REST && !isBrowser(request)) {
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"Quiesce\", charset=\"UTF-8\"");
         }
-        AccessRefusal.write(
-                response,
-                HttpServletResponse.SC_UNAUTHORIZED,
-                "Unauthorized",
-                request.getHeader(HttpHeaders.AUTHORIZATION) == null ? ENDED : WRONG);
+        String message = request.getHeader(HttpHeaders.AUTHORIZATION) == null ? ENDED : WRONG;
+        AccessRefusal.write(response, HttpServletResponse.SC_UNAUTHORIZED, "Unauthorized", message);
     }
 
     private static boolean isBrowser(HttpServletRequest request) {

@@ -32,15 +32,15 @@ final class LoginPage {
     }
 
     @GetMapping("/login")
-    String show(@RequestParam(name = "to", defaultValue = "/") String to, Model model) {
+    String show(@RequestParam(defaultValue = "/") String to, Model model) {
         return page(to, false, model);
     }
 
     @PostMapping("/login")
     String logIn(
-            @RequestParam(name = "user", defaultValue = "") String user,
-            @RequestParam(name = "password", defaultValue = "") String password,
-            @RequestParam(name = "to", defaultValue = "/") String to,
+            @RequestParam(defaultValue = "") String user,
+            @RequestParam(defaultValue = "") String password,
+            @RequestParam(defaultValue = "/") String to,
             Model model,
             HttpServletRequest request,
             HttpServletResponse response) {

@@ -138,9 +138,7 @@ final class People {
     }
 
     private void join(String id, String group) {
-        boolean member =
-                identities.createUserQuery().userId(id).memberOfGroup(group).count() > 0;
-        if (!member) {
+        if (identities.createUserQuery().userId(id).memberOfGroup(group).count() == 0) {
             identities.createMembership(id, group);
         }
     }

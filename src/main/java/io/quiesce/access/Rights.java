@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.camunda.bpm.engine.AuthorizationService;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.authorization.Authorization;
+import org.camunda.bpm.engine.authorization.AuthorizationQuery;
 import org.camunda.bpm.engine.authorization.Permission;
 import org.camunda.bpm.engine.authorization.Permissions;
 import org.camunda.bpm.engine.authorization.Resources;
@@ -50,14 +51,13 @@ final class Rights {
 
     /** Lets everybody read a filter, also people who are in none of our groups. */
     void letEverybodyRead(String filterId) {
-        boolean readable = authorizations
-                        .createAuthorizationQuery()
-                        .authorizationType(AUTH_TYPE_GLOBAL)
-                        .resourceType(Resources.FILTER)
-                        .resourceId(filterId)
-                        .count()
-                > 0;
-        if (!readable) {
+        long grants = authorizations
+                .createAuthorizationQuery()
+                .authorizationType(AUTH_TYPE_GLOBAL)
+                .resourceType(Resources.FILTER)
+                .resourceId(filterId)
+                .count();
+        if (grants == 0) {
             Authorization everybody = authorizations.createNewAuthorization(AUTH_TYPE_GLOBAL);
             everybody.setUserId(ANY);
             everybody.setResource(Resources.FILTER);
@@ -68,16 +68,12 @@ final class Rights {
     }
 
     private void establish(WorkGroup group, Grant grant) {
-        Authorization authorization = authorizations
-                .createAuthorizationQuery()
+        List<Authorization> existing = rightsOf(group)
                 .authorizationType(AUTH_TYPE_GRANT)
-                .groupIdIn(group.id())
                 .resourceType(grant.resource())
                 .resourceId(grant.id())
-                .list()
-                .stream()
-                .findFirst()
-                .orElseGet(() -> newGrant(group, grant));
+                .list();
+        Authorization authorization = existing.isEmpty() ? newGrant(group, grant) : existing.get(0);
         authorization.setPermissions(grant.permissions().toArray(Permission[]::new));
         authorizations.saveAuthorization(authorization);
     }
@@ -91,21 +87,18 @@ final class Rights {
     }
 
     private void revokeUnlistedRights(WorkGroup group) {
-        List<Authorization> general = authorizations
-                .createAuthorizationQuery()
-                .groupIdIn(group.id())
-                .resourceId(ANY)
-                .list();
-        List<Authorization> applications = authorizations
-                .createAuthorizationQuery()
-                .groupIdIn(group.id())
-                .resourceType(Resources.APPLICATION)
-                .list();
+        List<Authorization> general = rightsOf(group).resourceId(ANY).list();
+        List<Authorization> applications =
+                rightsOf(group).resourceType(Resources.APPLICATION).list();
         Stream.concat(general.stream(), applications.stream())
                 .filter(found -> group.grants().stream().noneMatch(grant -> matches(found, grant)))
                 .map(Authorization::getId)
                 .distinct()
                 .forEach(authorizations::deleteAuthorization);
+    }
+
+    private AuthorizationQuery rightsOf(WorkGroup group) {
+        return authorizations.createAuthorizationQuery().groupIdIn(group.id());
     }
 
     private static boolean matches(Authorization found, Grant grant) {

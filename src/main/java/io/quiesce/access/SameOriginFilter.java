@@ -26,6 +26,8 @@ import org.springframework.web.filter.OncePerRequestFilter;
 final class SameOriginFilter extends OncePerRequestFilter {
 
     private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
+    private static final String REFUSAL =
+            "This change does not come from a page of Quiesce. A program sends X-Requested-With: quiesce.";
 
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
@@ -33,11 +35,7 @@ final class SameOriginFilter extends OncePerRequestFilter {
         if (READS.contains(request.getMethod()) || isOurs(request)) {
             chain.doFilter(request, response);
         } else {
-            AccessRefusal.write(
-                    response,
-                    HttpServletResponse.SC_FORBIDDEN,
-                    "CrossSiteRequest",
-                    "This change does not come from a page of Quiesce. A program sends X-Requested-With: quiesce.");
+            AccessRefusal.write(response, HttpServletResponse.SC_FORBIDDEN, "CrossSiteRequest", REFUSAL);
         }
     }
 

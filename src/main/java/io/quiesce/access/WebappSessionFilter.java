@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.camunda.bpm.webapp.impl.security.auth.AuthenticationUtil;
 import org.camunda.bpm.webapp.impl.security.auth.UserAuthentication;
 import org.jspecify.annotations.Nullable;
-import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.core.context.SecurityContextImpl;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /** Recognises the person who has logged in to Tasklist, Cockpit or our own login page in the same browser. */
@@ -31,11 +31,8 @@ final class WebappSessionFilter extends OncePerRequestFilter {
         if (SecurityContextHolder.getContext().getAuthentication() == null) {
             personIn(request.getSession(false), engineName)
                     .flatMap(login::sessionLogin)
-                    .ifPresent(person -> {
-                        SecurityContext context = SecurityContextHolder.createEmptyContext();
-                        context.setAuthentication(person);
-                        SecurityContextHolder.setContext(context);
-                    });
+                    .map(SecurityContextImpl::new)
+                    .ifPresent(SecurityContextHolder::setContext);
         }
         chain.doFilter(request, response);
     }
@@ -50,12 +47,9 @@ final class WebappSessionFilter extends OncePerRequestFilter {
         if (session == null) {
             return Optional.empty();
         }
-        for (UserAuthentication login :
-                AuthenticationUtil.getAuthsFromSession(session).getAuthentications()) {
-            if (engineName.equals(login.getProcessEngineName())) {
-                return Optional.of(login.getIdentityId());
-            }
-        }
-        return Optional.empty();
+        return AuthenticationUtil.getAuthsFromSession(session).getAuthentications().stream()
+                .filter(login -> engineName.equals(login.getProcessEngineName()))
+                .map(UserAuthentication::getIdentityId)
+                .findFirst();
     }
 }

@@ -2,7 +2,6 @@ package io.quiesce.runs;
 
 import io.quiesce.command.NodePresence;
 import io.quiesce.inventory.Stack;
-import io.quiesce.lease.Lease;
 import io.quiesce.runbooks.UndrawnAbort;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,10 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A cluster of the inventory as the front page shows it. Pure.
  *
  * @param nodes the last known state of each node
- * @param lease the current lease; null if the cluster is free
- * @param holder the run that holds the lease; null if the cluster is free or the run's history is gone
- * @param asks whether the holder waits for a person
- * @param kept why the lease outlasts its run; null if it does not
+ * @param use null if the cluster is free
  * @param last the ended run that determines the cluster's state, see {@link LastRuns}; null before the first. If that
  *     run was deleted, the state is unknown
  * @param end the end event that {@code last} reached, if the diagram still has it
@@ -28,10 +24,7 @@ record ClusterNow(
         String name,
         Stack stack,
         List<NodeSeen> nodes,
-        @Nullable Lease lease,
-        @Nullable RunFacts holder,
-        boolean asks,
-        @Nullable KeptReason kept,
+        @Nullable ClusterUse use,
         @Nullable RunFacts last,
         Optional<RunbookEnd> end) {
 
@@ -47,7 +40,7 @@ record ClusterNow(
 
     /** Returns the key of the runbook that should follow the last run; empty while the cluster is leased. */
     public Optional<String> next() {
-        return lease == null ? end.flatMap(RunbookEnd::next) : Optional.empty();
+        return use == null ? end.flatMap(RunbookEnd::next) : Optional.empty();
     }
 
     /** Returns the label that the end event gives the next runbook; empty if the runbook's own name applies. */
@@ -74,11 +67,7 @@ record ClusterNow(
         if (isOff()) {
             return Optional.of(state());
         }
-        boolean areOff = !nodes.isEmpty()
-                && nodes.stream()
-                        .allMatch(node -> node.presence() == NodePresence.DOWN
-                                && node.at() != null
-                                && node.at().isAfter(now.minus(FRESH)));
+        boolean areOff = !nodes.isEmpty() && nodes.stream().allMatch(node -> node.wasSeenOffAfter(now.minus(FRESH)));
         return areOff ? Optional.of("All nodes are off") : Optional.empty();
     }
 
@@ -87,31 +76,24 @@ record ClusterNow(
         return last != null
                 && last.node().isEmpty()
                 && next().isPresent()
-                && RunSummary.tone(last, end).isDone()
-                && nodes.stream().anyMatch(node -> node.presence() == NodePresence.DOWN);
+                && last.tone(end).isDone()
+                && NodeSeen.count(nodes, NodePresence.DOWN) > 0;
     }
 
     public Tone tone() {
-        if (kept != null) {
-            return Tone.bad;
-        }
-        if (lease != null) {
-            return asks ? Tone.waits : Tone.work;
+        if (use != null) {
+            return use.tone();
         }
         if (last != null && last.state() == RunState.deleted) {
             return Tone.bad;
         }
-        return last == null || next().isEmpty() ? Tone.over : RunSummary.tone(last, end);
+        return last == null || next().isEmpty() ? Tone.over : last.tone(end);
     }
 
     /** Describes the cluster's state in a few words. */
     public String state() {
-        if (kept != null) {
-            return kept.label();
-        }
-        if (lease != null) {
-            String runbook = holder == null ? lease.runbook() : holder.runbook().name();
-            return runbook + (asks ? " waits for an answer" : " is at work");
+        if (use != null) {
+            return use.state();
         }
         if (last != null && last.state() == RunState.deleted) {
             return UndrawnAbort.OUTCOME.equals(last.outcome())
@@ -134,11 +116,7 @@ record ClusterNow(
 
     /** Counts the nodes that are on and not listed by name. */
     public long othersOn() {
-        long on = nodes.stream()
-                .map(NodeSeen::presence)
-                .filter(NodePresence.UP::equals)
-                .count();
-        return nodes.size() <= NAMED ? 0 : on;
+        return nodes.size() <= NAMED ? 0 : NodeSeen.count(nodes, NodePresence.UP);
     }
 
     /** Counts the nodes that are off or unknown and not listed by name. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Finds out for each cluster who holds it, and how the last run left it. Thread-safe. */
@@ -42,20 +43,17 @@ final class ClusterStates {
         List<ClusterNow> clusters = new ArrayList<>();
         for (Cluster cluster : inventory.clusters()) {
             Lease lease = held.get(cluster.name());
-            RunFacts holder = lease == null ? null : holders.get(lease.rootId());
-            boolean goesOn = holder != null && holder.goesOn();
+            ClusterUse use = lease == null ? null : use(lease, holders.get(lease.rootId()), asking);
             RunFacts last = lastByCluster.get(cluster.name());
-            clusters.add(new ClusterNow(
-                    cluster.name(),
-                    cluster.stack(),
-                    sightings.getOrDefault(cluster.name(), List.of()),
-                    lease,
-                    holder,
-                    lease != null && asking.contains(lease.rootId()),
-                    lease == null ? null : kept.reason(lease.rootId(), goesOn).orElse(null),
-                    last,
-                    last == null ? Optional.empty() : ends.of(last)));
+            Optional<RunbookEnd> end = last == null ? Optional.empty() : ends.of(last);
+            List<NodeSeen> seen = sightings.getOrDefault(cluster.name(), List.of());
+            clusters.add(new ClusterNow(cluster.name(), cluster.stack(), seen, use, last, end));
         }
         return clusters;
+    }
+
+    private ClusterUse use(Lease lease, @Nullable RunFacts holder, Set<String> asking) {
+        Optional<KeptReason> reason = kept.reason(lease.rootId(), holder != null && holder.goesOn());
+        return new ClusterUse(lease, holder, asking.contains(lease.rootId()), reason.orElse(null));
     }
 }

@@ -29,19 +29,14 @@ record CommandQuery(String text, String node, String step, OutcomeFilter how) {
             this.condition = condition;
         }
 
-        /**
-         * Reads the word that a person chose.
-         *
-         * @throws RunRefused if there is no such word
-         */
+        /** Reads the word that a person chose, and refuses an unknown one. An empty word means {@link #any}. */
         static OutcomeFilter of(String word) {
             for (OutcomeFilter how : values()) {
                 if (how.name().equals(word) || word.isEmpty()) {
                     return how;
                 }
             }
-            throw RunRefused.wrong(
-                    "'how' is '%s', expected one of any, fine, answered, unknown, underway.".formatted(word));
+            throw RunRefused.unexpected("how", word, "one of any, fine, answered, unknown, underway");
         }
     }
 

@@ -7,7 +7,6 @@ import io.quiesce.plan.Remainder;
 import io.quiesce.plan.RemainingCount;
 import io.quiesce.plan.RemainingItem;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -41,8 +40,7 @@ record DrainChart(
         List<RemainingCount> counts = samples.stream()
                 .map(sample -> new RemainingCount(Instant.ofEpochMilli(sample[0]), sample[1]))
                 .toList();
-        List<RemainingItem> items = new ArrayList<>();
-        rows.forEach(row -> items.add(item(row)));
+        List<RemainingItem> items = rows.valueStream().map(DrainChart::item).toList();
         return new Remainder(unit, total, counts, items).sentence(now);
     }
 

@@ -1,5 +1,7 @@
 package io.quiesce.runs;
 
+import static java.time.ZoneOffset.UTC;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.quiesce.basics.Sha256;
@@ -13,7 +15,6 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -143,8 +144,8 @@ final class Evidence {
         if (sent.isEmpty()) {
             return List.of();
         }
-        Map<String, ListedOutput> outputs =
-                outputs(sent.stream().map(ListedCommand::no).toList(), characters);
+        List<Long> numbers = sent.stream().map(ListedCommand::no).toList();
+        Map<String, ListedOutput> outputs = outputs(numbers, characters);
         return sent.stream()
                 .map(bare -> bare.withOutputs(outputs.get(bare.no() + " out"), outputs.get(bare.no() + " err")))
                 .toList();
@@ -185,7 +186,7 @@ final class Evidence {
                 row.getString("node"),
                 row.getString("kind"),
                 row.getString("line"),
-                input(row.getString("input")),
+                digest(row.getString("input")),
                 row.getString("person"),
                 sent,
                 ended,
@@ -197,12 +198,9 @@ final class Evidence {
                 null);
     }
 
-    private static @Nullable InputDigest input(String text) {
-        if (text.isEmpty()) {
-            return null;
-        }
+    private static @Nullable InputDigest digest(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return new InputDigest(bytes.length, Sha256.of(bytes));
+        return text.isEmpty() ? null : new InputDigest(bytes.length, Sha256.of(bytes));
     }
 
     private Map<String, ListedOutput> outputs(List<Long> numbers, int characters) {
@@ -252,14 +250,10 @@ final class Evidence {
 
     /** Returns the distinct standard inputs of a run's commands. */
     List<ExportedInput> inputs(String rootId) {
-        return jdbc
-                .sql("select distinct input from command where root_id = ? and input <> ''")
+        return jdbc.sql("select distinct input from command where root_id = ? and input <> ''")
                 .param(rootId)
-                .query(String.class)
-                .list()
-                .stream()
-                .map(text -> new ExportedInput(Sha256.of(text), text))
-                .toList();
+                .query((row, index) -> new ExportedInput(Sha256.of(row.getString(1)), row.getString(1)))
+                .list();
     }
 
     /** Returns the latest decisions, the newest first. */
@@ -335,10 +329,7 @@ final class Evidence {
                         select remaining, unit from sample
                         where root_id = ? and taken_at between ? and ?
                         order by no desc fetch first 1 rows only""")
-                .params(
-                        rootId,
-                        answer.since().atOffset(ZoneOffset.UTC),
-                        answer.at().atOffset(ZoneOffset.UTC))
+                .params(rootId, answer.since().atOffset(UTC), answer.at().atOffset(UTC))
                 .query((row, index) -> DrainChart.amount(row.getLong(1), row.getString(2)))
                 .optional();
     }

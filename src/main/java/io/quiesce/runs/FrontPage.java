@@ -4,7 +4,6 @@ import io.quiesce.advance.Approvals;
 import io.quiesce.advance.PowerFailures;
 import io.quiesce.notices.MissingAddresses;
 import io.quiesce.runbooks.NotDeployed;
-import org.camunda.bpm.engine.IdentityService;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -20,7 +19,6 @@ final class FrontPage {
     private final MissingAddresses addresses;
     private final Approvals approvals;
     private final PowerFailures failures;
-    private final IdentityService identity;
 
     FrontPage(
             Overview overview,
@@ -28,15 +26,13 @@ final class FrontPage {
             StartableRunbooks startable,
             MissingAddresses addresses,
             Approvals approvals,
-            PowerFailures failures,
-            IdentityService identity) {
+            PowerFailures failures) {
         this.overview = overview;
         this.notDeployed = notDeployed;
         this.startable = startable;
         this.addresses = addresses;
         this.approvals = approvals;
         this.failures = failures;
-        this.identity = identity;
     }
 
     /**
@@ -45,9 +41,9 @@ final class FrontPage {
      * @param all whether long lists are shown in full
      */
     @GetMapping("/")
-    String home(@RequestParam(name = "all", defaultValue = "false") boolean all, Model model) {
+    String home(@RequestParam(defaultValue = "false") boolean all, Model model, Visitor visitor) {
         model.addAttribute("notDeployed", notDeployed.now());
-        if (Visitor.of(identity).mayLook()) {
+        if (visitor.mayLook()) {
             model.addAttribute("now", overview.now(all));
             model.addAttribute("runbooks", startable.runbooks());
             model.addAttribute("toSetUp", addresses.now().sentences());

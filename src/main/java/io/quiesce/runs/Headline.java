@@ -43,11 +43,8 @@ record Headline(Tone tone, String sentence) {
             long questions, @Nullable Duration longest, long stuck, List<ClusterNow> clusters) {
         List<String> sentences = new ArrayList<>();
         if (questions > 0 && longest != null) {
-            sentences.add("%s %s for a person, the first for %s."
-                    .formatted(
-                            Naming.counted(questions, "question"),
-                            Naming.verb(questions, "waits", "wait"),
-                            Durations.roughText(longest)));
+            String waiting = Naming.counted(questions, "question") + " " + Naming.verb(questions, "waits", "wait");
+            sentences.add("%s for a person, the first for %s.".formatted(waiting, Durations.roughText(longest)));
         }
         if (stuck > 0) {
             sentences.add("%s %s stuck.".formatted(Naming.counted(stuck, "step"), Naming.verb(stuck, "is", "are")));
@@ -74,8 +71,8 @@ record Headline(Tone tone, String sentence) {
     private static String nodesSentence(List<ClusterNow> clusters) {
         List<NodeSeen> nodes =
                 clusters.stream().flatMap(cluster -> cluster.nodes().stream()).toList();
-        long off = count(nodes, NodePresence.DOWN);
-        long on = count(nodes, NodePresence.UP);
+        long off = NodeSeen.count(nodes, NodePresence.DOWN);
+        long on = NodeSeen.count(nodes, NodePresence.UP);
         if (off > 0) {
             return "%d of %s %s off."
                     .formatted(off, Naming.counted(nodes.size(), "node"), Naming.verb(off, "is", "are"));
@@ -88,9 +85,5 @@ record Headline(Tone tone, String sentence) {
         return unseen == nodes.size()
                 ? "No run has looked at a node yet."
                 : "%s %s silent.".formatted(Naming.counted(silent, "node"), Naming.verb(silent, "was", "were"));
-    }
-
-    private static long count(List<NodeSeen> nodes, NodePresence presence) {
-        return nodes.stream().filter(node -> node.presence() == presence).count();
     }
 }

@@ -9,9 +9,8 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
-import org.camunda.bpm.engine.IdentityService;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -26,21 +25,13 @@ final class InAdvancePages {
     private final Approvals approvals;
     private final ApprovalRequests requests;
     private final PowerFailures failures;
-    private final IdentityService identity;
     private final ZoneId zone;
     private final Clock clock;
 
-    InAdvancePages(
-            Approvals approvals,
-            ApprovalRequests requests,
-            PowerFailures failures,
-            IdentityService identity,
-            ZoneId zone,
-            Clock clock) {
+    InAdvancePages(Approvals approvals, ApprovalRequests requests, PowerFailures failures, ZoneId zone, Clock clock) {
         this.approvals = approvals;
         this.requests = requests;
         this.failures = failures;
-        this.identity = identity;
         this.zone = zone;
         this.clock = clock;
     }
@@ -48,10 +39,9 @@ final class InAdvancePages {
     @GetMapping("/in-advance")
     String show(Model model) {
         LocalDate today = LocalDate.ofInstant(Instant.now(clock), zone);
-        model.addAttribute(
-                "approvals",
-                Stream.concat(approvals.open().stream(), approvals.past().stream())
-                        .toList());
+        List<Approval> openThenPast = new ArrayList<>(approvals.open());
+        openThenPast.addAll(approvals.past());
+        model.addAttribute("approvals", openThenPast);
         model.addAttribute("failures", failures);
         model.addAttribute("moment", Instant.now(clock));
         model.addAttribute("clusters", failures.clusters());
@@ -66,17 +56,14 @@ final class InAdvancePages {
     @PostMapping("/in-advance")
     String ask(
             @RequestParam(name = "cluster", defaultValue = "") List<String> clusters,
-            @RequestParam(name = "backend", defaultValue = "false") boolean backend,
-            @RequestParam(name = "reason", defaultValue = "") String reason,
-            @RequestParam(name = "until", defaultValue = "") String until) {
-        Visitor visitor = Visitor.of(identity);
-        if (!visitor.mayAnswer()) {
-            throw RunRefused.notAllowed("Only operators, approvers and administrators may ask for this.");
-        }
+            @RequestParam(defaultValue = "false") boolean backend,
+            @RequestParam(defaultValue = "") String reason,
+            @RequestParam(defaultValue = "") String until,
+            Visitor visitor) {
+        visitor.require(Privilege.ASK_IN_ADVANCE);
         List<String> known = failures.clusters();
         if (clusters.isEmpty() || !known.containsAll(clusters)) {
-            throw RunRefused.wrong("Choose one or more of these clusters: %s. You chose '%s'."
-                    .formatted(String.join(", ", known), String.join(", ", clusters)));
+            throw RunRefused.wrong(RunSentences.chooseClusters(known, clusters));
         }
         // PostgreSQL cannot store a zero byte in text
         String why = reason.replace("\0", "").strip();
@@ -103,8 +90,7 @@ final class InAdvancePages {
     }
 
     @PostMapping("/in-advance/{no}/approve")
-    String approve(@PathVariable("no") long no) {
-        Visitor visitor = Visitor.of(identity);
+    String approve(@PathVariable long no, Visitor visitor) {
         find(no).refusal(visitor.person(), visitor.groups(), Instant.now(clock)).ifPresent(why -> {
             throw RunRefused.notNow(why);
         });
@@ -116,11 +102,8 @@ final class InAdvancePages {
 
     /** Any user who may answer questions may withdraw. That is safe: without an approval, the run asks people. */
     @PostMapping("/in-advance/{no}/withdraw")
-    String withdraw(@PathVariable("no") long no) {
-        Visitor visitor = Visitor.of(identity);
-        if (!visitor.mayAnswer()) {
-            throw RunRefused.notAllowed("Only operators, approvers and administrators may withdraw this.");
-        }
+    String withdraw(@PathVariable long no, Visitor visitor) {
+        visitor.require(Privilege.WITHDRAW);
         if (!requests.withdraw(find(no).no(), visitor.person())) {
             throw RunRefused.notNow("This was withdrawn already.");
         }
@@ -128,6 +111,6 @@ final class InAdvancePages {
     }
 
     private Approval find(long no) {
-        return approvals.find(no).orElseThrow(() -> RunRefused.unknown("approval in advance", Long.toString(no)));
+        return approvals.find(no).orElseThrow(() -> RunRefused.unknown("approval in advance", no));
     }
 }

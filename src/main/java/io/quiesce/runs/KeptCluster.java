@@ -49,11 +49,8 @@ final class KeptCluster {
      * @throws RunRefused if the person may not, the reason is missing or too long, or nothing is kept for this run
      */
     void giveBack(String rootId, Visitor visitor, @Nullable String reason) {
-        if (!visitor.mayGiveBack()) {
-            throw RunRefused.notAllowed("Only administrators may give back a cluster whose state is not known.");
-        }
-        String why =
-                RunAbort.requireReason(reason, "Giving a cluster back needs what you saw there: {\"reason\": \"…\"}.");
+        visitor.require(Privilege.GIVE_BACK);
+        String why = RunAbort.requireReason(reason, RunSentences.GIVING_BACK_NEEDS_REASON);
         boolean given = Boolean.TRUE.equals(transaction.execute(status -> {
             if (work.giveUpBeside(rootId)) {
                 leases.keepAsEffectUnknown(rootId);
@@ -61,7 +58,7 @@ final class KeptCluster {
             return leases.free(rootId, visitor.person(), why);
         }));
         if (!given) {
-            throw RunRefused.notNow("This run keeps no cluster as effect unknown; there is nothing to give back.");
+            throw RunRefused.notNow(RunSentences.NOTHING_TO_GIVE_BACK);
         }
         log.info("the cluster of run {} was given back by {}", rootId, visitor.person());
     }

@@ -36,7 +36,7 @@ final class LastRuns {
 
     /** Maps each cluster to the run that determines its state. Clusters without an ended run have no entry. */
     Map<String, RunFacts> all(RunbookEnds ends) {
-        return decisive(search.lastEnded(RECENT), ends);
+        return byCluster(RunSearch.ANY_CLUSTER, ends);
     }
 
     /** Returns the ids of the runs that {@link #all} finds. */
@@ -46,8 +46,7 @@ final class LastRuns {
 
     /** Whether this run still determines its cluster's state, because no later run has superseded it. */
     boolean determinesState(RunFacts run) {
-        RunFacts last = decisive(search.lastEnded(run.cluster(), RECENT), startable.ends())
-                .get(run.cluster());
+        RunFacts last = byCluster(run.cluster(), startable.ends()).get(run.cluster());
         return last != null && last.id().equals(run.id());
     }
 
@@ -58,10 +57,11 @@ final class LastRuns {
             return false;
         }
         RunbookEnds ends = startable.ends();
-        return RunSummary.tone(run, ends.of(run)).isDone() && ends.next(run).isPresent();
+        return run.tone(ends.of(run)).isDone() && ends.next(run).isPresent();
     }
 
-    private Map<String, RunFacts> decisive(Map<String, List<String>> ended, RunbookEnds ends) {
+    private Map<String, RunFacts> byCluster(String only, RunbookEnds ends) {
+        Map<String, List<String>> ended = search.lastEnded(only, RECENT);
         Map<String, RunFacts> facts = runs.factsById(ended.values().stream().flatMap(Collection::stream));
         Map<String, RunFacts> byCluster = new HashMap<>();
         ended.forEach((cluster, ids) -> {
@@ -83,7 +83,7 @@ final class LastRuns {
             if (counts && next != null && !doneLater.contains(next) && !doneLater.contains(next + "/" + run.node())) {
                 return Optional.of(run);
             }
-            if (RunSummary.tone(run, end).isDone()) {
+            if (run.tone(end).isDone()) {
                 doneLater.add(run.runbook().key() + (run.node().isEmpty() ? "" : "/" + run.node()));
             }
         }

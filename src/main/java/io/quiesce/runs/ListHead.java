@@ -13,7 +13,7 @@ record ListHead<T>(List<T> first, long more) {
         first = List.copyOf(first);
     }
 
-    long total() {
+    public long total() {
         return first.size() + more;
     }
 

@@ -1,6 +1,6 @@
 package io.quiesce.runs;
 
-import io.quiesce.runbooks.PlainQuestion;
+import io.quiesce.notices.NoticeQuestion;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -26,15 +26,13 @@ final class LongestWaits {
     private final JdbcClient jdbc;
     private final RunList runs;
     private final Whereabouts whereabouts;
-    private final StepNames steps;
-    private final QuestionSummaries summaries;
+    private final PlainWordings wordings;
 
-    LongestWaits(JdbcClient jdbc, RunList runs, Whereabouts whereabouts, StepNames steps, QuestionSummaries summaries) {
+    LongestWaits(JdbcClient jdbc, RunList runs, Whereabouts whereabouts, PlainWordings wordings) {
         this.jdbc = jdbc;
         this.runs = runs;
         this.whereabouts = whereabouts;
-        this.steps = steps;
-        this.summaries = summaries;
+        this.wordings = wordings;
     }
 
     /** @param sentence the question, without the cluster's name */
@@ -65,7 +63,7 @@ final class LongestWaits {
             OpenTask task = tasks.get(question.taskId());
             // the question may have been answered since the first query
             if (run != null && task != null) {
-                PlainQuestion summary = summaries.of(task.id(), task.name(), run.cluster());
+                NoticeQuestion summary = wordings.question(task.id(), task.name(), run.cluster());
                 asking.add(new AskingRun(run, task, summary.sentence()));
             }
         }
@@ -74,16 +72,16 @@ final class LongestWaits {
 
     /** The runs that wait for a person. */
     Set<String> askingRunIds() {
-        return Set.copyOf(jdbc.sql("select distinct E.ROOT_PROC_INST_ID_ " + OPEN_TASKS)
+        return jdbc.sql("select distinct E.ROOT_PROC_INST_ID_ " + OPEN_TASKS)
                 .query(String.class)
-                .list());
+                .set();
     }
 
     /** Returns the ids of the runs that have an incident. */
     Set<String> stuckRunIds() {
-        return Set.copyOf(jdbc.sql("select distinct E.ROOT_PROC_INST_ID_ " + INCIDENTS)
+        return jdbc.sql("select distinct E.ROOT_PROC_INST_ID_ " + INCIDENTS)
                 .query(String.class)
-                .list());
+                .set();
     }
 
     /** Returns the steps that have an incident and need a person. */
@@ -101,7 +99,8 @@ final class LongestWaits {
         for (IncidentOfRun broken : oldest) {
             RunFacts run = facts.get(broken.rootId());
             if (run != null) {
-                String step = steps.of(broken.definition(), broken.incident().activity());
+                String step =
+                        wordings.step(broken.definition(), broken.incident().activity());
                 stuck.add(new RunWithIncident(run, step, broken.incident()));
             }
         }

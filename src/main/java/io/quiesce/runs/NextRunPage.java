@@ -2,7 +2,6 @@ package io.quiesce.runs;
 
 import io.quiesce.lease.Lease;
 import java.util.Optional;
-import org.camunda.bpm.engine.IdentityService;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -19,29 +18,19 @@ final class NextRunPage {
     private final LastRuns lastRuns;
     private final SameAgain again;
     private final NextRunStarter starter;
-    private final IdentityService identity;
 
-    NextRunPage(
-            RunList runs,
-            StartableRunbooks startable,
-            LastRuns lastRuns,
-            SameAgain again,
-            NextRunStarter starter,
-            IdentityService identity) {
+    NextRunPage(RunList runs, StartableRunbooks startable, LastRuns lastRuns, SameAgain again, NextRunStarter starter) {
         this.runs = runs;
         this.startable = startable;
         this.lastRuns = lastRuns;
         this.again = again;
         this.starter = starter;
-        this.identity = identity;
     }
 
     /** Leads to the new run, or to the start form if that asks for more than this page knows. */
     @PostMapping("/runs/{rootId}/next")
-    String start(@PathVariable("rootId") String rootId) {
-        if (!Visitor.of(identity).mayStart()) {
-            throw RunRefused.notAllowed("Only operators and administrators may start a run.");
-        }
+    String start(@PathVariable String rootId, Visitor visitor) {
+        visitor.require(Privilege.START);
         RunFacts run = runs.find(rootId).orElseThrow(() -> RunRefused.unknown("run", rootId));
         Optional<NextRunbook> same = again.of(run);
         NextRunbook next = same.or(() -> startable.ends().next(run))

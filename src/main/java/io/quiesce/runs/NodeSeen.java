@@ -2,11 +2,20 @@ package io.quiesce.runs;
 
 import io.quiesce.command.NodePresence;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** @param at when the node was last probed; null if never */
 record NodeSeen(String name, NodePresence presence, @Nullable Instant at) {
+
+    static long count(List<NodeSeen> nodes, NodePresence presence) {
+        return nodes.stream().filter(node -> node.presence() == presence).count();
+    }
+
+    boolean wasSeenOffAfter(Instant moment) {
+        return presence == NodePresence.DOWN && at != null && at.isAfter(moment);
+    }
 
     /** Returns the name of the node's status icon. */
     public String sign() {

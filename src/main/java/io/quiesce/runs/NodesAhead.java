@@ -3,6 +3,7 @@ package io.quiesce.runs;
 import io.quiesce.command.NodePresence;
 import io.quiesce.plan.PlannedAct;
 import io.quiesce.plan.PlannedPower;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,9 +40,7 @@ final class NodesAhead {
     }
 
     private static Optional<String> remainder(DrainChart drain, NodeSeen node) {
-        long left = drain.rows().findValuesAsText("node").stream()
-                .filter(node.name()::equals)
-                .count();
+        int left = Collections.frequency(drain.rows().findValuesAsText("node"), node.name());
         // a large sample stores only some of its rows, so the count could be too low
         return left == 0 || drain.rows().size() < drain.left()
                 ? Optional.empty()

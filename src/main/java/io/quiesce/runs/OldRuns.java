@@ -63,6 +63,16 @@ final class OldRuns {
             "command",
             "work");
 
+    private static final String OF_COMMANDS = "command_no in (select no from command where root_id = ?)";
+
+    /** Spares the machine last approved for each node, because the next plan compares the node with it. */
+    private static final String OUTDATED_MACHINES =
+            """
+            root_id = ? and (approved_at is null or exists (
+                select 1 from machine later
+                where later.cluster = machine.cluster and later.node = machine.node
+                  and later.approved_at > machine.approved_at))""";
+
     /** The batch size. The next scheduled pass removes more runs. */
     private static final int AT_ONCE = 500;
 
@@ -126,23 +136,19 @@ final class OldRuns {
                 removed++;
             }
         }
-        jdbc.sql("delete from refused_attempt where refused_at < ?")
-                .param(before.atOffset(ZoneOffset.UTC))
-                .update();
+        delete("refused_attempt", "refused_at < ?", before.atOffset(ZoneOffset.UTC));
         return removed;
     }
 
     private List<String> candidates(Instant before, int atMost) {
-        List<String> candidates = new ArrayList<>(history
-                .createHistoricProcessInstanceQuery()
+        List<String> candidates = new ArrayList<>();
+        history.createHistoricProcessInstanceQuery()
                 .rootProcessInstances()
                 .finishedBefore(Date.from(before))
                 .orderByProcessInstanceEndTime()
                 .asc()
                 .listPage(0, atMost)
-                .stream()
-                .map(HistoricProcessInstance::getId)
-                .toList());
+                .forEach(root -> candidates.add(root.getId()));
         // somebody may have deleted the history alone, in Cockpit or with a deployment
         candidates.addAll(jdbc.sql(
                         """
@@ -170,44 +176,25 @@ final class OldRuns {
             history.deleteHistoricProcessInstancesBulk(instances);
         }
         // the engine does not delete the user operation log with the history
-        jdbc.sql("delete from ACT_HI_OP_LOG where ROOT_PROC_INST_ID_ = ?")
-                .param(run)
-                .update();
-        for (String ofCommands : List.of("command_output", "unread_command")) {
-            jdbc.sql("delete from " + ofCommands + " where command_no in (select no from command where root_id = ?)")
-                    .param(run)
-                    .update();
-        }
-        EVIDENCE.forEach(table -> jdbc.sql("delete from " + table + " where root_id = ?")
-                .param(run)
-                .update());
-        forgetMachines(run);
+        delete("ACT_HI_OP_LOG", "ROOT_PROC_INST_ID_ = ?", run);
+        delete("command_output", OF_COMMANDS, run);
+        delete("unread_command", OF_COMMANDS, run);
+        EVIDENCE.forEach(table -> delete(table, "root_id = ?", run));
+        delete("machine", OUTDATED_MACHINES, run);
         return true;
     }
 
     private boolean isInUse(String run) {
-        return jdbc.sql(
-                                """
-                                select (select count(*) from lease where root_id = :run)
-                                     + (select count(*) from ACT_RU_EXECUTION where ROOT_PROC_INST_ID_ = :run)
-                                     + (select count(*) from work where root_id = :run
-                                        and state in ('QUEUED', 'RUNNING', 'ENDED', 'STUCK'))""")
-                        .param("run", run)
-                        .query(Long.class)
-                        .single()
-                > 0;
+        String uses =
+                """
+                select (select count(*) from lease where root_id = :run)
+                     + (select count(*) from ACT_RU_EXECUTION where ROOT_PROC_INST_ID_ = :run)
+                     + (select count(*) from work where root_id = :run
+                        and state in ('QUEUED', 'RUNNING', 'ENDED', 'STUCK'))""";
+        return jdbc.sql(uses).param("run", run).query(Long.class).single() > 0;
     }
 
-    /** Keeps the machine last approved for each node, because the next plan compares the node with it. */
-    private void forgetMachines(String run) {
-        jdbc.sql(
-                        """
-                        delete from machine
-                        where root_id = ? and (approved_at is null or exists (
-                            select 1 from machine later
-                            where later.cluster = machine.cluster and later.node = machine.node
-                              and later.approved_at > machine.approved_at))""")
-                .param(run)
-                .update();
+    private void delete(String table, String condition, Object value) {
+        jdbc.sql("delete from " + table + " where " + condition).param(value).update();
     }
 }

@@ -7,11 +7,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -111,19 +110,17 @@ final class Overview {
 
     private List<RecentRun> endedRuns(RunbookEnds ends) {
         return runs.facts(search.recentlyEndedIds(LATELY)).stream()
-                .map(run -> new RecentRun(run, RunSummary.tone(run, ends.of(run))))
+                .map(run -> new RecentRun(run, run.tone(ends.of(run))))
                 .toList();
     }
 
     private ListHead<RunFacts> runsWithoutCluster(List<ClusterNow> clusters, int atMost) {
-        Set<String> holders = clusters.stream()
-                .map(ClusterNow::holder)
-                .filter(Objects::nonNull)
-                .map(RunFacts::id)
-                .collect(Collectors.toSet());
-        List<String> ids = search.all(RUNNING, AT_MOST).stream()
-                .filter(id -> !holders.contains(id))
-                .toList();
+        List<String> ids = new ArrayList<>(search.all(RUNNING, AT_MOST));
+        for (ClusterNow cluster : clusters) {
+            if (cluster.use() != null) {
+                ids.remove(cluster.use().lease().rootId());
+            }
+        }
         List<RunFacts> first = runs.facts(ids.subList(0, Math.min(ids.size(), atMost)));
         return new ListHead<>(first, Math.max(0, ids.size() - atMost));
     }

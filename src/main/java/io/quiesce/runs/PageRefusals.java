@@ -2,7 +2,6 @@ package io.quiesce.runs;
 
 import io.quiesce.transcript.RefusedAttempts;
 import jakarta.servlet.http.HttpServletRequest;
-import org.camunda.bpm.engine.IdentityService;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -15,21 +14,19 @@ import org.springframework.web.servlet.ModelAndView;
 final class PageRefusals {
 
     private final RefusedAttempts attempts;
-    private final IdentityService identity;
     private final boolean lab;
 
-    PageRefusals(RefusedAttempts attempts, IdentityService identity, @Value("${quiesce.lab:false}") boolean lab) {
+    PageRefusals(RefusedAttempts attempts, @Value("${quiesce.lab:false}") boolean lab) {
         this.attempts = attempts;
-        this.identity = identity;
         this.lab = lab;
     }
 
     /** Records a refused POST as an attempt. Refused reads are not recorded. */
     @ExceptionHandler
-    ModelAndView refused(RunRefused refused, HttpServletRequest request) {
+    ModelAndView refused(RunRefused refused, HttpServletRequest request, Visitor visitor) {
         boolean isAttempt = request.getMethod().equals("POST");
         if (isAttempt) {
-            attempts.keep("", Visitor.of(identity).person(), refused.sentence());
+            attempts.keep("", visitor.person(), refused.sentence());
         }
         ModelAndView page = new ModelAndView("run-refused", refused.status());
         page.addObject("sentence", refused.sentence());
@@ -37,7 +34,7 @@ final class PageRefusals {
                 "title", isAttempt ? "This was not done" : refused.status().getReasonPhrase());
         page.addObject("back", request.getRequestURI().startsWith("/in-advance") ? "/in-advance" : null);
         page.addObject("lab", lab);
-        page.addObject("visitor", Visitor.of(identity));
+        page.addObject("visitor", visitor);
         return page;
     }
 }

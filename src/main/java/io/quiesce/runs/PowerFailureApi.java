@@ -9,7 +9,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.camunda.bpm.engine.IdentityService;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -25,15 +24,12 @@ final class PowerFailureApi {
     private final PowerFailures failures;
     private final Approvals approvals;
     private final LastRuns lastRuns;
-    private final IdentityService identity;
     private final Clock clock;
 
-    PowerFailureApi(
-            PowerFailures failures, Approvals approvals, LastRuns lastRuns, IdentityService identity, Clock clock) {
+    PowerFailureApi(PowerFailures failures, Approvals approvals, LastRuns lastRuns, Clock clock) {
         this.failures = failures;
         this.approvals = approvals;
         this.lastRuns = lastRuns;
-        this.identity = identity;
         this.clock = clock;
     }
 
@@ -42,20 +38,17 @@ final class PowerFailureApi {
 
     /** Lets a person who sets up a daemon test its access. Changes nothing. */
     @GetMapping("/power-failure")
-    List<Ready> ready(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters) {
-        requireReporter();
+    List<Ready> ready(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
+        visitor.require(Privilege.REPORT_POWER_FAILURE);
         List<String> known = failures.clusters();
         return clusters.stream().map(cluster -> ready(cluster, known)).toList();
     }
 
     private Ready ready(String cluster, List<String> known) {
         if (!known.contains(cluster)) {
-            return new Ready(
-                    cluster,
-                    false,
-                    "Quiesce cannot shut it down, expected one of %s.".formatted(String.join(", ", known)));
+            return new Ready(cluster, false, RunSentences.cannotShutDown(known));
         }
-        String obstacle = "Nobody has approved its shutdown in advance.";
+        String obstacle = RunSentences.NOT_APPROVED;
         for (Approval approval : approvals.open()) {
             if (approval.clusters().contains(cluster) && approval.state(Instant.now(clock)) == ApprovalState.APPROVED) {
                 Optional<String> lack = failures.lacks(approval);
@@ -71,27 +64,20 @@ final class PowerFailureApi {
     /** @param clusters the clusters that are losing power; an empty list never means all */
     @PostMapping("/power-failure")
     ResponseEntity<List<PowerReportOutcome>> begin(
-            @RequestParam(name = "cluster", defaultValue = "") List<String> clusters) {
-        String person = requireReporter();
+            @RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
+        visitor.require(Privilege.REPORT_POWER_FAILURE);
         List<PowerReportOutcome> begun = clusters.isEmpty()
-                ? List.of(failures.withoutClusters(person))
-                : failures.begin(clusters, person, lastRuns::leftClusterOff);
+                ? List.of(failures.withoutClusters(visitor.person()))
+                : failures.begin(clusters, visitor.person(), lastRuns::leftClusterOff);
         boolean allBegun = begun.stream().noneMatch(each -> each.run().isEmpty());
         return ResponseEntity.status(allBegun ? HttpStatus.ACCEPTED : HttpStatus.CONFLICT)
                 .body(begun);
     }
 
     @DeleteMapping("/power-failure")
-    List<PowerReportOutcome> back(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters) {
-        return failures.back(clusters, requireReporter());
-    }
-
-    private String requireReporter() {
-        Visitor visitor = Visitor.of(identity);
-        if (!visitor.mayReportPowerFailure()) {
-            throw RunRefused.notAllowed(
-                    "Only power supplies, operators and administrators may report a power failure.");
-        }
-        return visitor.person();
+    List<PowerReportOutcome> back(
+            @RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
+        visitor.require(Privilege.REPORT_POWER_FAILURE);
+        return failures.back(clusters, visitor.person());
     }
 }

@@ -9,10 +9,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.camunda.bpm.engine.AuthorizationException;
 import org.camunda.bpm.engine.FormService;
-import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.rest.exception.RestException;
 import org.camunda.spin.plugin.variable.SpinValues;
 import org.jspecify.annotations.Nullable;
@@ -35,28 +35,20 @@ final class QuestionApi {
     private final RunList runs;
     private final TaskQuestions questions;
     private final FormService forms;
-    private final IdentityService identity;
 
-    QuestionApi(
-            Whereabouts whereabouts,
-            RunList runs,
-            TaskQuestions questions,
-            FormService forms,
-            IdentityService identity) {
+    QuestionApi(Whereabouts whereabouts, RunList runs, TaskQuestions questions, FormService forms) {
         this.whereabouts = whereabouts;
         this.runs = runs;
         this.questions = questions;
         this.forms = forms;
-        this.identity = identity;
     }
 
     /** Returns the open questions, the oldest first. */
     @GetMapping("/runs/{rootId}/questions")
-    List<OpenQuestion> open(@PathVariable("rootId") String rootId) {
+    List<OpenQuestion> open(@PathVariable String rootId, Visitor visitor) {
         if (runs.rootOf(rootId).isEmpty()) {
             throw RunRefused.unknown("run", rootId);
         }
-        Visitor visitor = Visitor.of(identity);
         List<OpenQuestion> open = new ArrayList<>();
         for (OpenTask task : whereabouts.tasks(rootId)) {
             questions
@@ -76,13 +68,11 @@ final class QuestionApi {
      */
     @PostMapping(path = "/runs/{rootId}/questions/{taskId}", consumes = MediaType.APPLICATION_JSON_VALUE)
     AnswerReceipt answer(
-            @PathVariable("rootId") String rootId,
-            @PathVariable("taskId") String taskId,
+            @PathVariable String rootId,
+            @PathVariable String taskId,
             @RequestBody Map<String, @Nullable Object> answer) {
-        boolean isOfRun = runs.task(taskId)
-                .filter(task -> rootId.equals(task.getRootProcessInstanceId()))
-                .isPresent();
-        if (!isOfRun) {
+        Optional<String> runOfTask = runs.task(taskId).map(task -> task.getRootProcessInstanceId());
+        if (!runOfTask.equals(Optional.of(rootId))) {
             throw RunRefused.unknown("question in this run", taskId);
         }
         Map<String, Object> variables = new TreeMap<>();

@@ -54,13 +54,9 @@ final class ReportFiles {
             for (boolean masked : List.of(false, true)) {
                 for (ReportFormat format : ReportFormat.values()) {
                     byte[] bytes = file(rootId, report, masked, format);
-                    files.add(new ReportFile(
-                            report.number(),
-                            masked,
-                            name(report.number(), masked, format),
-                            "/runs/%s/reports/%d.%s?masked=%s".formatted(rootId, report.number(), format, masked),
-                            bytes.length,
-                            Sha256.of(bytes)));
+                    String name = name(report.number(), masked, format);
+                    String path = "/runs/%s/reports/%d.%s?masked=%s".formatted(rootId, report.number(), format, masked);
+                    files.add(new ReportFile(report.number(), masked, name, path, bytes.length, Sha256.of(bytes)));
                 }
             }
         }

@@ -39,8 +39,6 @@ final class RunAbort {
     /** Recorded as the task of an abort decision, which has no user task. */
     private static final String WHERE = "the page of the run";
 
-    private static final String MOVES_ON = "The run moves on just now; ask for the abort again.";
-
     private static final Logger log = LoggerFactory.getLogger(RunAbort.class);
 
     /** An abort is retried if it races with a step that moves the run's token. */
@@ -77,10 +75,8 @@ final class RunAbort {
      *     cannot be aborted any more
      */
     void abort(String rootId, Visitor visitor, @Nullable String reason) {
-        if (!visitor.mayAbort()) {
-            throw RunRefused.notAllowed("Only operators and administrators may abort a run.");
-        }
-        String why = requireReason(reason, "An abort needs a reason: {\"reason\": \"…\"}.");
+        visitor.require(Privilege.ABORT);
+        String why = requireReason(reason, RunSentences.ABORT_NEEDS_REASON);
         Visitor.bypassingRights(identity, () -> {
             requireActive(rootId);
             abortDespiteRaces(rootId, visitor.person(), why);
@@ -111,7 +107,7 @@ final class RunAbort {
             throw RunRefused.unknown("run", rootId);
         }
         if (root.getEndTime() != null) {
-            throw RunRefused.notNow("This run has ended already; there is nothing to abort.");
+            throw RunRefused.notNow(RunSentences.ENDED_ALREADY);
         }
     }
 
@@ -126,15 +122,15 @@ final class RunAbort {
                 transaction.executeWithoutResult(status -> abortAndRecord(rootId, person, reason));
                 return;
             } catch (MismatchingMessageCorrelationException nobodyWaits) {
-                throw RunRefused.notNow(obstacle(rootId).orElse(MOVES_ON));
+                throw RunRefused.notNow(obstacle(rootId).orElse(RunSentences.MOVES_ON));
             } catch (NullValueException | BadUserRequestException ended) {
-                throw RunRefused.notNow(MOVES_ON);
+                throw RunRefused.notNow(RunSentences.MOVES_ON);
             } catch (ProcessEngineException moved) {
                 if (!TransientErrors.isRace(moved)) {
                     throw moved;
                 }
                 if (attempt == ATTEMPTS) {
-                    throw RunRefused.notNow(MOVES_ON);
+                    throw RunRefused.notNow(RunSentences.MOVES_ON);
                 }
             }
         }
@@ -156,13 +152,14 @@ final class RunAbort {
             return Optional.empty();
         }
         if (whereabouts.isAborting(rootId)) {
-            return Optional.of("This run is being aborted already.");
+            return Optional.of(RunSentences.ABORTED_ALREADY);
         }
         Optional<PointOfNoReturn> passed = transcript.pointOfNoReturn(rootId);
         boolean drawn = Visitor.bypassingRights(identity, () -> undrawn.isDrawn(rootId, MESSAGE));
-        return passed.isPresent() || drawn
-                ? Optional.of(
-                        NoWayBack.sentence(passed, !whereabouts.tasks(rootId).isEmpty()))
-                : Optional.empty();
+        if (passed.isEmpty() && !drawn) {
+            return Optional.empty();
+        }
+        boolean asks = !whereabouts.tasks(rootId).isEmpty();
+        return Optional.of(RunSentences.noWayBack(passed, asks));
     }
 }

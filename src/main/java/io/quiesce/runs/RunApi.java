@@ -33,15 +33,15 @@ final class RunApi {
 
     @GetMapping("/runs/{rootId}/live")
     LiveRun live(
-            @PathVariable("rootId") String rootId,
-            @RequestParam(name = "commands", defaultValue = "" + RunFeed.COMMANDS) int commands,
-            @RequestParam(name = "drain", required = false) @Nullable String drain) {
+            @PathVariable String rootId,
+            @RequestParam(defaultValue = "" + RunFeed.COMMANDS) int commands,
+            @RequestParam(required = false) @Nullable String drain) {
         return reader.read(rootId, commands, drain).orElseThrow(() -> RunRefused.unknown("run", rootId));
     }
 
     /** Streams the run's current state and then every change, until the run has ended and is cleaned up. */
     @GetMapping(path = "/runs/{rootId}/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-    ResponseEntity<SseEmitter> events(@PathVariable("rootId") String rootId) {
+    ResponseEntity<SseEmitter> events(@PathVariable String rootId) {
         SseEmitter events = feed.follow(rootId).orElseThrow(() -> RunRefused.unknown("run", rootId));
         return ResponseEntity.ok()
                 .cacheControl(CacheControl.noStore())
@@ -53,34 +53,34 @@ final class RunApi {
     /** Returns one page of the run's matching commands, the newest first. */
     @GetMapping("/runs/{rootId}/commands")
     FoundCommands commands(
-            @PathVariable("rootId") String rootId,
-            @RequestParam(name = "text", defaultValue = "") String text,
-            @RequestParam(name = "node", defaultValue = "") String node,
-            @RequestParam(name = "step", defaultValue = "") String step,
-            @RequestParam(name = "how", defaultValue = "") String how,
-            @RequestParam(name = "limit", defaultValue = "100") int limit,
-            @RequestParam(name = "before", defaultValue = "" + RunReader.NEWEST) long before) {
+            @PathVariable String rootId,
+            @RequestParam(defaultValue = "") String text,
+            @RequestParam(defaultValue = "") String node,
+            @RequestParam(defaultValue = "") String step,
+            @RequestParam(defaultValue = "") String how,
+            @RequestParam(defaultValue = "100") int limit,
+            @RequestParam(defaultValue = "" + RunReader.NEWEST) long before) {
         return reader.commands(rootId, new CommandQuery(text, node, step, OutcomeFilter.of(how)), limit, before)
                 .orElseThrow(() -> RunRefused.unknown("run", rootId));
     }
 
     /** Returns the data that a task showed when a person answered it, keyed by variable name. */
     @GetMapping("/runs/{rootId}/decisions/{number}")
-    JsonNode formValues(@PathVariable("rootId") String rootId, @PathVariable("number") long number) {
+    JsonNode formValues(@PathVariable String rootId, @PathVariable long number) {
         return evidence.formValues(rootId, number)
-                .orElseThrow(() -> RunRefused.unknown("decision in this run", Long.toString(number)));
+                .orElseThrow(() -> RunRefused.unknown("decision in this run", number));
     }
 
     /** The run that a process instance belongs to, itself or as a called process. */
     @GetMapping("/runs/of-instance/{instanceId}")
-    InstanceInRun ofInstance(@PathVariable("instanceId") String instanceId) {
+    InstanceInRun ofInstance(@PathVariable String instanceId) {
         return runs.rootOf(instanceId)
                 .map(root -> new InstanceInRun(root, instanceId))
                 .orElseThrow(() -> RunRefused.unknown("process instance", instanceId));
     }
 
     @GetMapping("/runs/of-task/{taskId}")
-    InstanceInRun ofTask(@PathVariable("taskId") String taskId) {
+    InstanceInRun ofTask(@PathVariable String taskId) {
         return runs.task(taskId)
                 .map(task -> new InstanceInRun(task.getRootProcessInstanceId(), task.getProcessInstanceId()))
                 .orElseThrow(() -> RunRefused.unknown("task", taskId));

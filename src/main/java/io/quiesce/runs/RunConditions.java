@@ -25,25 +25,23 @@ final class RunConditions {
     private final List<Object> parameters = new ArrayList<>();
 
     RunConditions(RunQuery query, StartableRunbooks startable) {
-        if (!query.cluster().isEmpty()) {
-            String anyNode = escapedForLike(query.cluster()) + "/%";
-            add("(p.BUSINESS_KEY_ = ? or p.BUSINESS_KEY_ like ? escape '!')", query.cluster(), anyNode);
+        String cluster = query.value("cluster");
+        if (!cluster.isEmpty()) {
+            String anyNode = escapedForLike(cluster) + "/%";
+            add("(p.BUSINESS_KEY_ = ? or p.BUSINESS_KEY_ like ? escape '!')", cluster, anyNode);
         }
-        if (!query.runbook().isEmpty()) {
-            add("p.PROC_DEF_KEY_ = ?", query.runbook());
+        if (!query.value("runbook").isEmpty()) {
+            add("p.PROC_DEF_KEY_ = ?", query.value("runbook"));
         }
         if (query.version() > 0) {
             add("p.PROC_DEF_ID_ in (select d.ID_ from ACT_RE_PROCDEF d where d.VERSION_ = ?)", query.version());
         }
-        if (!query.person().isEmpty()) {
-            byte[] word = Words.person(query.person()).getBytes(StandardCharsets.UTF_8);
-            add(PERSON_TOOK_PART, query.person(), query.person(), word);
+        String person = query.value("person");
+        if (!person.isEmpty()) {
+            byte[] word = Words.person(person).getBytes(StandardCharsets.UTF_8);
+            add(PERSON_TOOK_PART, person, person, word);
         }
-        if (query.outcome().equals(UndrawnAbort.OUTCOME)) {
-            add("exists (select 1 from aborted_run a where a.root_id = p.ID_)");
-        } else if (!query.outcome().isEmpty()) {
-            addEnd(query.outcome(), startable.interruptions(query.outcome()));
-        }
+        addOutcome(query.value("outcome"), startable);
         query.state().ifPresent(state -> add(inState(state)));
         // the engine stores times as the server's local time, without a zone
         query.from().ifPresent(from -> add("p.START_TIME_ >= ?", Timestamp.from(from)));
@@ -63,10 +61,15 @@ final class RunConditions {
         parameters.addAll(List.of(values));
     }
 
-    private void addEnd(String end, Set<String> interruptions) {
-        String alternatives = (" or " + ENDED_IN_INTERRUPTION).repeat(interruptions.size());
-        add("p.DELETE_REASON_ is null and (p.END_ACT_ID_ = ?" + alternatives + ")", end);
-        interruptions.forEach(interruption -> parameters.addAll(List.of(interruption, end)));
+    private void addOutcome(String end, StartableRunbooks startable) {
+        if (end.equals(UndrawnAbort.OUTCOME)) {
+            add("exists (select 1 from aborted_run a where a.root_id = p.ID_)");
+        } else if (!end.isEmpty()) {
+            Set<String> interruptions = startable.interruptions(end);
+            String alternatives = (" or " + ENDED_IN_INTERRUPTION).repeat(interruptions.size());
+            add("p.DELETE_REASON_ is null and (p.END_ACT_ID_ = ?" + alternatives + ")", end);
+            interruptions.forEach(interruption -> parameters.addAll(List.of(interruption, end)));
+        }
     }
 
     private static String inState(RunState state) {

@@ -2,7 +2,6 @@ package io.quiesce.runs;
 
 import io.quiesce.runbooks.Signs;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -57,9 +56,7 @@ final class RunCsv {
                     Objects.requireNonNullElse(run.outcome(), ""),
                     cell(Objects.requireNonNullElse(run.ending(), "")),
                     cell(approvers.getOrDefault(run.id(), "")),
-                    run.ended() == null
-                            ? ""
-                            : Duration.between(run.started(), run.ended()).toSeconds(),
+                    run.ended() == null ? "" : run.started().until(run.ended(), ChronoUnit.SECONDS),
                     local(run.started()),
                     local(run.ended()),
                     zone.equals(ZoneOffset.UTC) ? "UTC" : zone);

@@ -44,8 +44,7 @@ final class RunDownloads {
 
     /** The diagram of a process that this run used, in the version that it used. */
     @GetMapping("/runs/{rootId}/diagram/{definitionId}")
-    ResponseEntity<byte[]> diagram(
-            @PathVariable("rootId") String rootId, @PathVariable("definitionId") String definitionId) {
+    ResponseEntity<byte[]> diagram(@PathVariable String rootId, @PathVariable String definitionId) {
         boolean used = runs.instances(rootId, RunList.MOST_INSTANCES).stream()
                 .anyMatch(instance -> instance.getProcessDefinitionId().equals(definitionId));
         if (!used) {
@@ -61,37 +60,27 @@ final class RunDownloads {
 
     /** The record of a run as a page that needs no server. */
     @GetMapping("/runs/{rootId}/record.html")
-    void recordAsPage(@PathVariable("rootId") String rootId, HttpServletResponse response) throws IOException {
-        RunExport export = export(rootId);
-        setDownloadHeaders(response, export, MediaType.TEXT_HTML);
+    void recordAsPage(@PathVariable String rootId, HttpServletResponse response) throws IOException {
+        RunExport export = beginDownload(rootId, response, MediaType.TEXT_HTML);
         writer.writePage(export, response.getWriter());
     }
 
     /** The record of a run for programs. */
     @GetMapping("/runs/{rootId}/record.json")
-    void recordAsJson(@PathVariable("rootId") String rootId, HttpServletResponse response) throws IOException {
-        RunExport export = export(rootId);
-        setDownloadHeaders(response, export, MediaType.APPLICATION_JSON);
+    void recordAsJson(@PathVariable String rootId, HttpServletResponse response) throws IOException {
+        RunExport export = beginDownload(rootId, response, MediaType.APPLICATION_JSON);
         writer.writeJson(export, response.getWriter());
-    }
-
-    private RunExport export(String rootId) {
-        return exports.read(rootId).orElseThrow(() -> RunRefused.unknown("run", rootId));
     }
 
     /** Returns a command's standard input as plain text. */
     @GetMapping("/runs/{rootId}/commands/{number}/in")
-    ResponseEntity<byte[]> input(@PathVariable("rootId") String rootId, @PathVariable("number") long number) {
-        return text(evidence.input(rootId, number)
-                .orElseThrow(() -> RunRefused.unknown("input in this run", Long.toString(number))));
+    ResponseEntity<byte[]> input(@PathVariable String rootId, @PathVariable long number) {
+        return text(evidence.input(rootId, number).orElseThrow(() -> RunRefused.unknown("input in this run", number)));
     }
 
     /** Returns a command's whole stored output as plain text. */
     @GetMapping("/runs/{rootId}/commands/{number}/{stream:out|err}")
-    ResponseEntity<byte[]> output(
-            @PathVariable("rootId") String rootId,
-            @PathVariable("number") long number,
-            @PathVariable("stream") String stream) {
+    ResponseEntity<byte[]> output(@PathVariable String rootId, @PathVariable long number, @PathVariable String stream) {
         return text(evidence.output(rootId, number, stream)
                 .orElseThrow(() -> RunRefused.unknown("output in this run", number + " " + stream)));
     }
@@ -104,9 +93,9 @@ final class RunDownloads {
     /** A bug report of the run, to be pasted into an issue tracker. */
     @GetMapping("/runs/{rootId}/reports/{number}.md")
     ResponseEntity<byte[]> report(
-            @PathVariable("rootId") String rootId,
-            @PathVariable("number") int number,
-            @RequestParam(name = "masked", defaultValue = "false") boolean masked) {
+            @PathVariable String rootId,
+            @PathVariable int number,
+            @RequestParam(defaultValue = "false") boolean masked) {
         MediaType markdown = new MediaType(MediaType.TEXT_MARKDOWN, StandardCharsets.UTF_8);
         return file(markdown, rootId, number, masked, ReportFormat.md);
     }
@@ -114,29 +103,31 @@ final class RunDownloads {
     /** Returns a bug report together with its logs. */
     @GetMapping("/runs/{rootId}/reports/{number}.zip")
     ResponseEntity<byte[]> archive(
-            @PathVariable("rootId") String rootId,
-            @PathVariable("number") int number,
-            @RequestParam(name = "masked", defaultValue = "false") boolean masked) {
+            @PathVariable String rootId,
+            @PathVariable int number,
+            @RequestParam(defaultValue = "false") boolean masked) {
         return file(new MediaType("application", "zip"), rootId, number, masked, ReportFormat.zip);
     }
 
     private ResponseEntity<byte[]> file(
             MediaType type, String rootId, int number, boolean masked, ReportFormat format) {
         byte[] bytes = reports.file(rootId, number, masked, format)
-                .orElseThrow(() -> RunRefused.unknown("bug report in this run", Integer.toString(number)));
+                .orElseThrow(() -> RunRefused.unknown("bug report in this run", number));
         return asItIs(type)
                 .header(HttpHeaders.CONTENT_DISPOSITION, attachment(ReportFiles.name(number, masked, format)))
                 .body(bytes);
     }
 
-    private static void setDownloadHeaders(HttpServletResponse response, RunExport export, MediaType type) {
+    /** Reads the record of a run and sets the headers of its download. */
+    private RunExport beginDownload(String rootId, HttpServletResponse response, MediaType type) {
+        RunExport export = exports.read(rootId).orElseThrow(() -> RunRefused.unknown("run", rootId));
         AS_IT_IS.forEach(response::setHeader);
         response.setContentType(type.toString());
         response.setCharacterEncoding(StandardCharsets.UTF_8.name());
         RunFacts run = export.run().run();
-        response.setHeader(
-                HttpHeaders.CONTENT_DISPOSITION,
-                attachment("%s-%s-%s.%s".formatted(run.runbook().key(), run.cluster(), run.id(), type.getSubtype())));
+        String name = "%s-%s-%s.%s".formatted(run.runbook().key(), run.cluster(), run.id(), type.getSubtype());
+        response.setHeader(HttpHeaders.CONTENT_DISPOSITION, attachment(name));
+        return export;
     }
 
     private static String attachment(String name) {
@@ -144,8 +135,6 @@ final class RunDownloads {
     }
 
     private static BodyBuilder asItIs(MediaType type) {
-        BodyBuilder answer = ResponseEntity.ok().contentType(type);
-        AS_IT_IS.forEach(answer::header);
-        return answer;
+        return ResponseEntity.ok().contentType(type).headers(headers -> headers.setAll(AS_IT_IS));
     }
 }

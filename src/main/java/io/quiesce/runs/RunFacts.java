@@ -5,6 +5,7 @@ import io.quiesce.plan.Debt;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,15 @@ record RunFacts(
 
     boolean goesOn() {
         return state == RunState.running;
+    }
+
+    /** Returns the status of an ended run. A debt lowers a good end to {@link Tone#remarks}. */
+    Tone tone(Optional<RunbookEnd> end) {
+        if (state == RunState.deleted || outcome == null) {
+            return Tone.bad;
+        }
+        Tone tone = end.flatMap(RunbookEnd::tone).orElse(Tone.over);
+        return tone == Tone.good && !owed.isEmpty() ? Tone.remarks : tone;
     }
 
     /** Returns the cluster and the node, if any, such as {@code vx-lab/vx-1}. */

@@ -68,7 +68,7 @@ final class RunFeed implements SmartLifecycle {
 
     /** Opens an event stream for a run; empty if there is no such run. */
     Optional<SseEmitter> follow(String rootId) {
-        return look(rootId).map(live -> {
+        return reader.read(rootId, COMMANDS, null).map(live -> {
             SseEmitter emitter = new SseEmitter(LONGEST.toMillis());
             Onlooker onlooker = new Onlooker(rootId, emitter);
             onlooker.tell(event("run", Json.write(live)));
@@ -106,10 +106,6 @@ final class RunFeed implements SmartLifecycle {
         });
     }
 
-    private Optional<LiveRun> look(String rootId) {
-        return reader.read(rootId, COMMANDS, null);
-    }
-
     private void lookAtAll() {
         boolean silentForLong = looks.incrementAndGet() % LOOKS_BETWEEN_SIGNS_OF_LIFE == 0;
         watched.forEach((rootId, run) -> {
@@ -132,7 +128,7 @@ final class RunFeed implements SmartLifecycle {
     }
 
     private void lookAt(String rootId, Watched run) {
-        LiveRun live = look(rootId).orElse(null);
+        LiveRun live = reader.read(rootId, COMMANDS, null).orElse(null);
         String text = live == null ? null : Json.write(live);
         if (text != null && !text.equals(run.lastSent)) {
             run.lastSent = text;

@@ -53,9 +53,8 @@ final class RunList {
             return List.of();
         }
         Map<String, HistoricProcessInstance> roots = new HashMap<>();
-        Visitor.bypassingRights(identity, () -> history.createHistoricProcessInstanceQuery()
-                        .processInstanceIds(Set.copyOf(ids))
-                        .listPage(0, ids.size()))
+        var query = history.createHistoricProcessInstanceQuery().processInstanceIds(Set.copyOf(ids));
+        Visitor.bypassingRights(identity, () -> query.listPage(0, ids.size()))
                 .forEach(root -> roots.put(root.getId(), root));
         return factsOf(ids.stream().map(roots::get).filter(Objects::nonNull).toList());
     }
@@ -70,25 +69,19 @@ final class RunList {
 
     /** Returns the first process instances of a run, the root first; empty if there is no such run. */
     List<HistoricProcessInstance> instances(String rootId, int atMost) {
-        List<HistoricProcessInstance> instances =
-                Visitor.bypassingRights(identity, () -> history.createHistoricProcessInstanceQuery()
-                        .rootProcessInstanceId(rootId)
-                        .orderByProcessInstanceStartTime()
-                        .asc()
-                        .listPage(0, atMost));
-        return instances.stream()
+        var query = history.createHistoricProcessInstanceQuery()
+                .rootProcessInstanceId(rootId)
+                .orderByProcessInstanceStartTime()
+                .asc();
+        return Visitor.bypassingRights(identity, () -> query.listPage(0, atMost)).stream()
                 .sorted(Comparator.comparing(instance -> !instance.getId().equals(rootId)))
                 .toList();
     }
 
     /** Why the server that a run was to stop stayed on; empty if it did not. */
     Optional<String> keptOnlineReason(String rootId) {
-        return jdbc
-                .sql("select TEXT_ from ACT_HI_VARINST where PROC_INST_ID_ = ? and NAME_ = 'keptOnline'")
-                .param(rootId)
-                .query(String.class)
-                .list()
-                .stream()
+        String sql = "select TEXT_ from ACT_HI_VARINST where PROC_INST_ID_ = ? and NAME_ = 'keptOnline'";
+        return jdbc.sql(sql).param(rootId).query(String.class).list().stream()
                 .filter(Objects::nonNull)
                 .findFirst()
                 .filter(reason -> !reason.isEmpty());
@@ -192,12 +185,10 @@ final class RunList {
 
     static RunbookVersion runbook(HistoricProcessInstance instance) {
         String key = instance.getProcessDefinitionKey();
-        return new RunbookVersion(
-                instance.getProcessDefinitionId(),
-                key,
-                Objects.requireNonNullElse(instance.getProcessDefinitionName(), key),
-                Objects.requireNonNullElseGet(
-                        instance.getProcessDefinitionVersion(), () -> versionIn(instance.getProcessDefinitionId())));
+        String id = instance.getProcessDefinitionId();
+        String name = Objects.requireNonNullElse(instance.getProcessDefinitionName(), key);
+        Integer version = instance.getProcessDefinitionVersion();
+        return new RunbookVersion(id, key, name, version == null ? versionIn(id) : version);
     }
 
     /** Reads the version of a deleted definition from its id, which has the form {@code key:version:number}. */

@@ -1,7 +1,6 @@
 package io.quiesce.runs;
 
 import io.quiesce.transcript.RefusedAttempts;
-import org.camunda.bpm.engine.IdentityService;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -15,21 +14,19 @@ final class RunPages {
 
     private final RunReader reader;
     private final RefusedAttempts attempts;
-    private final IdentityService identity;
 
-    RunPages(RunReader reader, RefusedAttempts attempts, IdentityService identity) {
+    RunPages(RunReader reader, RefusedAttempts attempts) {
         this.reader = reader;
         this.attempts = attempts;
-        this.identity = identity;
     }
 
     @GetMapping("/runs/{rootId}")
-    String run(@PathVariable("rootId") String rootId, Model model) {
+    String run(@PathVariable String rootId, Model model, Visitor visitor) {
         LiveRun live = reader.read(rootId, 0, null).orElseThrow(() -> RunRefused.unknown("run", rootId));
         model.addAttribute("run", live.run());
         model.addAttribute("answer", live.answer());
-        model.addAttribute("mayAbort", Visitor.of(identity).mayAbort());
-        model.addAttribute("mayGiveBack", Visitor.of(identity).mayGiveBack());
+        model.addAttribute("mayAbort", visitor.has(Privilege.ABORT));
+        model.addAttribute("mayGiveBack", visitor.has(Privilege.GIVE_BACK));
         model.addAttribute("longestReason", RunAbort.LONGEST_REASON);
         return "run";
     }

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * @param labels maps an activity's id to its label
  */
 record RunProgress(
-        String rootId,
         RunFacts run,
         UnaryOperator<String> labels,
         List<RunInstance> instances,

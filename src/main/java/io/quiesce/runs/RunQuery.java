@@ -20,36 +20,27 @@ import org.springframework.web.util.UriComponentsBuilder;
 /**
  * A search for runs, parsed from the page's URL. An empty value does not filter.
  *
- * @param words prefixes that must all occur in the run's reason, comments, notes, commands or outputs; a single letter
- *     or an address must match a whole word
- * @param node a node that the run is about or has sent anything to
  * @param version the runbook's version; 0 for any
- * @param person who started, aborted or deleted the run, decided anything in it or gave its cluster back
- * @param outcome the id of the end event that the run reached
  * @param from the earliest start, inclusive
  * @param to the latest start, exclusive
  * @param page the page number, starting at 1
- * @param given the request parameters, for links to the same search
+ * @param given the request parameters. {@code node}: one that the run is about or has sent anything to. {@code person}:
+ *     who started, aborted or deleted the run, decided anything in it or gave its cluster back. {@code outcome}: the id
+ *     of the end event that the run reached
  */
 record RunQuery(
-        List<String> words,
-        String cluster,
-        String node,
-        String runbook,
         int version,
-        String person,
-        String outcome,
         Optional<RunState> state,
         Optional<Instant> from,
         Optional<Instant> to,
         Order order,
-        boolean descending,
         int page,
         Map<String, String> given) {
 
     private static final Set<String> KNOWN = Set.of(
             "text", "cluster", "node", "runbook", "version", "person", "outcome", "state", "from", "to", "sort",
             "page");
+    private static final String NEWEST_FIRST = "-started";
     private static final int LONGEST = 200;
     private static final int MOST_WORDS = 8;
     private static final int MOST_PAGES = 100_000;
@@ -69,7 +60,6 @@ record RunQuery(
     }
 
     RunQuery {
-        words = List.copyOf(words);
         given = new LinkedHashMap<>(given);
     }
 
@@ -81,20 +71,16 @@ record RunQuery(
      */
     static RunQuery of(Map<String, String> parameters, ZoneId zone) {
         Map<String, String> given = filledParameters(parameters);
-        String sort = given.getOrDefault("sort", "-started");
+        int words = Words.searchPrefixes(given.getOrDefault("text", "")).size();
+        if (words > MOST_WORDS) {
+            throw RunRefused.wrong(RunSentences.tooLong("text", words, "words", MOST_WORDS));
+        }
         return new RunQuery(
-                searchWords(given.getOrDefault("text", "")),
-                given.getOrDefault("cluster", ""),
-                given.getOrDefault("node", ""),
-                given.getOrDefault("runbook", ""),
                 number(given, "version", 0),
-                given.getOrDefault("person", ""),
-                given.getOrDefault("outcome", ""),
                 Optional.ofNullable(given.get("state")).map(RunQuery::parseState),
                 moment(given, "from", zone, 0),
                 moment(given, "to", zone, 1),
-                order(sort),
-                sort.startsWith("-"),
+                parseOrder(given.getOrDefault("sort", NEWEST_FIRST)),
                 number(given, "page", 1),
                 given);
     }
@@ -104,12 +90,10 @@ record RunQuery(
         for (String name : new TreeSet<>(parameters.keySet())) {
             String value = parameters.getOrDefault(name, "").strip();
             if (!KNOWN.contains(name)) {
-                throw RunRefused.wrong("'%s' is none of what runs can be searched by: %s."
-                        .formatted(name, String.join(", ", new TreeSet<>(KNOWN))));
+                throw RunRefused.wrong(RunSentences.notSearchable(name, KNOWN));
             }
             if (value.length() > LONGEST) {
-                throw RunRefused.wrong(
-                        "'%s' has %d characters, at most %d are taken.".formatted(name, value.length(), LONGEST));
+                throw RunRefused.wrong(RunSentences.tooLong(name, value.length(), "characters", LONGEST));
             }
             if (!value.isEmpty()) {
                 given.put(name, value);
@@ -123,21 +107,9 @@ record RunQuery(
         Map<String, String> given = new LinkedHashMap<>(parameters);
         given.replaceAll((name, value) -> value.strip());
         given.values().removeIf(String::isEmpty);
-        return new RunQuery(
-                List.of(),
-                "",
-                "",
-                "",
-                0,
-                "",
-                "",
-                Optional.empty(),
-                momentIfValid(given, "from", zone, 0),
-                momentIfValid(given, "to", zone, 1),
-                Order.STARTED,
-                true,
-                1,
-                given);
+        Optional<Instant> from = momentIfValid(given, "from", zone, 0);
+        Optional<Instant> to = momentIfValid(given, "to", zone, 1);
+        return new RunQuery(0, Optional.empty(), from, to, Order.STARTED, 1, given);
     }
 
     private static Optional<Instant> momentIfValid(Map<String, String> given, String name, ZoneId zone, int daysAfter) {
@@ -148,21 +120,13 @@ record RunQuery(
         }
     }
 
-    private static List<String> searchWords(String text) {
-        List<String> words = Words.searchPrefixes(text);
-        if (words.size() > MOST_WORDS) {
-            throw RunRefused.wrong("'text' has %d words, at most %d are taken.".formatted(words.size(), MOST_WORDS));
-        }
-        return words;
-    }
-
     private static int number(Map<String, String> given, String name, int otherwise) {
         String value = given.get(name);
         if (value == null) {
             return otherwise;
         }
         if (!value.matches("[1-9]\\d{0,5}") || Integer.parseInt(value) > MOST_PAGES) {
-            throw RunRefused.wrong("'%s' is '%s', expected a number from 1 to %d.".formatted(name, value, MOST_PAGES));
+            throw RunRefused.unexpected(name, value, "a number from 1 to " + MOST_PAGES);
         }
         return Integer.parseInt(value);
     }
@@ -173,10 +137,10 @@ record RunQuery(
                 return state;
             }
         }
-        throw RunRefused.wrong("'state' is '%s', expected running, ended or deleted.".formatted(word));
+        throw RunRefused.unexpected("state", word, "running, ended or deleted");
     }
 
-    private static Order order(String sort) {
+    private static Order parseOrder(String sort) {
         String word = sort.startsWith("-") ? sort.substring(1) : sort;
         List<String> known = new ArrayList<>();
         for (Order order : Order.values()) {
@@ -185,8 +149,8 @@ record RunQuery(
             }
             known.add(order.word());
         }
-        throw RunRefused.wrong("'sort' is '%s', expected one of %s, with a - before it for the other way round."
-                .formatted(sort, String.join(", ", known)));
+        throw RunRefused.unexpected(
+                "sort", sort, "one of " + String.join(", ", known) + ", with a - before it for the other way round");
     }
 
     /** A date without a time means the start of that day. As an upper bound it means the start of the next day. */
@@ -197,10 +161,8 @@ record RunQuery(
         }
         try {
             if (value.length() == "2026-01-31".length()) {
-                return Optional.of(LocalDate.parse(value)
-                        .plusDays(daysAfter)
-                        .atStartOfDay(zone)
-                        .toInstant());
+                LocalDate day = LocalDate.parse(value).plusDays(daysAfter);
+                return Optional.of(day.atStartOfDay(zone).toInstant());
             }
             boolean hasZone = value.endsWith("Z") || value.matches(".*[+-]\\d\\d:\\d\\d");
             return Optional.of(
@@ -208,25 +170,32 @@ record RunQuery(
                             ? OffsetDateTime.parse(value).toInstant()
                             : LocalDateTime.parse(value).atZone(zone).toInstant());
         } catch (DateTimeException wrong) {
-            throw RunRefused.wrong("'%s' is '%s', expected a day such as 2026-01-31 or a time such as 2026-01-31T22:15."
-                    .formatted(name, value));
+            throw RunRefused.unexpected(name, value, "a day such as 2026-01-31 or a time such as 2026-01-31T22:15");
         }
+    }
+
+    /** Returns the prefixes that must all occur in the run's reason, comments, notes, commands or outputs. */
+    List<String> prefixes() {
+        return Words.searchPrefixes(value("text"));
+    }
+
+    public boolean descending() {
+        return given.getOrDefault("sort", NEWEST_FIRST).startsWith("-");
     }
 
     /** Whether anything narrows the runs down. */
     public boolean narrows() {
-        return given.keySet().stream().anyMatch(name -> !name.equals("sort") && !name.equals("page"));
+        return !Set.of("sort", "page").containsAll(given.keySet());
     }
 
     /** Whether a number is among the words. */
     public boolean hasNumber() {
-        return words.stream().anyMatch(Words::isNumber);
+        return prefixes().stream().anyMatch(Words::isNumber);
     }
 
     /** Whether any filter other than the search text is set. */
     public boolean narrowsMore() {
-        return given.keySet().stream()
-                .anyMatch(name -> !Set.of("sort", "page", "text").contains(name));
+        return !Set.of("sort", "page", "text").containsAll(given.keySet());
     }
 
     /** Returns a parameter as the user typed it, for a form field; empty if it is absent. */
@@ -236,7 +205,7 @@ record RunQuery(
 
     /** Returns the query string of this search sorted by {@code word}. Reverses the order if already sorted by it. */
     public String sorted(String word) {
-        boolean downwards = order.word().equals(word) ? !descending : word.equals("started") || word.equals("took");
+        boolean downwards = order.word().equals(word) ? !descending() : word.equals("started") || word.equals("took");
         Map<String, String> changed = new LinkedHashMap<>(given);
         changed.remove("page");
         changed.put("sort", (downwards ? "-" : "") + word);

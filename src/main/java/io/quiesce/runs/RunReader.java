@@ -21,7 +21,7 @@ final class RunReader {
     static final long NEWEST = Long.MAX_VALUE;
 
     private static final int MOST_SAMPLES = 1000;
-    static final int MOST_ENTRIES = 200;
+    private static final int MOST_ENTRIES = 200;
     private static final int ALL = Integer.MAX_VALUE;
 
     private final RunList runs;
@@ -59,12 +59,12 @@ final class RunReader {
         return inOneTransaction(
                 rootId,
                 RunList.MOST_INSTANCES,
-                instances -> live(progress(rootId, instances), bounded(commands), MOST_ENTRIES, drain));
+                instances -> live(rootId, instances, bounded(commands), MOST_ENTRIES, drain));
     }
 
     /** Reads a run with all its entries but without its commands; empty if there is no such run. */
     Optional<LiveRun> readInFull(String rootId) {
-        return inOneTransaction(rootId, ALL, instances -> live(progress(rootId, instances), 0, ALL, null));
+        return inOneTransaction(rootId, ALL, instances -> live(rootId, instances, 0, ALL, null));
     }
 
     /**
@@ -100,7 +100,6 @@ final class RunReader {
         Visited visited = whereabouts.visited(rootId);
         List<String> drains = evidence.drains(rootId);
         return new RunProgress(
-                rootId,
                 run,
                 visited::name,
                 whereabouts.instances(rootId, instances, visited, run.goesOn()),
@@ -110,8 +109,13 @@ final class RunReader {
                 drain(rootId, drains, null));
     }
 
-    private LiveRun live(RunProgress progress, int commands, int entries, @Nullable String wantedDrain) {
-        String rootId = progress.rootId();
+    private LiveRun live(
+            String rootId,
+            List<HistoricProcessInstance> instances,
+            int commands,
+            int entries,
+            @Nullable String wantedDrain) {
+        RunProgress progress = progress(rootId, instances);
         RunFacts run = progress.run();
         List<NodeSeen> sightings = nodes.duringOrRightAfter(run);
         return new LiveRun(

@@ -4,7 +4,6 @@ import io.quiesce.transcript.RefusedAttempts;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import java.util.Optional;
-import org.camunda.bpm.engine.IdentityService;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -28,21 +27,19 @@ final class RunRefusals {
 
     private final RefusedAttempts attempts;
     private final RunList runs;
-    private final IdentityService identity;
 
-    RunRefusals(RefusedAttempts attempts, RunList runs, IdentityService identity) {
+    RunRefusals(RefusedAttempts attempts, RunList runs) {
         this.attempts = attempts;
         this.runs = runs;
-        this.identity = identity;
     }
 
     record RefusalBody(String type, String message) {}
 
     /** Records a refused POST as an attempt. Refused reads are not recorded. */
     @ExceptionHandler
-    ResponseEntity<RefusalBody> refused(RunRefused refused, HttpServletRequest request) {
+    ResponseEntity<RefusalBody> refused(RunRefused refused, HttpServletRequest request, Visitor visitor) {
         if (request.getMethod().equals("POST")) {
-            attempts.keep(runInPath(request).orElse(""), Visitor.of(identity).person(), refused.sentence());
+            attempts.keep(runInPath(request).orElse(""), visitor.person(), refused.sentence());
         }
         return refusal(refused.status(), refused.sentence());
     }

@@ -14,7 +14,7 @@ final class RunRefused extends RuntimeException {
         this.status = status;
     }
 
-    static RunRefused unknown(String what, String id) {
+    static RunRefused unknown(String what, Object id) {
         return new RunRefused(HttpStatus.NOT_FOUND, "There is no %s '%s'.".formatted(what, id));
     }
 
@@ -24,6 +24,10 @@ final class RunRefused extends RuntimeException {
 
     static RunRefused wrong(String sentence) {
         return new RunRefused(HttpStatus.BAD_REQUEST, sentence);
+    }
+
+    static RunRefused unexpected(String parameter, String value, String expected) {
+        return wrong("'%s' is '%s', expected %s.".formatted(parameter, value, expected));
     }
 
     static RunRefused notNow(String sentence) {

@@ -22,7 +22,7 @@ final class RunSearch {
     /** Counting stops at this number. Beyond it, the page only says that there are more. */
     static final int COUNTED = 1_000;
 
-    private static final String ANY_CLUSTER = "";
+    static final String ANY_CLUSTER = "";
 
     private static final String CLUSTER_OF_RUN =
             """
@@ -133,10 +133,6 @@ final class RunSearch {
      *
      * <p>Older runs follow, unless they are idle or a later one is alike. So the list does not grow with the history.
      */
-    Map<String, List<String>> lastEnded(int recent) {
-        return lastEnded(ANY_CLUSTER, recent);
-    }
-
     Map<String, List<String>> lastEnded(String only, int recent) {
         Map<String, List<String>> last = new HashMap<>();
         jdbc.sql(LAST_ENDED).param("only", only).param("begins", only + "%").query(row -> {
@@ -151,10 +147,10 @@ final class RunSearch {
     /** Includes the node filter, because a run's nodes are indexed among its words. */
     private static List<WordRange> wordRanges(RunQuery query) {
         List<WordRange> words = new ArrayList<>();
-        if (!query.node().isEmpty()) {
-            words.add(WordRange.whole(Words.node(query.node())));
+        if (!query.value("node").isEmpty()) {
+            words.add(WordRange.whole(Words.node(query.value("node"))));
         }
-        query.words().forEach(word -> words.add(isWhole(word) ? WordRange.whole(word) : WordRange.beginning(word)));
+        query.prefixes().forEach(word -> words.add(isWhole(word) ? WordRange.whole(word) : WordRange.beginning(word)));
         return words;
     }
 

@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
@@ -32,7 +34,7 @@ final class RunSearchPage {
 
     private final RunSearch search;
     private final RunList runs;
-    private final RunTones tones;
+    private final LongestWaits waits;
     private final StartableRunbooks startable;
     private final Inventory inventory;
     private final Plans plans;
@@ -41,14 +43,14 @@ final class RunSearchPage {
     RunSearchPage(
             RunSearch search,
             RunList runs,
-            RunTones tones,
+            LongestWaits waits,
             StartableRunbooks startable,
             Inventory inventory,
             Plans plans,
             ZoneId zone) {
         this.search = search;
         this.runs = runs;
-        this.tones = tones;
+        this.waits = waits;
         this.startable = startable;
         this.inventory = inventory;
         this.plans = plans;
@@ -63,7 +65,7 @@ final class RunSearchPage {
             PageOfRuns found = search.find(query);
             model.addAttribute("query", query);
             model.addAttribute("found", found);
-            model.addAttribute("tones", tones.of(found.runs()));
+            model.addAttribute("tones", tones(found.runs()));
         } catch (RunRefused refused) {
             response.setStatus(refused.status().value());
             model.addAttribute("refused", refused.sentence());
@@ -71,6 +73,25 @@ final class RunSearchPage {
         }
         addChoices(model);
         return "runs";
+    }
+
+    /** Maps each run's id to its status. */
+    private Map<String, Tone> tones(List<RunFacts> found) {
+        Set<String> broken = waits.stuckRunIds();
+        Set<String> asking = waits.askingRunIds();
+        RunbookEnds ends = startable.ends();
+        return found.stream().collect(Collectors.toMap(RunFacts::id, run -> tone(run, broken, asking, ends)));
+    }
+
+    /** Returns the same status as the run's own page. */
+    private static Tone tone(RunFacts run, Set<String> broken, Set<String> asking, RunbookEnds ends) {
+        if (!run.goesOn()) {
+            return run.tone(ends.of(run));
+        }
+        if (broken.contains(run.id())) {
+            return Tone.bad;
+        }
+        return asking.contains(run.id()) ? Tone.waits : Tone.work;
     }
 
     private void addChoices(Model model) {

@@ -4,7 +4,6 @@ import io.quiesce.plan.Debt;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param next the runbook to offer next; null if there is none
  */
 record RunSummary(Tone tone, String word, String sentence, String todo, @Nullable NextRunbook next) {
+
+    private static final String BROKEN = "%s: a step broke, and the run does not go on by itself.";
+    private static final String TRY_AGAIN = "Read below what broke. Mend the cause, then choose Try again.";
+    private static final String ANSWER = "Answer below. The run stands still until somebody does.";
+    private static final String LET_IT_WORK = "Nothing. People are asked when the run needs one.";
 
     private static final int MOST_NAMED = 5;
 
@@ -44,29 +48,19 @@ record RunSummary(Tone tone, String word, String sentence, String todo, @Nullabl
             return ofEnded(run, ends);
         }
         if (broken) {
-            return new RunSummary(
-                    Tone.bad,
-                    run.place() + ": a step broke, and the run does not go on by itself.",
-                    "Read below what broke. Mend the cause, then choose Try again.");
+            return new RunSummary(Tone.bad, BROKEN.formatted(run.place()), TRY_AGAIN);
         }
-        if (!tasks.isEmpty()) {
-            return new RunSummary(
-                    Tone.waits,
-                    "%s: %s waits for an answer.%s"
-                            .formatted(run.place(), tasks.get(0).name(), drainProgress(drain, spans, now)),
-                    "Answer below. The run stands still until somebody does.");
-        }
-        return new RunSummary(
-                Tone.work,
-                "%s: %s.%s".formatted(run.place(), currentActivity(run, spans), drainProgress(drain, spans, now)),
-                "Nothing. People are asked when the run needs one.");
+        String activity =
+                tasks.isEmpty() ? currentActivity(run, spans) : tasks.get(0).name() + " waits for an answer";
+        String sentence = "%s: %s.%s".formatted(run.place(), activity, drainProgress(drain, spans, now));
+        return tasks.isEmpty()
+                ? new RunSummary(Tone.work, sentence, LET_IT_WORK)
+                : new RunSummary(Tone.waits, sentence, ANSWER);
     }
 
     /** Returns a copy that offers no next runbook, for a run that later runs have superseded. */
     RunSummary superseded() {
-        return next == null
-                ? this
-                : new RunSummary(tone, word, sentence, "Nothing. Other runs came after this one.", null);
+        return new RunSummary(tone, word, sentence, "Nothing. Other runs came after this one.", null);
     }
 
     RunSummary followedBy(NextRunbook other) {
@@ -85,7 +79,7 @@ record RunSummary(Tone tone, String word, String sentence, String todo, @Nullabl
     }
 
     private static RunSummary ofEnded(RunFacts run, RunbookEnds ends) {
-        Tone tone = tone(run, ends.of(run));
+        Tone tone = run.tone(ends.of(run));
         NextRunbook next = ends.next(run).orElse(null);
         String sentence = "%s: %s.".formatted(run.place(), Objects.requireNonNullElse(run.ending(), "ended"));
         String todo =
@@ -107,25 +101,16 @@ record RunSummary(Tone tone, String word, String sentence, String todo, @Nullabl
         return things.isEmpty() ? "Read the notes below for what is left to do." : "Look after %s.".formatted(things);
     }
 
-    /** Returns the status of an ended run. A debt lowers a good end to {@link Tone#remarks}. */
-    static Tone tone(RunFacts run, Optional<RunbookEnd> end) {
-        if (run.state() == RunState.deleted || run.outcome() == null) {
-            return Tone.bad;
-        }
-        Tone tone = end.flatMap(RunbookEnd::tone).orElse(Tone.over);
-        return tone == Tone.good && !run.owed().isEmpty() ? Tone.remarks : tone;
-    }
-
     /** Returns the name of the latest active phase, or else of the latest active step, or else of the runbook. */
     private static String currentActivity(RunFacts run, List<TimelineSpan> spans) {
         List<TimelineSpan> active =
                 spans.stream().filter(span -> span.ended() == null).toList();
-        return active.stream()
-                .filter(span -> span.kind() == SpanKind.phase)
-                .reduce((first, last) -> last)
-                .or(() -> active.stream().reduce((first, last) -> last))
-                .map(TimelineSpan::name)
-                .orElse(run.runbook().name());
+        List<TimelineSpan> phases =
+                active.stream().filter(span -> span.kind() == SpanKind.phase).toList();
+        List<TimelineSpan> named = phases.isEmpty() ? active : phases;
+        return named.isEmpty()
+                ? run.runbook().name()
+                : named.get(named.size() - 1).name();
     }
 
     /** Describes the progress of the current drain. Ignores a drain that an earlier phase left unfinished. */

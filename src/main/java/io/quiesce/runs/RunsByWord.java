@@ -90,8 +90,8 @@ final class RunsByWord {
             values.put("from" + number, word.from());
             values.put("to" + number, word.to());
         }
-        Set<String> matching = new HashSet<>(
-                jdbc.sql(sql.toString()).params(values).query(String.class).list());
+        Set<String> matching =
+                jdbc.sql(sql.toString()).params(values).query(String.class).set();
         return runs.stream().filter(matching::contains).toList();
     }
 }

@@ -69,13 +69,12 @@ final class SameAgain {
     /** Returns the variables that the run was started with. */
     Map<String, Object> values(String rootId) {
         Map<String, Object> values = new HashMap<>();
-        Visitor.bypassingRights(identity, () -> history.createHistoricDetailQuery()
-                        .processInstanceId(rootId)
-                        .variableUpdates()
-                        .initial()
-                        .disableCustomObjectDeserialization()
-                        .list())
-                .stream()
+        var query = history.createHistoricDetailQuery()
+                .processInstanceId(rootId)
+                .variableUpdates()
+                .initial()
+                .disableCustomObjectDeserialization();
+        Visitor.bypassingRights(identity, query::list).stream()
                 .map(HistoricVariableUpdate.class::cast)
                 .forEach(given -> values.put(given.getVariableName(), given.getTypedValue()));
         return values;

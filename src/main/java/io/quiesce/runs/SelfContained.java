@@ -4,12 +4,10 @@ import io.quiesce.basics.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -68,20 +66,12 @@ record SelfContained(List<String> libraries, String script, String style, String
             return;
         }
         String source = asset("runs/" + name + ".js");
-        Matcher imports = IMPORT.matcher(source);
-        while (imports.find()) {
-            add(imports.group(2), modules);
-        }
-        List<String> exported = new ArrayList<>();
-        String body = EXPORT.matcher(IMPORT.matcher(source).replaceAll("const { $1 } = module_$2;\n"))
-                .replaceAll(found -> {
-                    exported.add(found.group(2));
-                    return Matcher.quoteReplacement(found.group(1));
-                });
-        modules.put(
-                name,
-                "const module_%s = (() => {\n%s\nreturn { %s };\n})();\n"
-                        .formatted(name, body, String.join(", ", exported)));
+        IMPORT.matcher(source).results().forEach(imported -> add(imported.group(2), modules));
+        String exported =
+                EXPORT.matcher(source).results().map(found -> found.group(2)).collect(Collectors.joining(", "));
+        String linked = IMPORT.matcher(source).replaceAll("const { $1 } = module_$2;\n");
+        String body = EXPORT.matcher(linked).replaceAll("$1");
+        modules.put(name, "const module_%s = (() => {\n%s\nreturn { %s };\n})();\n".formatted(name, body, exported));
     }
 
     private static String asset(String path) {

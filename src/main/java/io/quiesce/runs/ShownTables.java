@@ -2,7 +2,6 @@ package io.quiesce.runs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -10,8 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * Reduces the tables stored with a decision to the columns and titles that the form showed. The variables behind a form
@@ -48,14 +45,13 @@ final class ShownTables {
     /** If a form has several tables for the same rows, picks the first whose columns all have values. */
     private static JsonNode columns(ArrayNode rows, List<JsonNode> candidates) {
         return candidates.stream()
-                .filter(columns -> elements(columns).allMatch(column -> elements(rows)
-                        .anyMatch(row -> row.hasNonNull(column.path("key").asText()))))
+                .filter(columns -> columns.valueStream().allMatch(column -> hasValue(rows, column)))
                 .findFirst()
                 .orElse(candidates.get(0));
     }
 
     private static ArrayNode rows(ArrayNode rows, JsonNode columns) {
-        ArrayNode shown = JsonNodeFactory.instance.arrayNode();
+        ArrayNode shown = rows.arrayNode();
         for (JsonNode row : rows) {
             ObjectNode cells = shown.addObject();
             for (JsonNode column : columns) {
@@ -66,7 +62,8 @@ final class ShownTables {
         return shown;
     }
 
-    private static Stream<JsonNode> elements(JsonNode list) {
-        return StreamSupport.stream(list.spliterator(), false);
+    private static boolean hasValue(ArrayNode rows, JsonNode column) {
+        String key = column.path("key").asText();
+        return rows.valueStream().anyMatch(row -> row.hasNonNull(key));
     }
 }

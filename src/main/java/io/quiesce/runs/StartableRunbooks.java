@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
@@ -81,21 +82,13 @@ final class StartableRunbooks {
                 ends.add(end(end, Optional.of(event.getId())));
             }
         }
-        return new StartableRunbook(
-                definition.getKey(),
-                Objects.requireNonNullElse(definition.getName(), definition.getKey()),
-                purpose(model, definition.getKey()),
-                ends,
-                process(model, definition.getKey())
-                        .flatMap(process -> ExtensionProperty.filled(process, "needsNode"))
-                        .filter("on"::equals)
-                        .isPresent());
-    }
-
-    private static Optional<Process> process(BpmnModelInstance model, String key) {
-        return model.getModelElementsByType(Process.class).stream()
-                .filter(process -> process.getId().equals(key))
+        String key = definition.getKey();
+        Optional<Process> process = model.getModelElementsByType(Process.class).stream()
+                .filter(each -> each.getId().equals(key))
                 .findFirst();
+        Optional<String> needsNode = process.flatMap(found -> ExtensionProperty.filled(found, "needsNode"));
+        String name = Objects.requireNonNullElse(definition.getName(), key);
+        return new StartableRunbook(key, name, purpose(process), ends, needsNode.equals(Optional.of("on")));
     }
 
     private static RunbookEnd end(EndEvent end, Optional<String> interruption) {
@@ -109,18 +102,15 @@ final class StartableRunbooks {
     }
 
     private static Optional<Tone> tone(String word) {
-        return switch (word) {
-            case "good" -> Optional.of(Tone.good);
-            case "remarks" -> Optional.of(Tone.remarks);
-            case "bad" -> Optional.of(Tone.bad);
-            default -> Optional.empty();
-        };
+        return Stream.of(Tone.good, Tone.remarks, Tone.bad)
+                .filter(tone -> tone.name().equals(word))
+                .findFirst();
     }
 
     /** Returns the first sentence of the process documentation. */
-    private static String purpose(BpmnModelInstance model, String key) {
-        return process(model, key).stream()
-                .flatMap(process -> process.getDocumentations().stream())
+    private static String purpose(Optional<Process> process) {
+        return process.stream()
+                .flatMap(found -> found.getDocumentations().stream())
                 .map(documentation -> documentation.getTextContent().strip().split("(?<=\\.)\\s", 2)[0])
                 .findFirst()
                 .orElse("");

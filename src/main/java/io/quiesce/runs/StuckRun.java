@@ -42,15 +42,13 @@ final class StuckRun {
 
     /** @throws RunRefused if the person may not, there is no such run, or nothing of it is stuck */
     void retry(String rootId, Visitor visitor) {
-        if (!visitor.mayAbort()) {
-            throw RunRefused.notAllowed("Only operators and administrators may try again what is stuck.");
-        }
+        visitor.require(Privilege.RETRY);
         Visitor.bypassingRights(identity, () -> {
             List<String> jobs = whereabouts.failedJobs(rootId);
             if (jobs.isEmpty() && !work.isStuck(rootId)) {
                 throw runs.instances(rootId, 1).isEmpty()
                         ? RunRefused.unknown("run", rootId)
-                        : RunRefused.notNow("Nothing of this run is stuck; there is nothing to try again.");
+                        : RunRefused.notNow(RunSentences.NOTHING_STUCK);
             }
             transcript.note(rootId, "%s had what was stuck tried again.".formatted(visitor.person()));
             if (!jobs.isEmpty()) {

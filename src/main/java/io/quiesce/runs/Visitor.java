@@ -1,12 +1,10 @@
 package io.quiesce.runs;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.IdentityService;
-import org.camunda.bpm.engine.authorization.Groups;
 import org.camunda.bpm.engine.impl.identity.Authentication;
 
 /**
@@ -16,12 +14,6 @@ import org.camunda.bpm.engine.impl.identity.Authentication;
  * @param groups the ids of the person's groups
  */
 record Visitor(String person, Set<String> groups) {
-
-    private static final Set<String> LOOK =
-            Set.of("operator", "approver", "auditor", "administrator", Groups.CAMUNDA_ADMIN);
-    private static final Set<String> DEPLOY = Set.of("editor", "administrator", Groups.CAMUNDA_ADMIN);
-    private static final Set<String> OPERATE = Set.of("operator", "administrator", Groups.CAMUNDA_ADMIN);
-    private static final Set<String> ADMINISTER = Set.of("administrator", Groups.CAMUNDA_ADMIN);
 
     Visitor {
         groups = Set.copyOf(groups);
@@ -36,23 +28,7 @@ record Visitor(String person, Set<String> groups) {
     }
 
     public boolean mayLook() {
-        return isOneOf(LOOK);
-    }
-
-    boolean mayDeploy() {
-        return isOneOf(DEPLOY);
-    }
-
-    boolean mayGiveBack() {
-        return isOneOf(ADMINISTER);
-    }
-
-    boolean mayTestNotices() {
-        return isOneOf(ADMINISTER);
-    }
-
-    boolean mayAbort() {
-        return isOneOf(OPERATE);
+        return has(Privilege.SEE_RUNS);
     }
 
     /** Whether the person may answer the questions of runs. */
@@ -60,18 +36,18 @@ record Visitor(String person, Set<String> groups) {
         return mayStart() || groups.contains("approver");
     }
 
-    /** Whether the person may start runbooks. */
     public boolean mayStart() {
-        return isOneOf(OPERATE);
+        return has(Privilege.START);
     }
 
-    /** Whether the person, or the daemon of a power supply, may say that the power fails. */
-    boolean mayReportPowerFailure() {
-        return mayStart() || groups.contains("powersupply");
+    boolean has(Privilege privilege) {
+        return groups.stream().anyMatch(privilege::isGrantedTo);
     }
 
-    private boolean isOneOf(Collection<String> allowed) {
-        return groups.stream().anyMatch(allowed::contains);
+    void require(Privilege privilege) {
+        if (!has(privilege)) {
+            throw RunRefused.notAllowed(privilege.refusal());
+        }
     }
 
     /**

@@ -36,9 +36,10 @@ final class Whereabouts {
     /** End events never count as cancelled. Catching an escalation cancels one, but the run did reach it. */
     private static final String VISITS =
             """
-            select PROC_INST_ID_, ACT_ID_, coalesce(ACT_NAME_, ''), ACT_TYPE_, CALL_PROC_INST_ID_,
-                sum(case when END_TIME_ is null then 1 else 0 end),
-                sum(case when ACT_INST_STATE_ = 2 and ACT_TYPE_ not like '%EndEvent' then 1 else 0 end), count(*)
+            select PROC_INST_ID_ as instance, ACT_ID_ as id, coalesce(ACT_NAME_, '') as name, ACT_TYPE_ as type,
+                CALL_PROC_INST_ID_ as called, count(*) - count(END_TIME_) as open,
+                count(END_TIME_) - sum(case when ACT_INST_STATE_ = 2 and ACT_TYPE_ not like '%EndEvent' then 1 else 0 end)
+                    as completed
             from ACT_HI_ACTINST
             where ROOT_PROC_INST_ID_ = :root
             group by PROC_INST_ID_, ACT_ID_, ACT_NAME_, ACT_TYPE_, CALL_PROC_INST_ID_
@@ -113,8 +114,10 @@ final class Whereabouts {
     }
 
     Visited visited(String rootId) {
-        List<ActivityVisit> visits =
-                jdbc.sql(VISITS).param("root", rootId).query(Whereabouts::visit).list();
+        List<ActivityVisit> visits = jdbc.sql(VISITS)
+                .param("root", rootId)
+                .query(ActivityVisit.class)
+                .list();
         Map<String, String> callers = new HashMap<>();
         Map<String, String> names = new HashMap<>();
         for (ActivityVisit visit : visits) {
@@ -195,17 +198,6 @@ final class Whereabouts {
                 (row, index) -> row.getString(2));
     }
 
-    private static ActivityVisit visit(ResultSet row, int index) throws SQLException {
-        return new ActivityVisit(
-                row.getString(1),
-                row.getString(2),
-                row.getString(3),
-                row.getString(4),
-                row.getString(5),
-                row.getLong(6),
-                row.getLong(8) - row.getLong(6) - row.getLong(7));
-    }
-
     /** Steps that a job is about to begin: history does not know them yet. */
     private Map<String, List<String>> queued(String rootId) {
         return byInstance(
@@ -270,28 +262,20 @@ final class Whereabouts {
 
     /** Whether the run's own process waits for a message just now. */
     boolean waitsFor(String message, String rootId) {
-        return jdbc.sql(
-                                """
-                                select count(*) from ACT_RU_EVENT_SUBSCR
-                                where PROC_INST_ID_ = :root and EVENT_TYPE_ = 'message' and EVENT_NAME_ = :name""")
-                        .param("root", rootId)
-                        .param("name", message)
-                        .query(Long.class)
-                        .single()
-                > 0;
+        String sql =
+                """
+                select count(*) from ACT_RU_EVENT_SUBSCR
+                where PROC_INST_ID_ = ? and EVENT_TYPE_ = 'message' and EVENT_NAME_ = ?""";
+        return jdbc.sql(sql).params(rootId, message).query(Long.class).single() > 0;
     }
 
     /** Whether the run's abort handler has started. */
     boolean isAborting(String rootId) {
-        return jdbc.sql(
-                                """
-                                select count(*) from ACT_HI_ACTINST
-                                where PROC_INST_ID_ = :root and ACT_TYPE_ = 'messageStartEvent'
-                                    and PARENT_ACT_INST_ID_ <> :root""")
-                        .param("root", rootId)
-                        .query(Long.class)
-                        .single()
-                > 0;
+        String sql =
+                """
+                select count(*) from ACT_HI_ACTINST
+                where PROC_INST_ID_ = :root and ACT_TYPE_ = 'messageStartEvent' and PARENT_ACT_INST_ID_ <> :root""";
+        return jdbc.sql(sql).param("root", rootId).query(Long.class).single() > 0;
     }
 
     /** Returns the latest incidents by process instance, without their copies in calling processes. */

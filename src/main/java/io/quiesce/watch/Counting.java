@@ -25,7 +25,7 @@ final class Counting {
     /** The cluster's name is the part of the business key before the first slash. */
     private static final String RUNS =
             """
-            select KEY_, CLUSTER_, count(*)
+            select KEY_ as runbook, CLUSTER_ as cluster, count(*) as number
             from (select D.KEY_,
                     case when position('/' in E.BUSINESS_KEY_) > 0
                         then substring(E.BUSINESS_KEY_ from 1 for position('/' in E.BUSINESS_KEY_) - 1)
@@ -81,17 +81,11 @@ final class Counting {
     private Counts count(Instant now) {
         return new Counts(
                 now,
-                runs(),
+                jdbc.sql(RUNS).query(RunCount.class).list(),
                 jdbc.sql(WORKING).query(Long.class).single(),
                 jdbc.sql(STUCK).query(Long.class).single(),
                 questions(),
                 drains(now));
-    }
-
-    private List<RunCount> runs() {
-        return jdbc.sql(RUNS)
-                .query((row, index) -> new RunCount(row.getString(1), row.getString(2), row.getLong(3)))
-                .list();
     }
 
     private List<QuestionCount> questions() {

@@ -9,6 +9,7 @@ import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.TimedOut;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Counts and times the commands of this engine by outcome. The outcomes are named as in the transcript. */
@@ -34,10 +35,7 @@ public final class MeasuredRunner implements CommandRunner {
                 .classicUpperBounds(0.1, 1, 10, 60, 600)
                 .register(registry);
         // start each series at zero, because Prometheus needs an earlier value to compute a rate
-        commands.initLabelValues(EXITED);
-        commands.initLabelValues(NOT_STARTED);
-        commands.initLabelValues(TIMED_OUT);
-        commands.initLabelValues(CONNECTION_LOST);
+        List.of(EXITED, NOT_STARTED, TIMED_OUT, CONNECTION_LOST).forEach(commands::initLabelValues);
     }
 
     @Override

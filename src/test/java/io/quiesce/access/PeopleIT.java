@@ -220,7 +220,7 @@ class PeopleIT {
         Rights rights = new Rights(identities, authorizations);
         rights.establish();
         rights.establishGroup(Groups.CAMUNDA_ADMIN, "Camunda administrators");
-        rights.letEverybodyRead(new AllTasks(engine.getFilterService(), engine.getTaskService()).establish());
+        rights.letEverybodyRead(AllTasks.establish(engine.getFilterService(), engine.getTaskService()));
     }
 
     private People people(ByteArrayOutputStream out) {

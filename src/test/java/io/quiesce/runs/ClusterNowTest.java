@@ -36,7 +36,7 @@ class ClusterNowTest {
         Optional<RunbookEnd> end = Optional.ofNullable(last)
                 .map(run -> new RunbookEnd(
                         "End_Off", "Off", Optional.empty(), Optional.of(tone), Optional.of("x-up"), Optional.empty()));
-        ClusterNow cluster = new ClusterNow("lab", Stack.called("x"), seen, null, null, false, null, last, end);
+        ClusterNow cluster = new ClusterNow("lab", Stack.called("x"), seen, null, last, end);
         Map<String, String> starts = new TreeMap<>();
         for (StartOffer start : cluster.starts(RUNBOOKS, now)) {
             starts.put(start.runbook().name(), start.notNow().orElse(""));
@@ -114,8 +114,7 @@ class ClusterNowTest {
         // the engine records such an abort as a deletion
         RunFacts aborted = shutdown("", UndrawnAbort.OUTCOME, RunState.deleted);
 
-        ClusterNow cluster =
-                new ClusterNow("lab", Stack.called("x"), List.of(), null, null, false, null, aborted, Optional.empty());
+        ClusterNow cluster = new ClusterNow("lab", Stack.called("x"), List.of(), null, aborted, Optional.empty());
 
         assertThat(cluster.state()).isEqualTo("A run was aborted; the state is not known");
     }

@@ -25,7 +25,13 @@ class HeadlineTest {
             seen.add(new NodeSeen("n" + (seen.size() + 1), presence, THEN));
         }
         Lease lease = kept == null ? null : new Lease("ovs", "4711", "x-down", "olga", "why", Map.of(), THEN);
-        return new ClusterNow("ovs", Stack.called("x"), seen, lease, null, false, kept, null, Optional.empty());
+        return new ClusterNow(
+                "ovs",
+                Stack.called("x"),
+                seen,
+                lease == null ? null : new ClusterUse(lease, null, false, kept),
+                null,
+                Optional.empty());
     }
 
     private static Headline quiet(NodePresence... nodes) {

@@ -14,7 +14,7 @@ class NoWayBackTest {
 
     @Test
     void saysSinceWhenAndWhy() {
-        assertThat(NoWayBack.sentence(ASKED, false))
+        assertThat(RunSentences.noWayBack(ASKED, false))
                 .isEqualTo(
                         "This run is past the point of no return: vx-4 was asked to leave at 2026-03-14 03:20:36 UTC;"
                                 + " from then on there is no way back, and the run goes on to its end.");
@@ -22,14 +22,14 @@ class NoWayBackTest {
 
     @Test
     void speaksOfTasklistOnlyWhileATaskIsOpen() {
-        assertThat(NoWayBack.sentence(ASKED, true)).endsWith("can still be decided in Tasklist.");
-        assertThat(NoWayBack.sentence(ASKED, false)).doesNotContain("Tasklist");
-        assertThat(NoWayBack.sentence(Optional.empty(), false)).doesNotContain("Tasklist");
+        assertThat(RunSentences.noWayBack(ASKED, true)).endsWith("can still be decided in Tasklist.");
+        assertThat(RunSentences.noWayBack(ASKED, false)).doesNotContain("Tasklist");
+        assertThat(RunSentences.noWayBack(Optional.empty(), false)).doesNotContain("Tasklist");
     }
 
     @Test
     void claimsNoReasonThatItDoesNotKnow() {
-        assertThat(NoWayBack.sentence(Optional.empty(), false))
+        assertThat(RunSentences.noWayBack(Optional.empty(), false))
                 .isEqualTo("The diagram of this run waits for no abort at this point. The run goes on to its end.");
     }
 }

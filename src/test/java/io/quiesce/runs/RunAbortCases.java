@@ -154,4 +154,11 @@ interface RunAbortCases extends TidyUpRuns {
         assertThat(answer.statusCode()).isEqualTo(status);
         return parsed(answer).at("/message").asText();
     }
+
+    @Test
+    default void takesTheVisitorFromTheLoginAndNotFromParameters() {
+        String retry = "/runs/" + start("because") + "/retry?person=olga&groups=operator";
+
+        assertThat(post("aude", retry, "{}").statusCode()).isEqualTo(403);
+    }
 }

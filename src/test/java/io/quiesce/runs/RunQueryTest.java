@@ -40,8 +40,8 @@ class RunQueryTest {
                 "sort", "took",
                 "page", "3"));
 
-        assertThat(query.words()).containsExactly("fan", "ovs-m1");
-        assertThat(query.cluster()).isEqualTo("ovs-lab");
+        assertThat(query.prefixes()).containsExactly("fan", "ovs-m1");
+        assertThat(query.value("cluster")).isEqualTo("ovs-lab");
         assertThat(query.version()).isEqualTo(12);
         assertThat(query.state()).contains(RunState.deleted);
         assertThat(query.order()).isEqualTo(Order.TOOK);
