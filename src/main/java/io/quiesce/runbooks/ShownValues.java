@@ -20,24 +20,19 @@ import org.camunda.spin.json.SpinJsonNode;
 import org.camunda.spin.plugin.variable.value.JsonValue;
 
 /**
- * Collects the values that a task showed, for the record of its decision. Auditors read all of it. So of an editor's
+ * Collects the values that a task showed, for the record of its decision. Auditors read all of it. So of most
  * variables only the parts that the form is sure to print are recorded: the rest may be secret.
  */
 final class ShownValues {
 
-    /** Recorded whole if the form mentions them, or if there is no form. Steps read some back to limit a consent. */
-    private static final List<String> OF_STEPS = List.of(
-            "drain",
-            "failure",
-            "force",
-            "planHash",
-            "planView",
-            "services",
-            "rabbit",
-            "nodes",
-            "controlsSaid",
-            "differences",
-            "taken");
+    /**
+     * The variables of steps whose record cannot be derived from the form. They are recorded whole if the form mentions
+     * them, or if there is no form. Steps read the first three back to limit a consent, also parts that no form prints.
+     * The shipped forms print the next three under conditions, which {@link TaskForm} does not evaluate. The
+     * hash tells which plan a task without a form was about.
+     */
+    private static final List<String> OF_STEPS =
+            List.of("drain", "failure", "force", "planView", "services", "controlsSaid", "planHash");
 
     /** The key of the form's columns in the record. The run pages reduce the recorded rows to these. */
     static final String TABLES = "tables";

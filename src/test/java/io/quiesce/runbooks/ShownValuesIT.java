@@ -64,6 +64,11 @@ class ShownValuesIT {
     }
 
     @Test
+    void holdOnlyThePrintedPartOfTheAwaitedNodes() {
+        assertThat(recordedWith("{'text': '{{nodes.headline}}'}")).isEqualTo("{'nodes':{'headline':'one is off'}}");
+    }
+
+    @Test
     void holdNoAnswer() {
         assertThat(recordedWith("{'text': '{{decision}} {{rack}}'}", "{'type': 'textfield', 'key': 'rack'}"))
                 .isEqualTo("{}");
@@ -120,12 +125,20 @@ class ShownValuesIT {
                 .get(0)
                 .getId();
         Map<String, Object> variables = Map.of(
-                "rack", "r9",
-                "ticket", json("{'number': 7, 'pin': 'secret'}"),
-                "logins", json("[{'user': 'olga', 'password': 'secret'}]"),
-                "drain", json("{'left': 1, 'rows': []}"),
-                "failure", json(failure),
-                "force", json("{}"));
+                "rack",
+                "r9",
+                "nodes",
+                json("{'headline': 'one is off', 'updated': '12:00'}"),
+                "ticket",
+                json("{'number': 7, 'pin': 'secret'}"),
+                "logins",
+                json("[{'user': 'olga', 'password': 'secret'}]"),
+                "drain",
+                json("{'left': 1, 'rows': []}"),
+                "failure",
+                json(failure),
+                "force",
+                json("{}"));
         run = engine.getRuntimeService()
                 .startProcessInstanceById(process, variables)
                 .getId();
