@@ -1,11 +1,13 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.transcript.Transcript;
+import jakarta.ws.rs.core.Response.Status;
 import java.io.InputStream;
 import java.util.Collection;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.impl.TaskServiceImpl;
+import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.camunda.bpm.engine.task.Attachment;
 import org.camunda.bpm.engine.task.Comment;
 import org.camunda.bpm.engine.variable.VariableMap;
@@ -79,7 +81,7 @@ final class AnsweredTasks extends TaskServiceImpl {
 
     @Override
     public void delegateTask(String taskId, String userId) {
-        commandExecutor.execute(new NotForPeople(taskId, "delegate a task"));
+        refusePeople(taskId, "delegate a task");
         super.delegateTask(taskId, userId);
     }
 
@@ -90,7 +92,7 @@ final class AnsweredTasks extends TaskServiceImpl {
 
     @Override
     public void resolveTask(String taskId, @Nullable Map<String, Object> variables) {
-        commandExecutor.execute(new NotForPeople(taskId, "resolve a task"));
+        refusePeople(taskId, "resolve a task");
         super.resolveTask(taskId, variables);
     }
 
@@ -107,7 +109,7 @@ final class AnsweredTasks extends TaskServiceImpl {
     @Override
     public void handleBpmnError(
             String taskId, String errorCode, @Nullable String message, @Nullable Map<String, Object> variables) {
-        commandExecutor.execute(new NotForPeople(taskId, "raise an error at a task"));
+        refusePeople(taskId, "raise an error at a task");
         super.handleBpmnError(taskId, errorCode, message, variables);
     }
 
@@ -118,13 +120,13 @@ final class AnsweredTasks extends TaskServiceImpl {
 
     @Override
     public void handleEscalation(String taskId, String escalationCode, @Nullable Map<String, Object> variables) {
-        commandExecutor.execute(new NotForPeople(taskId, "escalate a task"));
+        refusePeople(taskId, "escalate a task");
         super.handleEscalation(taskId, escalationCode, variables);
     }
 
     @Override
     public Comment createComment(String taskId, @Nullable String processInstanceId, String message) {
-        commandExecutor.execute(new RemarkCheck(taskId));
+        commandExecutor.execute(context -> TaskComment.checkRight(taskId, context));
         return commandExecutor.execute(context -> {
             TaskComment.copyTo(transcript.get(), taskId, message, context);
             return super.createComment(taskId, processInstanceId, message);
@@ -139,20 +141,38 @@ final class AnsweredTasks extends TaskServiceImpl {
             String name,
             String text,
             InputStream content) {
-        commandExecutor.execute(new RemarkCheck(taskId));
+        commandExecutor.execute(context -> TaskComment.checkRight(taskId, context));
         return super.createAttachment(type, taskId, processInstanceId, name, text, content);
     }
 
     @Override
     public Attachment createAttachment(
             String type, String taskId, @Nullable String processInstanceId, String name, String text, String url) {
-        commandExecutor.execute(new RemarkCheck(taskId));
+        commandExecutor.execute(context -> TaskComment.checkRight(taskId, context));
         return super.createAttachment(type, taskId, processInstanceId, name, text, url);
     }
 
     @Override
     public void deleteTaskAttachment(String taskId, String attachmentId) {
-        commandExecutor.execute(new RemarkCheck(taskId));
+        commandExecutor.execute(context -> TaskComment.checkRight(taskId, context));
         super.deleteTaskAttachment(taskId, attachmentId);
+    }
+
+    /**
+     * Refuses an operation by which a person could avoid answering. A BPMN error thrown by a person would look like the
+     * failure of a step, and no decision would be recorded.
+     */
+    private void refusePeople(String taskId, String operation) {
+        commandExecutor.execute(context -> {
+            String person = context.getAuthenticatedUserId();
+            if (person != null) {
+                TaskEntity task = context.getTaskManager().findTaskById(taskId);
+                throw new RequestRefused(
+                        Status.FORBIDDEN,
+                        task == null ? "" : TaskRun.of(task),
+                        "%s cannot %s. People answer a task, or give it back.".formatted(person, operation));
+            }
+            return null;
+        });
     }
 }

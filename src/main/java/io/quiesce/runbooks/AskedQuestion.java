@@ -2,6 +2,7 @@ package io.quiesce.runbooks;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,7 +21,7 @@ final class AskedQuestion {
     static final String CONFIRM_FORCE = "Task_ConfirmForce";
     static final String RESOLVE_FAILURE = "Task_ResolveFailure";
 
-    private static final String PROPERTY = "quiesceQuestion";
+    private static final String QUESTION = "quiesceQuestion";
     private static final String CHOICES = "quiesceChoices";
     private static final String RESOLVE_SERVICES = "Task_ResolveServices";
     private static final String REVIEW_DIFFERENCES = "Task_ReviewDifferences";
@@ -65,29 +66,23 @@ final class AskedQuestion {
 
     /** Stores the question and the choices as properties of the parsed activity. */
     static void keep(ActivityImpl activity, @Nullable String form, Choices choices) {
-        activity.setProperty(PROPERTY, of(activity.getId(), form, choices.allowed()));
+        activity.setProperty(QUESTION, of(activity.getId(), form, choices.allowed()));
         activity.setProperty(CHOICES, choices);
     }
 
     /** Returns the choices of an open task; empty if its diagram names none. */
     static Optional<Choices> choices(TaskEntity task) {
-        return element(task).map(activity -> activity.getProperty(CHOICES)).map(Choices.class::cast);
+        return property(task, CHOICES).map(Choices.class::cast);
     }
 
     /** The question of an open task. */
     static String of(TaskEntity task) {
-        String id = task.getTaskDefinitionKey();
-        if (id == null) {
-            return "";
-        }
-        return element(task)
-                .map(activity -> activity.getProperty(PROPERTY))
-                .map(Object::toString)
-                .orElse(id);
+        return property(task, QUESTION).map(Object::toString).orElse(Objects.toString(task.getTaskDefinitionKey(), ""));
     }
 
-    private static Optional<ActivityImpl> element(TaskEntity task) {
+    private static Optional<Object> property(TaskEntity task, String name) {
         return Optional.ofNullable(task.getTaskDefinitionKey())
-                .map(id -> task.getProcessDefinition().findActivity(id));
+                .map(id -> task.getProcessDefinition().findActivity(id))
+                .map(activity -> activity.getProperty(name));
     }
 }

@@ -83,8 +83,7 @@ final class DecisionCheck {
             toConfirm.clear(rootId);
         }
         if (choices.forceful().contains(choice)) {
-            String force =
-                    forceRequest(task, choices, choice, comment, person.name()).toString();
+            String force = forceRequest(task, choices, choice, comment, person.name());
             toConfirm.ask(rootId, new ForcefulDecision(person.name(), force));
             task.getExecution()
                     .getProcessInstance()
@@ -133,10 +132,8 @@ final class DecisionCheck {
         if (question(task).equals(RESOLVE_FAILURE) && showsFailure) {
             JsonNode failure = ShownValues.variable(task, "failure");
             if (!failure.path("silent").isEmpty() || !failure.path("notDown").isEmpty()) {
-                work.beginBeside(
-                        task.getExecution(),
-                        RETRY_ONCE_MENDED,
-                        Map.of("task", task.getId(), "failure", failure.toString()));
+                Map<String, String> inputs = Map.of("task", task.getId(), "failure", failure.toString());
+                work.beginBeside(task.getExecution(), RETRY_ONCE_MENDED, inputs);
             }
         }
         if (question(task).equals(CONFIRM_FORCE)) {
@@ -170,15 +167,15 @@ final class DecisionCheck {
                 : question;
     }
 
-    private static ObjectNode forceRequest(
-            TaskEntity task, Choices choices, String choice, String comment, String person) {
+    private static String forceRequest(TaskEntity task, Choices choices, String choice, String comment, String person) {
         return Json.object()
                 .put("askedBy", person)
                 .put("choice", choice)
                 .put("comment", comment)
                 .put("cost", GivenByCall.to(task.getExecution(), Set.of("cost")).getOrDefault("cost", choices.cost()))
                 .put("question", choices.question().orElse(task.getName()))
-                .set("what", forceTargets(task));
+                .set("what", forceTargets(task))
+                .toString();
     }
 
     /** Returns a row for each target of the force: the rest of a drain, hanging nodes, or the broker to boot. */

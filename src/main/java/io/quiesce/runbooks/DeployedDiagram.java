@@ -1,9 +1,12 @@
 package io.quiesce.runbooks;
 
+import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.DrawnAct;
 import io.quiesce.work.StepCatalogue;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.RuntimeService;
@@ -46,23 +49,31 @@ public final class DeployedDiagram {
      * @throws IllegalStateException if there is no such run
      */
     public Drawn of(String rootId) {
-        ProcessInstance run = runtime.getObject()
-                .createProcessInstanceQuery()
-                .processInstanceId(rootId)
-                .singleResult();
-        if (run == null) {
-            throw new IllegalStateException("there is no run " + rootId);
-        }
-        return read.computeIfAbsent(run.getProcessDefinitionId(), this::read);
+        String definitionId =
+                definitionOf(rootId).orElseThrow(() -> new IllegalStateException("there is no run " + rootId));
+        return read.computeIfAbsent(definitionId, this::read);
+    }
+
+    /** Returns the id of a run's process definition; empty if the run is not active. */
+    Optional<String> definitionOf(String rootId) {
+        var query = runtime.getObject().createProcessInstanceQuery().processInstanceId(rootId);
+        return Optional.ofNullable(query.singleResult()).map(ProcessInstance::getProcessDefinitionId);
+    }
+
+    /** Returns the files that were deployed with a process definition, by their names. */
+    Map<String, FileText> filesOf(String definitionId) {
+        RepositoryService deployed = repository.getObject();
+        String deployment = deployed.getProcessDefinition(definitionId).getDeploymentId();
+        Map<String, FileText> files = new TreeMap<>();
+        deployed.getDeploymentResources(deployment)
+                .forEach(file -> files.put(file.getName(), FileText.of(file.getBytes())));
+        return files;
     }
 
     private Drawn read(String definitionId) {
         ProcessDefinition definition = repository.getObject().getProcessDefinition(definitionId);
         return new Drawn(
                 definition.getName() == null ? definition.getKey() : definition.getName(),
-                DrawnAct.of(
-                        definition.getKey(),
-                        DeployedFiles.of(repository.getObject(), definition.getDeploymentId()),
-                        steps));
+                DrawnAct.of(definition.getKey(), filesOf(definitionId), steps));
     }
 }

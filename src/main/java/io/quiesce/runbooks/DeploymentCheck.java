@@ -63,9 +63,7 @@ final class DeploymentCheck implements Deployer {
                 given.put(name, new FolderFileContent.DecodedText(file.text(), ""));
             }
         });
-        return FolderRunbooks.of(new FolderFiles(Path.of(""), given), shipped.diagrams(), shipped.forms())
-                .runbooks()
-                .stream()
+        return shipped.completing(new FolderFiles(Path.of(""), given)).runbooks().stream()
                 .flatMap(found -> found.runbook().resources().keySet().stream()
                         .filter(file -> !found.files().containsKey(file)))
                 .distinct()

@@ -25,8 +25,11 @@ public final class DeploymentRefused extends ParseException {
         super(message(breaches, neededBeside), breaches.get(0).file(), List.of(), List.of());
         this.breaches = List.copyOf(breaches);
         resorceReports = new ArrayList<>();
-        byFile(breaches)
-                .forEach((file, problems) -> resorceReports.add(new ResourceReportImpl(file, problems, List.of())));
+        Map<String, List<Problem>> byFile = new LinkedHashMap<>();
+        for (Breach breach : breaches) {
+            byFile.computeIfAbsent(breach.file(), file -> new ArrayList<>()).add(new AtElement(breach));
+        }
+        byFile.forEach((file, problems) -> resorceReports.add(new ResourceReportImpl(file, problems, List.of())));
     }
 
     public List<Breach> breaches() {
@@ -45,13 +48,6 @@ public final class DeploymentRefused extends ParseException {
                     .append('.');
         }
         return message.append("\nThe rules are explained in docs/rules.md.").toString();
-    }
-
-    private static Map<String, List<Problem>> byFile(List<Breach> breaches) {
-        Map<String, List<Problem>> problems = new LinkedHashMap<>();
-        breaches.forEach(breach -> problems.computeIfAbsent(breach.file(), file -> new ArrayList<>())
-                .add(new AtElement(breach)));
-        return problems;
     }
 
     /** Adapts a breach to the engine's {@link Problem}. A breach has no line or column. */

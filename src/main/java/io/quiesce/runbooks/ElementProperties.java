@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParse;
 import org.camunda.bpm.engine.impl.util.xml.Element;
-import org.jspecify.annotations.Nullable;
 
 /** Reads the Camunda extension properties of a diagram element, by name. */
 final class ElementProperties {
@@ -13,13 +12,11 @@ final class ElementProperties {
 
     static Map<String, String> of(Element element) {
         Map<String, String> properties = new TreeMap<>();
-        @Nullable Element extensions = element.element("extensionElements");
-        if (extensions == null) {
-            return properties;
-        }
-        for (Element list : extensions.elementsNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, "properties")) {
-            for (Element property : list.elementsNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, "property")) {
-                properties.put(property.attribute("name"), property.attribute("value"));
+        for (Element extensions : element.elements("extensionElements")) {
+            for (Element list : extensions.elementsNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, "properties")) {
+                for (Element property : list.elementsNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, "property")) {
+                    properties.put(property.attribute("name"), property.attribute("value"));
+                }
             }
         }
         return properties;

@@ -39,7 +39,8 @@ final class EngineFiles implements Deployer {
                 write(resource, DiagramText.forParser(content.text()));
             }
             if (deployment.isNew()) {
-                rename(resource, kind, names);
+                resource.setName(kind.nameForEngine(resource.getName(), names));
+                names.add(resource.getName());
             }
         });
     }
@@ -50,11 +51,5 @@ final class EngineFiles implements Deployer {
 
     private static void write(ResourceEntity resource, String text) {
         resource.setBytes(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static void rename(ResourceEntity resource, FileKind kind, Set<String> names) {
-        String name = kind.nameForEngine(resource.getName(), names);
-        names.add(name);
-        resource.setName(name);
     }
 }

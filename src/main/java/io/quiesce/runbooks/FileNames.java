@@ -1,5 +1,6 @@
 package io.quiesce.runbooks;
 
+import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -26,23 +27,13 @@ final class FileNames {
     }
 
     private static String decoded(String address) {
-        byte[] bytes = new byte[address.length()];
-        int length = 0;
-        for (int i = 0; i < address.length(); i++, length++) {
-            if (address.charAt(i) == '%') {
-                bytes[length] = (byte) Integer.parseInt(address.substring(i + 1, i + 3), 16);
-                i += 2;
-            } else {
-                bytes[length] = (byte) address.charAt(i);
-            }
-        }
+        // a plus sign stands for itself in a path
+        String latin = URLDecoder.decode(address.replace("+", "%2B"), StandardCharsets.ISO_8859_1);
+        ByteBuffer bytes = StandardCharsets.ISO_8859_1.encode(latin);
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes, 0, length))
-                    .toString();
-        } catch (CharacterCodingException older) {
-            return new String(bytes, 0, length, StandardCharsets.ISO_8859_1);
+            return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+        } catch (CharacterCodingException notUtf8) {
+            return latin;
         }
     }
 

@@ -81,18 +81,14 @@ record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> faults) 
         FolderRunbooks runbooks(Map<String, String> shippedDiagrams, Map<String, String> shippedForms) {
             Map<String, String> diagrams = new TreeMap<>(shippedDiagrams);
             Map<String, String> forms = new TreeMap<>(shippedForms);
-            diagrams.entrySet()
-                    .removeIf(shipped -> names.contains(shipped.getKey())
-                            || Runbook.idIn(shipped.getValue())
-                                    .filter(ids::contains)
-                                    .isPresent());
+            diagrams.keySet().removeAll(names);
+            diagrams.values().removeIf(xml -> Runbook.idIn(xml).stream().anyMatch(ids::contains));
             Set<String> formsHere = usable.entrySet().stream()
                     .filter(file -> !isDiagram(file.getKey()))
                     .map(file -> Runbook.formIn(file.getKey(), file.getValue()))
                     .collect(Collectors.toSet());
-            forms.entrySet()
-                    .removeIf(shipped -> names.contains(shipped.getKey())
-                            || formsHere.contains(Runbook.formIn(shipped.getKey(), shipped.getValue())));
+            forms.keySet().removeAll(names);
+            forms.entrySet().removeIf(form -> formsHere.contains(Runbook.formIn(form.getKey(), form.getValue())));
             usable.forEach((name, text) -> (isDiagram(name) ? diagrams : forms).put(name, text));
             List<FolderRunbook> found = Runbook.among(diagrams, forms).stream()
                     // a runbook with an unreadable diagram has its file name as its id

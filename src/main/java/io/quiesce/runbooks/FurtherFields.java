@@ -23,8 +23,7 @@ public final class FurtherFields {
 
     /** Takes the id of a runbook. Returns false if that runbook is not deployed. */
     public boolean areAskedBy(String runbook) {
-        ProcessEngineConfigurationImpl configuration =
-                (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();
+        var configuration = (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();
         return configuration
                 .getCommandExecutorTxRequired()
                 .execute(context -> context.runWithoutAuthorization(() -> {

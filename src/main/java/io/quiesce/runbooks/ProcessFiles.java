@@ -35,16 +35,15 @@ record ProcessFiles(Map<String, String> diagrams, Set<String> processes, List<Fo
         filesOf.forEach((id, files) -> {
             if (files.size() > 1) {
                 String own = id + ".bpmn";
-                files.stream().filter(file -> !file.equals(own)).forEach(deployable::remove);
-                faults.add(files.contains(own) ? copies(id, own, files, folder) : ambiguity(id, files, folder));
+                boolean hasOwnFile = files.remove(own);
+                deployable.keySet().removeAll(files);
+                faults.add(hasOwnFile ? copies(id, own, files, folder) : ambiguity(id, files, folder));
             }
         });
         return new ProcessFiles(deployable, filesOf.keySet(), faults);
     }
 
-    private static FolderRefusal copies(String id, String own, Set<String> files, Path folder) {
-        Set<String> copies = new TreeSet<>(files);
-        copies.remove(own);
+    private static FolderRefusal copies(String id, String own, Set<String> copies, Path folder) {
         return FolderRefusal.ofFile(
                 String.join(", ", copies),
                 folder,

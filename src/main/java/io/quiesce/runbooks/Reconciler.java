@@ -71,12 +71,9 @@ final class Reconciler {
 
     private void lookAtLeases() {
         for (Lease lease : leases.all()) {
-            boolean gone = runtime.createProcessInstanceQuery()
-                            .processInstanceId(lease.rootId())
-                            .count()
-                    == 0;
+            var run = runtime.createProcessInstanceQuery().processInstanceId(lease.rootId());
             // a run that reached its end since the list was read gave its lease back in the same transaction
-            if (gone
+            if (run.count() == 0
                     && !leases.isEffectUnknown(lease.rootId())
                     && leases.ofRunIfAny(lease.rootId()).isPresent()
                     && !work.isOpenBeside(lease.rootId(), RunEnd.CLEAN_UP)) {

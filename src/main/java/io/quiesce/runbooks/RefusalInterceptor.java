@@ -36,14 +36,10 @@ final class RefusalInterceptor extends CommandInterceptor {
             return next.execute(command);
         } catch (RuntimeException problem) {
             TurnedDownAttempt.of(problem).ifPresent(attempt -> keep(attempt, person.getUserId(), problem));
-            throw ForWhoeverAsked.among(problem)
-                    .<RuntimeException>map(refusal -> forRequester(refusal, problem))
-                    .orElse(problem);
+            ForWhoeverAsked refusal = ForWhoeverAsked.among(problem).orElse(null);
+            boolean reachesRequester = refusal == problem && problem instanceof RestException;
+            throw refusal == null || reachesRequester ? problem : new RequestRefused(refusal, problem);
         }
-    }
-
-    private static RuntimeException forRequester(ForWhoeverAsked refusal, RuntimeException problem) {
-        return refusal == problem && problem instanceof RestException ? problem : new RequestRefused(refusal, problem);
     }
 
     /** Never throws: the person must learn the reason even if the database cannot store the attempt. */

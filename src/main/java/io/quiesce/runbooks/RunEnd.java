@@ -54,10 +54,8 @@ final class RunEnd {
                 String outcome = Objects.toString(process.getVariable("outcome"), "");
                 log.info("run {} of {} on {} ended: {}", rootId, lease.runbook(), lease.cluster(), outcome);
             } else {
-                deleted(
-                        lease,
-                        Respondent.current(process.getProcessEngineServices()).name(),
-                        process.getDeleteReason());
+                Respondent person = Respondent.current(process.getProcessEngineServices());
+                deleted(lease, person.name(), process.getDeleteReason());
             }
         });
     }
@@ -76,12 +74,9 @@ final class RunEnd {
         // an abort has already written its own note
         if (aborted.of(lease.rootId()).isEmpty()) {
             log.info("run {} of {} on {} was deleted", lease.rootId(), lease.runbook(), lease.cluster());
-            transcript.note(
-                    lease.rootId(),
-                    person,
-                    "The run was deleted"
-                            + (person.isEmpty() ? "" : " by " + person)
-                            + (reason == null || reason.isBlank() ? "." : ": " + reason));
+            String by = person.isEmpty() ? "" : " by " + person;
+            String why = reason == null || reason.isBlank() ? "." : ": " + reason;
+            transcript.note(lease.rootId(), person, "The run was deleted" + by + why);
         }
         work.beginBeside(lease.rootId(), lease.runbook(), CLEAN_UP, lease.person());
     }

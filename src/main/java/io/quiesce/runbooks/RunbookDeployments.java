@@ -190,7 +190,8 @@ final class RunbookDeployments {
     private Map<String, Deployment> foreignVersions(Door door, Runbook runbook) {
         Map<String, Deployment> others = new TreeMap<>();
         for (String called : runbook.processes()) {
-            if (!called.equals(runbook.id()) && isStartable(called)) {
+            if (!called.equals(runbook.id())
+                    && latestVersion(called).startableInTasklist().count() > 0) {
                 activeDeployment(called)
                         .filter(deployment -> !door.source().equals(deployment.getSource()))
                         .filter(deployment -> !holds(deployment, runbook.id()))
@@ -198,11 +199,6 @@ final class RunbookDeployments {
             }
         }
         return others;
-    }
-
-    /** Whether people can start the process in Tasklist. */
-    private boolean isStartable(String process) {
-        return latestVersion(process).startableInTasklist().count() > 0;
     }
 
     /** Leaves out versions with a tenant. Earlier releases accepted them, but nobody can start them. */
@@ -215,12 +211,9 @@ final class RunbookDeployments {
     }
 
     private boolean holds(Deployment deployment, String process) {
-        return repository
-                        .createProcessDefinitionQuery()
-                        .deploymentId(deployment.getId())
-                        .processDefinitionKey(process)
-                        .count()
-                > 0;
+        ProcessDefinitionQuery versions =
+                repository.createProcessDefinitionQuery().processDefinitionKey(process);
+        return versions.deploymentId(deployment.getId()).count() > 0;
     }
 
     private void bringBack(String runbook, Deployment before) {

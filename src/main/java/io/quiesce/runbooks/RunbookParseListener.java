@@ -73,12 +73,11 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
 
     private static void refuseUnlessCalled(DelegateExecution execution) {
         if (execution.getSuperExecution() == null) {
+            String phase = ((ExecutionEntity) execution).getProcessDefinition().getKey();
             throw new RequestRefused(
                     Status.BAD_REQUEST,
                     "%s is a phase of a runbook and holds no lease of its own, so it cannot be started by itself. Start the runbook."
-                            .formatted(((ExecutionEntity) execution)
-                                    .getProcessDefinition()
-                                    .getKey()));
+                            .formatted(phase));
         }
     }
 
@@ -138,13 +137,9 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
     private ExecutionListener flowRecorder(String flow) {
         return execution -> {
             ExecutionEntity entity = (ExecutionEntity) execution;
-            transcript
-                    .getObject()
-                    .recordFlow(
-                            entity.getRootProcessInstanceId(),
-                            entity.getProcessInstanceId(),
-                            entity.getProcessDefinition().getKey(),
-                            flow);
+            String rootId = entity.getRootProcessInstanceId();
+            String process = entity.getProcessDefinition().getKey();
+            transcript.getObject().recordFlow(rootId, entity.getProcessInstanceId(), process, flow);
         };
     }
 }

@@ -2,7 +2,6 @@ package io.quiesce.runbooks;
 
 import io.quiesce.runbooks.files.FileKind;
 import java.nio.file.Path;
-import java.util.Map;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
@@ -22,14 +21,9 @@ final class ShippedFiles {
         return processes;
     }
 
-    /** Returns the XML of each diagram, by file name. */
-    Map<String, String> diagrams() {
-        return readDiagrams().texts();
-    }
-
-    /** Returns the JSON of each form, by file name. */
-    Map<String, String> forms() {
-        return readForms().texts();
+    /** Returns the runbooks of a folder, completed with the shipped files that they need. */
+    FolderRunbooks completing(FolderFiles folder) {
+        return FolderRunbooks.of(folder, readDiagrams().texts(), readForms().texts());
     }
 
     RunbookFiles readDiagrams() {

@@ -45,12 +45,9 @@ final class StartForms implements Deployer {
 
     /** Fills in the lists for these runbooks. Leaves an unreadable form for the deployment check to report. */
     String filled(String form, Collection<String> runbooks) {
-        return FormLists.with(form, clustersFor(runbooks));
-    }
-
-    private List<Cluster> clustersFor(Collection<String> runbooks) {
-        return inventory.clusters().stream()
+        List<Cluster> clusters = inventory.clusters().stream()
                 .filter(cluster -> runbooks.stream().anyMatch(cluster.stack()::isOf))
                 .toList();
+        return FormLists.with(form, clusters);
     }
 }

@@ -2,7 +2,9 @@ package io.quiesce.runbooks;
 
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.TransientErrors;
+import jakarta.ws.rs.core.Response.Status;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -49,7 +51,7 @@ final class TaskAnswer {
      * @throws DecisionTooLate if the task has ended, or if the last try also lost a race
      */
     <T> T give(Supplier<T> giving) {
-        engine.execute(new AnswerFieldsCheck(taskId, answer));
+        engine.execute(this::checkFields);
         for (int tried = 1; ; tried++) {
             try {
                 return engine.execute(context -> {
@@ -69,6 +71,18 @@ final class TaskAnswer {
                 LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(1_000_000L * tried, 5_000_000L * tried));
             }
         }
+    }
+
+    private @Nullable Void checkFields(CommandContext context) {
+        TaskEntity task = context.getTaskManager().findTaskById(taskId);
+        if (task != null && task.getTaskDefinition() != null && context.getAuthenticatedUserId() != null) {
+            TaskRights.require(task, context);
+            Set<String> fields = TaskForm.of(task).map(TaskForm::fields).orElse(Set.of());
+            AnswerRule.refusal(task.getName(), fields, answer).ifPresent(why -> {
+                throw new RequestRefused(Status.BAD_REQUEST, TaskRun.of(task), why);
+            });
+        }
+        return null;
     }
 
     private void prepare(CommandContext context) {
@@ -97,11 +111,9 @@ final class TaskAnswer {
     }
 
     private static String tooLateSentence(HistoricTaskInstanceEntity task) {
-        return "The task '%s' is over: %s. This answer does not count."
-                .formatted(
-                        task.getName(),
-                        TaskEntity.DELETE_REASON_COMPLETED.equals(task.getDeleteReason())
-                                ? "it has been answered already"
-                                : "the run does not wait for an answer any more");
+        String why = TaskEntity.DELETE_REASON_COMPLETED.equals(task.getDeleteReason())
+                ? "it has been answered already"
+                : "the run does not wait for an answer any more";
+        return "The task '%s' is over: %s. This answer does not count.".formatted(task.getName(), why);
     }
 }

@@ -5,6 +5,7 @@ import jakarta.ws.rs.core.Response.Status;
 import java.util.Objects;
 import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies a person's comment on a task to the run's notes, where it can be read and searched. The engine shows comments
@@ -16,6 +17,26 @@ final class TaskComment {
     static final int LONGEST = 3_400;
 
     private TaskComment() {}
+
+    /** Allows comments and attachments only from people who may answer the task. The engine has no such check. */
+    static @Nullable Void checkRight(String taskId, CommandContext context) {
+        String person = context.getAuthenticatedUserId();
+        if (person == null) {
+            return null;
+        }
+        TaskEntity task = context.getTaskManager().findTaskById(taskId);
+        if (task == null) {
+            throw new RequestRefused(Status.CONFLICT, "This task is over, and takes no remarks any more.");
+        }
+        if (!TaskRights.mayWork(task, context)) {
+            throw new RequestRefused(
+                    Status.FORBIDDEN,
+                    TaskRun.of(task),
+                    "%s may not answer the task '%s', and so may not comment on it either."
+                            .formatted(person, task.getName()));
+        }
+        return null;
+    }
 
     /**
      * Does nothing if the task belongs to no run, or does not exist. The engine reports a missing task itself.

@@ -31,7 +31,11 @@ record TaskHandover(String taskId, @Nullable String to, Supplier<Transcript> tra
         } else {
             assign(context);
         }
-        new HolderChange(person, task.getName(), before, to).note().ifPresent(text -> note(task, person, text));
+        String run = TaskRun.of(task);
+        if (!run.isEmpty()) {
+            HolderChange change = new HolderChange(person, task.getName(), before, to);
+            change.note().ifPresent(text -> transcript.get().note(run, person, text));
+        }
         return null;
     }
 
@@ -46,12 +50,5 @@ record TaskHandover(String taskId, @Nullable String to, Supplier<Transcript> tra
         task.setAssignee(to);
         task.triggerUpdateEvent();
         task.logUserOperation(UserOperationLogEntry.OPERATION_TYPE_ASSIGN);
-    }
-
-    private void note(TaskEntity task, String person, String text) {
-        String run = TaskRun.of(task);
-        if (!run.isEmpty()) {
-            transcript.get().note(run, person, text);
-        }
     }
 }

@@ -16,7 +16,6 @@ import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.camunda.bpm.engine.variable.VariableMap;
-import org.camunda.bpm.engine.variable.value.TypedValue;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -50,8 +49,7 @@ public final class TaskQuestions {
      * question. The person's rights decide only whether they may answer.
      */
     public Optional<TaskQuestion> of(String taskId, String person, Collection<String> groups) {
-        ProcessEngineConfigurationImpl configuration =
-                (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();
+        var configuration = (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();
         return configuration.getCommandExecutorTxRequired().execute(context -> {
             TaskEntity task = context.getTaskManager().findTaskById(taskId);
             if (task == null) {
@@ -126,10 +124,7 @@ public final class TaskQuestions {
         VariableMap variables = FormValues.withSigns(
                 KeptForce.overridden(task.getVariablesTyped(false), null, force.overridesAt(task.getId(), context)));
         Map<String, @Nullable Object> values = new TreeMap<>();
-        for (String name : variables.keySet()) {
-            TypedValue value = variables.getValueTyped(name);
-            values.put(name, FormValues.plain(value));
-        }
+        variables.keySet().forEach(name -> values.put(name, FormValues.plain(variables.getValueTyped(name))));
         return values;
     }
 }

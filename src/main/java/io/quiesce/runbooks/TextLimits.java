@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.apache.ibatis.mapping.BoundSql;
+import org.apache.ibatis.mapping.ParameterMapping;
 import org.apache.ibatis.reflection.MetaObject;
 import org.apache.ibatis.session.Configuration;
 import org.camunda.bpm.engine.impl.context.Context;
@@ -91,7 +92,10 @@ final class TextLimits extends CommandInterceptor implements CommandContextListe
     private void checkEntity(Configuration statements, String id, DbEntity entity) {
         BoundSql sql = statements.getMappedStatement(id).getBoundSql(entity);
         MetaObject fields = statements.newMetaObject(entity);
-        WrittenColumns.of(sql).forEach((column, field) -> checkField(fields, column, field));
+        List<String> bound = sql.getParameterMappings().stream()
+                .map(ParameterMapping::getProperty)
+                .toList();
+        WrittenColumns.of(sql.getSql(), bound).forEach((column, field) -> checkField(fields, column, field));
     }
 
     private void checkField(MetaObject fields, String column, String field) {

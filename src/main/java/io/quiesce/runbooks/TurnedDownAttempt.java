@@ -30,13 +30,10 @@ record TurnedDownAttempt(RequestTarget target, String id, String why) {
         if (problem instanceof DeploymentRefused) {
             return Optional.of(aboutNothing(problem));
         }
-        return ForWhoeverAsked.among(problem)
-                .map(refusal -> new TurnedDownAttempt(
-                        RequestTarget.RUN,
-                        refusal.run(),
-                        refusal.requestDescription().isEmpty()
-                                ? String.valueOf(refusal.getMessage())
-                                : "%s: %s".formatted(refusal.requestDescription(), refusal.getMessage())));
+        return ForWhoeverAsked.among(problem).map(refusal -> {
+            String request = refusal.requestDescription().isEmpty() ? "" : refusal.requestDescription() + ": ";
+            return new TurnedDownAttempt(RequestTarget.RUN, refusal.run(), request + refusal.getMessage());
+        });
     }
 
     private static TurnedDownAttempt ofMissingRight(AuthorizationException noRight) {

@@ -60,8 +60,7 @@ final class WatchedFolder {
     /** Returns the ids of the runbooks in the folder, whether they can be deployed or not. */
     synchronized Set<String> runbooks() {
         return read().stream()
-                .map(files -> FolderRunbooks.of(files, shipped.diagrams(), shipped.forms()))
-                .flatMap(found -> found.runbooks().stream())
+                .flatMap(files -> shipped.completing(files).runbooks().stream())
                 .map(candidate -> candidate.runbook().id())
                 .collect(Collectors.toSet());
     }
@@ -113,7 +112,7 @@ final class WatchedFolder {
     }
 
     private FolderRunbooks dealWith(FolderFiles files) {
-        FolderRunbooks found = FolderRunbooks.of(files, shipped.diagrams(), shipped.forms());
+        FolderRunbooks found = shipped.completing(files);
         Map<String, String> nowSettled = new TreeMap<>();
         List<FolderRefusal> nowRefused = new ArrayList<>(found.faults());
         boolean complete = true;

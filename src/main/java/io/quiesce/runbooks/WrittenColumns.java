@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.ibatis.mapping.BoundSql;
-import org.apache.ibatis.mapping.ParameterMapping;
 
 /** Parses an SQL statement of the engine to find which entity field is written to which column. */
 final class WrittenColumns {
@@ -21,16 +19,7 @@ final class WrittenColumns {
 
     private WrittenColumns() {}
 
-    /** The fields by {@code table.column}; empty if the statement is of another form. */
-    static Map<String, String> of(BoundSql sql) {
-        return of(
-                sql.getSql(),
-                sql.getParameterMappings().stream()
-                        .map(ParameterMapping::getProperty)
-                        .toList());
-    }
-
-    /** @param fields the entity fields bound to the question marks, in order */
+    /** Returns the fields, given in the order of the question marks, by {@code table.column}; none for other SQL. */
     static Map<String, String> of(String sql, List<String> fields) {
         Matcher insert = INSERT.matcher(sql);
         if (insert.matches()) {

@@ -561,8 +561,10 @@ class BrokenRunbooksTest {
     @Test
     void areThirtyAndMoreAndBreakEachRule() {
         assertThat(mutations()).hasSizeGreaterThanOrEqualTo(30);
-        // the files show neither the tenant of a deployment nor the engine's verdict
-        Set<Rule> ofFiles = EnumSet.complementOf(EnumSet.of(Rule.TENANT_GIVEN, Rule.REFUSED_BY_ENGINE));
+        // the files show neither the tenant of a deployment nor the engine's verdict;
+        // no single edit makes too many paths, so SmallDiagramsTest draws them
+        Set<Rule> ofFiles =
+                EnumSet.complementOf(EnumSet.of(Rule.TENANT_GIVEN, Rule.REFUSED_BY_ENGINE, Rule.TOO_MANY_PATHS));
         assertThat(mutations().map(Mutation::rule).collect(Collectors.toSet())).isEqualTo(ofFiles);
     }
 

@@ -63,7 +63,7 @@ class DeploymentCheckTest {
 
     @Test
     void namesAllThatARunbookNeedsBesideItAndNotOnlyWhatItNamesItself() {
-        String assess = SHIPPED.diagrams().get("vxvm-assess-recovery.bpmn");
+        String assess = SHIPPED.readDiagrams().texts().get("vxvm-assess-recovery.bpmn");
 
         assertThatThrownBy(() -> new DeploymentCheck(Shipped::broken, SHIPPED).deploy(deployment(true, assess)))
                 .hasMessageContaining(

@@ -48,7 +48,7 @@ class DrawnActTest {
         assertThat(acts).extracting(DrawnAct::name).containsExactly("Set noout", "Stop clients", "Stop OSDs");
         assertThat(acts.get(0).inputs()).containsEntry("command", "ceph osd set noout");
         assertThat(acts)
-                .extracting(DrawnAct::when)
+                .extracting(drawn -> drawn.conditions().when())
                 .containsExactly(List.of(), List.of("Any client left? yes"), List.of());
         assertThat(acts)
                 .extracting(DrawnAct::after)
@@ -101,7 +101,7 @@ class DrawnActTest {
                 .done());
 
         assertThat(acts("x", Map.of("x.bpmn", diagram)))
-                .extracting(DrawnAct::forceful)
+                .extracting(drawn -> drawn.conditions().forceful())
                 .containsExactly(forceful);
     }
 
@@ -122,11 +122,11 @@ class DrawnActTest {
                 .extracting(DrawnAct::bean)
                 .containsSubsequence("askVirtualMachinesToStop", "beginFlush", "deleteSnapshots", "powerOffNodes");
         DrawnAct destroy = only(acts, "destroyVirtualMachines");
-        assertThat(destroy.when()).anyMatch(when -> when.contains("destroy"));
-        assertThat(destroy.forceful()).isTrue();
+        assertThat(destroy.conditions().when()).anyMatch(when -> when.contains("destroy"));
+        assertThat(destroy.conditions().forceful()).isTrue();
         DrawnAct flush = only(acts, "beginFlush");
         assertThat(flush.after()).contains("Stop virtual machines");
-        assertThat(flush.forceful()).isFalse();
+        assertThat(flush.conditions().forceful()).isFalse();
     }
 
     private static DrawnAct only(List<DrawnAct> acts, String bean) {

@@ -6,7 +6,9 @@ import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -22,8 +24,8 @@ import java.util.regex.Pattern;
  */
 record Encoding(String name, Optional<Charset> charset, int markLength) {
 
-    private static final Charset UTF_32BE = Charset.forName("UTF-32BE");
-    private static final Charset UTF_32LE = Charset.forName("UTF-32LE");
+    /** UTF-32 comes before UTF-16, because the mark of UTF-32LE begins with that of UTF-16LE. */
+    private static final List<String> WITH_MARK = List.of("UTF-8", "UTF-32LE", "UTF-32BE", "UTF-16LE", "UTF-16BE");
 
     /** The charset that most Windows editors use when they do not write Unicode. */
     private static final Charset WINDOWS = Charset.forName("windows-1252");
@@ -34,62 +36,33 @@ record Encoding(String name, Optional<Charset> charset, int markLength) {
     private static final int FIRST_LINE = 400;
 
     static Encoding of(byte[] bytes) {
-        if (begins(bytes, 0xEF, 0xBB, 0xBF)) {
-            return marked(StandardCharsets.UTF_8, 3);
+        for (String name : WITH_MARK) {
+            byte[] mark = "\uFEFF".getBytes(Charset.forName(name));
+            if (bytes.length >= mark.length && Arrays.equals(mark, Arrays.copyOf(bytes, mark.length))) {
+                return named(name, mark.length);
+            }
         }
-        if (begins(bytes, 0xFF, 0xFE, 0, 0)) {
-            return marked(UTF_32LE, 4);
-        }
-        if (begins(bytes, 0, 0, 0xFE, 0xFF)) {
-            return marked(UTF_32BE, 4);
-        }
-        if (begins(bytes, 0xFF, 0xFE)) {
-            return marked(StandardCharsets.UTF_16LE, 2);
-        }
-        if (begins(bytes, 0xFE, 0xFF)) {
-            return marked(StandardCharsets.UTF_16BE, 2);
-        }
-        return unmarked(bytes);
-    }
-
-    private static Encoding unmarked(byte[] bytes) {
         // diagrams and forms begin with a character of ASCII
         if (bytes.length > 1 && bytes[0] != 0 && bytes[1] == 0) {
-            return marked(StandardCharsets.UTF_16LE, 0);
+            return named("UTF-16LE", 0);
         }
         if (bytes.length > 1 && bytes[0] == 0 && bytes[1] != 0) {
-            return marked(StandardCharsets.UTF_16BE, 0);
+            return named("UTF-16BE", 0);
         }
         Matcher declared =
                 DECLARED.matcher(new String(bytes, 0, Math.min(bytes.length, FIRST_LINE), StandardCharsets.ISO_8859_1));
         // a program that builds XML in a string may declare UTF-16, and then save it as UTF-8
         return declared.find() && !declared.group(1).toUpperCase(Locale.ROOT).startsWith("UTF-")
-                ? named(declared.group(1))
-                : marked(StandardCharsets.UTF_8, 0);
+                ? named(declared.group(1), 0)
+                : named("UTF-8", 0);
     }
 
-    private static Encoding marked(Charset charset, int markLength) {
-        return new Encoding(charset.name(), Optional.of(charset), markLength);
-    }
-
-    private static Encoding named(String name) {
+    private static Encoding named(String name, int markLength) {
         try {
-            return new Encoding(name, Optional.of(Charset.forName(name)), 0);
+            return new Encoding(name, Optional.of(Charset.forName(name)), markLength);
         } catch (IllegalArgumentException unknown) {
             return new Encoding(name, Optional.empty(), 0);
         }
-    }
-
-    private static boolean begins(byte[] bytes, int... mark) {
-        if (bytes.length < mark.length) {
-            return false;
-        }
-        for (int i = 0; i < mark.length; i++) {
-            if ((bytes[i] & 0xFF) != mark[i]) {
-                return false;
-            }
-        }
-        return true;
     }
 
     FileText read(byte[] bytes) {

@@ -93,11 +93,10 @@ public final class FormReader {
             List<String> names =
                     options.stream().map(option -> name(option.label())).toList();
             Explained text = Explained.of(template, names);
-            text.choices()
-                    .forEach((choice, cost) -> explained.merge(
-                            choice,
-                            String.join(" ", FormText.paragraphs(cost, feel)),
-                            (one, more) -> one + " " + more));
+            text.choices().forEach((choice, markup) -> {
+                String cost = String.join(" ", FormText.paragraphs(markup, feel));
+                explained.merge(choice, cost, (one, more) -> one + " " + more);
+            });
             List<String> lines = new ArrayList<>(FormText.paragraphs(text.rest(), feel));
             if (title.isEmpty() && text.rest().startsWith("#") && !lines.isEmpty()) {
                 title = lines.remove(0);
@@ -179,10 +178,8 @@ public final class FormReader {
 
         private FormChoice choice(FormOption option) {
             String name = name(option.label());
-            String inLabel = option.label()
-                    .substring(name.length())
-                    .replaceFirst("^:", "")
-                    .strip();
+            String afterName = option.label().substring(name.length());
+            String inLabel = afterName.replaceFirst("^:", "").strip();
             String cost = Stream.of(inLabel, explained.getOrDefault(Explained.key(name), ""))
                     .filter(text -> !text.isEmpty())
                     .map(FormPass::sentence)

@@ -41,7 +41,7 @@ final class FormText {
             if (expression.startsWith("#")) {
                 int bodyEnd = closingTagStart(template, from);
                 text.append(block(expression, template.substring(from, bodyEnd), feel));
-                from = afterTag(template, bodyEnd);
+                from = tag.find(bodyEnd) ? tag.end() : template.length();
             } else if (!expression.startsWith("/")) {
                 text.append(feel.text(expression));
             }
@@ -65,10 +65,9 @@ final class FormText {
 
     /** Returns the index of the block's closing tag, or the length of the template if there is none. */
     private static int closingTagStart(String template, int from) {
-        Matcher tag = TAG.matcher(template);
+        Matcher tag = TAG.matcher(template).region(from, template.length());
         int open = 1;
-        int place = from;
-        while (tag.find(place)) {
+        while (tag.find()) {
             String expression = tag.group(1).strip();
             if (expression.startsWith("#")) {
                 open++;
@@ -78,14 +77,8 @@ final class FormText {
             if (open == 0) {
                 return tag.start();
             }
-            place = tag.end();
         }
         return template.length();
-    }
-
-    private static int afterTag(String template, int tag) {
-        int end = template.indexOf("}}", tag);
-        return end < 0 ? template.length() : end + 2;
     }
 
     private static String plain(String markup) {

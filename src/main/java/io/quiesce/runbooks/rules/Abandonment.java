@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.Activity;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.Escalation;
 import org.camunda.bpm.model.bpmn.instance.EscalationEventDefinition;
@@ -24,12 +25,15 @@ final class Abandonment {
     private Abandonment() {}
 
     static Stream<Breach> ignored(Contents contents) {
-        return contents.all().filter(phase -> !phase.isStartable()).flatMap(phase -> contents.callsOf(phase).stream()
+        return contents.all()
+                .filter(phase -> !phase.isStartable())
+                .flatMap(phase -> contents.callsOf(phase).stream())
                 .filter(call -> goesOn(call) && !isAskedFor(call))
-                .flatMap(call -> firstUncaught(contents, call, phase).stream()));
+                .flatMap(call -> firstUncaught(contents, call).stream());
     }
 
-    private static Optional<Breach> firstUncaught(Contents contents, PhaseCall call, Diagram phase) {
+    private static Optional<Breach> firstUncaught(Contents contents, Located<CallActivity> call) {
+        Diagram phase = contents.called(call.element()).orElseThrow();
         return phase.ends()
                 .filter(end -> Outcomes.value(end).equals(Optional.of(ABANDONED)) && !isCaught(contents, call, end))
                 .findFirst()
@@ -43,14 +47,14 @@ final class Abandonment {
     }
 
     /** Whether any activity follows the call. The next iteration of the call's own loop counts too. */
-    private static boolean goesOn(PhaseCall call) {
-        return call.activity().getLoopCharacteristics() != null
-                || call.diagram().laterThan(call.activity()).stream().anyMatch(Activity.class::isInstance);
+    private static boolean goesOn(Located<CallActivity> call) {
+        return call.element().getLoopCharacteristics() != null
+                || call.diagram().laterThan(call.element()).stream().anyMatch(Activity.class::isInstance);
     }
 
-    private static boolean isAskedFor(PhaseCall call) {
+    private static boolean isAskedFor(Located<CallActivity> call) {
         List<String> outcome = Outcomes.takenBack(call);
-        Set<FlowNode> after = call.diagram().laterThan(call.activity());
+        Set<FlowNode> after = call.diagram().laterThan(call.element());
         return call.diagram()
                 .all(SequenceFlow.class)
                 .filter(flow -> after.contains(flow.getSource()))
@@ -58,10 +62,10 @@ final class Abandonment {
                 .anyMatch(outcome::contains);
     }
 
-    private static boolean isCaught(Contents contents, PhaseCall call, EndEvent end) {
+    private static boolean isCaught(Contents contents, Located<CallActivity> call, EndEvent end) {
         return codesOf(end)
                 .anyMatch(code -> Caught.onTheWayUp(
-                        contents, call.diagram(), call.activity(), event -> interrupts(event) && catches(event, code)));
+                        contents, call.diagram(), call.element(), event -> interrupts(event) && catches(event, code)));
     }
 
     private static boolean interrupts(FlowNode event) {
@@ -77,7 +81,7 @@ final class Abandonment {
     }
 
     private static Stream<String> codesOf(FlowNode event) {
-        return Diagram.definitions(event, EscalationEventDefinition.class).stream()
+        return Diagram.definitions(event, EscalationEventDefinition.class)
                 .map(EscalationEventDefinition::getEscalation)
                 .filter(escalation -> escalation != null)
                 .map(Escalation::getEscalationCode)

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
@@ -42,7 +43,7 @@ final class AnswerDestinations {
      *
      * @param known the variable values that later conditions will read
      */
-    private record Destination(Diagram diagram, FlowNode node, Map<String, String> known, String flows) {
+    private record Destination(Diagram diagram, FlowNode node, Map<String, String> known, List<String> flows) {
 
         /** Identifies the place regardless of the flows that led there. */
         List<Object> identity() {
@@ -51,27 +52,26 @@ final class AnswerDestinations {
     }
 
     void ledTo(Diagram diagram, FlowNode node, Path path) {
-        if (path.answer() == null) {
+        GivenAnswer answer = path.answer();
+        if (answer == null) {
             return;
         }
-        String[] answer = path.answer().split("/", 3);
-        AskingTask asked = new AskingTask(answer[0], answer[1]);
+        AskingTask asked = new AskingTask(answer.process(), answer.task());
         if (path.passedUnpredictableElement()) {
             unreported.add(asked);
         }
-        String[] choice = answer[2].split(">", 2);
         destinations
                 .computeIfAbsent(asked, any -> new LinkedHashMap<>())
-                .computeIfAbsent(choice[0], any -> new HashSet<>())
-                .add(new Destination(diagram, node, path.known(), choice.length > 1 ? choice[1] : ""));
+                .computeIfAbsent(answer.choice(), any -> new HashSet<>())
+                .add(new Destination(diagram, node, path.known(), answer.flows()));
     }
 
     List<Breach> breaches() {
         destinations.keySet().removeAll(unreported);
         List<Breach> alike = notToldApart();
-        return Stream.concat(alike.stream(), goingOn().stream().filter(breach -> alike.stream()
-                        .noneMatch(one -> one.isAt(breach.file(), breach.element()))))
-                .toList();
+        List<Breach> goingOn = goingOn();
+        goingOn.removeIf(breach -> alike.stream().anyMatch(one -> one.isAt(breach.file(), breach.element())));
+        return Stream.concat(alike.stream(), goingOn.stream()).toList();
     }
 
     /** Reports answers that should stop the work, but lead to an act or back to the same question. */
@@ -106,7 +106,7 @@ final class AnswerDestinations {
                     if (isSame(asked, one, byChoice.getOrDefault(other, Set.of()))
                             && !(RETRY_AND_SKIP.equals(Set.of(choices.get(i), other)) && allLeadBack(asked, one))) {
                         breaches.add(SafetySentences.answersAlike(
-                                file(asked), asked.task(), choices.get(i), other, nodes(one)));
+                                file(asked), asked.task(), choices.get(i), other, each(one, Destination::node)));
                     }
                 }
             }
@@ -119,17 +119,19 @@ final class AnswerDestinations {
      * must reach different places. Telling them apart after the next act is too late.
      */
     private boolean isSame(AskingTask asked, Set<Destination> one, Set<Destination> other) {
-        if (nodes(one).equals(nodes(other)) && one.stream().anyMatch(place -> isAct(place.diagram(), place.node()))) {
+        boolean sameNodes = each(one, Destination::node).equals(each(other, Destination::node));
+        if (sameNodes && one.stream().anyMatch(place -> isAct(place.diagram(), place.node()))) {
             return true;
         }
-        return places(one).equals(places(other))
-                && (!flows(one).equals(flows(other))
+        return each(one, Destination::identity).equals(each(other, Destination::identity))
+                && (!each(one, Destination::flows).equals(each(other, Destination::flows))
                         || allLeadBack(asked, one)
-                        || one.stream().anyMatch(this::leadsToAnAct));
+                        || one.stream()
+                                .anyMatch(place -> leadsToAnAct(place.diagram(), place.node(), new HashSet<>())));
     }
 
-    private static Set<FlowNode> nodes(Set<Destination> places) {
-        return places.stream().map(Destination::node).collect(Collectors.toSet());
+    private static <T> Set<T> each(Set<Destination> places, Function<Destination, T> part) {
+        return places.stream().map(part).collect(Collectors.toSet());
     }
 
     private boolean allLeadBack(AskingTask asked, Set<Destination> places) {
@@ -145,20 +147,8 @@ final class AnswerDestinations {
                 .anyMatch(one -> one.getId().equals(asked.task()));
     }
 
-    private static Set<Object> places(Set<Destination> places) {
-        return places.stream().map(Destination::identity).collect(Collectors.toSet());
-    }
-
-    private static Set<String> flows(Set<Destination> places) {
-        return places.stream().map(Destination::flows).collect(Collectors.toSet());
-    }
-
     private String file(AskingTask asked) {
         return Objects.requireNonNull(contents.diagrams().get(asked.process())).file();
-    }
-
-    private boolean leadsToAnAct(Destination place) {
-        return leadsToAnAct(place.diagram(), place.node(), new HashSet<>());
     }
 
     private boolean leadsToAnAct(Diagram diagram, FlowNode node, Set<String> visitedPhases) {
@@ -168,7 +158,7 @@ final class AnswerDestinations {
         return !diagram.isStartable()
                 && visitedPhases.add(diagram.id())
                 && contents.callsOf(diagram).stream()
-                        .anyMatch(call -> leadsToAnAct(call.diagram(), call.activity(), visitedPhases));
+                        .anyMatch(call -> leadsToAnAct(call.diagram(), call.element(), visitedPhases));
     }
 
     /** Whether the element, or any element within it, acts on hosts. */
@@ -177,8 +167,7 @@ final class AnswerDestinations {
     }
 
     private Stream<StepDescription> acts(Diagram diagram, FlowNode node) {
-        return contents.tasksWithin(diagram, node)
-                .flatMap(task -> contents.step(task).stream())
+        return contents.stepsWithin(diagram, node)
                 .filter(step -> step.destructive() && !step.bean().equals(PathEffects.CLEAN_UP));
     }
 }

@@ -27,13 +27,10 @@ final class Branches {
         ends.forEach(
                 path -> path.branches().forEach(branch -> byBranch.computeIfAbsent(branch, any -> new ArrayList<>())
                         .add(path)));
-        List<Path> finished = new ArrayList<>();
-        for (Path path : ends) {
-            if (path.branches().stream().noneMatch(branch -> branch.startsWith(BESIDE))) {
-                withOthers(path, byBranch, forks).ifPresent(finished::add);
-            }
-        }
-        return finished;
+        return ends.stream()
+                .filter(path -> path.branches().stream().noneMatch(branch -> branch.startsWith(BESIDE)))
+                .flatMap(path -> withOthers(path, byBranch, forks).stream())
+                .toList();
     }
 
     /** Whether each pair of flows can be reached at the same time, on parallel branches of one run. */

@@ -53,7 +53,7 @@ final class CallRules {
 
     static Stream<Breach> missingProcess(Contents contents) {
         return contents.calls()
-                .filter(call -> isMissing(contents, call.activity()))
+                .filter(call -> isMissing(contents, call.element()))
                 .map(call -> missingProcess(contents, call));
     }
 
@@ -63,8 +63,8 @@ final class CallRules {
                 && (called == null || !contents.read().mayHold(called));
     }
 
-    private static Breach missingProcess(Contents contents, PhaseCall call) {
-        String called = call.activity().getCalledElement();
+    private static Breach missingProcess(Contents contents, Located<CallActivity> call) {
+        String called = call.element().getCalledElement();
         if (called == null) {
             return call.breach(
                     Rule.MISSING_PROCESS,
@@ -85,11 +85,11 @@ final class CallRules {
 
     static Stream<Breach> callBinding(Contents contents) {
         return contents.calls()
-                .filter(call -> !"deployment".equals(call.activity().getCamundaCalledElementBinding()))
+                .filter(call -> !"deployment".equals(call.element().getCamundaCalledElementBinding()))
                 .map(call -> call.breach(
                         Rule.CALL_BINDING,
                         "The call may get another version of '%s' than the one deployed with it."
-                                .formatted(call.activity().getCalledElement()),
+                                .formatted(call.element().getCalledElement()),
                         "Set 'Binding' of the called element to deployment."));
     }
 }

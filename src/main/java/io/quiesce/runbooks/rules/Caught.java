@@ -9,9 +9,7 @@ import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /** Finds out whether an error or escalation is caught at its element, in an enclosing scope, or by a caller. */
-final class Caught {
-
-    private Caught() {}
+record Caught(Contents contents, Predicate<FlowNode> catches, Set<String> visited) {
 
     /**
      * Whether the error or escalation is caught in every runbook in which it can be raised.
@@ -19,12 +17,11 @@ final class Caught {
      * @param catches tests whether a boundary event, or the start of an event sub-process, catches it
      */
     static boolean onTheWayUp(Contents contents, Diagram diagram, FlowElement origin, Predicate<FlowNode> catches) {
-        return onTheWayUp(contents, diagram, origin, catches, new HashSet<>());
+        return new Caught(contents, catches, new HashSet<>()).from(diagram, origin);
     }
 
-    private static boolean onTheWayUp(
-            Contents contents, Diagram diagram, FlowElement origin, Predicate<FlowNode> catches, Set<String> visited) {
-        if (within(diagram, origin, catches)) {
+    private boolean from(Diagram diagram, FlowElement origin) {
+        if (within(diagram, origin)) {
             return true;
         }
         if (diagram.isStartable()) {
@@ -36,10 +33,10 @@ final class Caught {
         }
         return contents.callsOf(diagram).stream()
                 .filter(call -> contents.reached().contains(call.diagram().id()))
-                .allMatch(call -> onTheWayUp(contents, call.diagram(), call.activity(), catches, visited));
+                .allMatch(call -> from(call.diagram(), call.element()));
     }
 
-    private static boolean within(Diagram diagram, FlowElement origin, Predicate<FlowNode> catches) {
+    private boolean within(Diagram diagram, FlowElement origin) {
         ModelElementInstance inner = origin;
         for (ModelElementInstance scope : diagram.scopesAround(origin)) {
             ModelElementInstance from = inner;

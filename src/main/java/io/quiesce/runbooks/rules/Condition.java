@@ -16,13 +16,7 @@ import org.camunda.bpm.impl.juel.Builder;
 import org.camunda.bpm.impl.juel.TreeBuilderException;
 
 /** Evaluates the condition of a flow as far as the known variables allow. */
-final class Condition {
-
-    private final Optional<AstNode> tree;
-
-    private Condition(Optional<AstNode> tree) {
-        this.tree = tree;
-    }
+record Condition(Optional<AstNode> tree) {
 
     /** Parses a condition. An unparsable condition has an unknown value. */
     static Condition of(String text) {
@@ -46,10 +40,8 @@ final class Condition {
         if (node instanceof AstIdentifier variable) {
             return Optional.ofNullable(known.get(variable.getName()));
         }
-        if (node instanceof AstUnary unary) {
-            return unary.getOperator() == AstUnary.NOT
-                    ? value(child(node, 0), known).map(value -> String.valueOf(!value.equals("true")))
-                    : Optional.empty();
+        if (node instanceof AstUnary unary && unary.getOperator() == AstUnary.NOT) {
+            return value(child(node, 0), known).map(value -> String.valueOf(!value.equals("true")));
         }
         if (node instanceof AstBinary binary) {
             return value(binary, value(child(node, 0), known), value(child(node, 1), known));
@@ -59,10 +51,9 @@ final class Condition {
 
     private static Optional<String> value(AstBinary node, Optional<String> left, Optional<String> right) {
         if (node.getOperator() == AstBinary.AND || node.getOperator() == AstBinary.OR) {
-            String decides = String.valueOf(node.getOperator() == AstBinary.OR);
-            if (left.filter(decides::equals).isPresent()
-                    || right.filter(decides::equals).isPresent()) {
-                return Optional.of(decides);
+            Optional<String> decisive = Optional.of(String.valueOf(node.getOperator() == AstBinary.OR));
+            if (left.equals(decisive) || right.equals(decisive)) {
+                return decisive;
             }
             return left.isPresent() && right.isPresent() ? left : Optional.empty();
         }
@@ -101,10 +92,8 @@ final class Condition {
     private static void addImplied(AstNode node, boolean outcome, Map<String, String> implied) {
         if (node instanceof AstIdentifier variable) {
             implied.put(variable.getName(), String.valueOf(outcome));
-        } else if (node instanceof AstUnary unary) {
-            if (unary.getOperator() == AstUnary.NOT) {
-                addImplied(child(node, 0), !outcome, implied);
-            }
+        } else if (node instanceof AstUnary unary && unary.getOperator() == AstUnary.NOT) {
+            addImplied(child(node, 0), !outcome, implied);
         } else if (node instanceof AstBinary binary) {
             addImplied(binary, outcome, implied);
         } else if (isBracket(node)) {

@@ -15,8 +15,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
+import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.jspecify.annotations.Nullable;
@@ -75,18 +77,11 @@ record Contents(
 
     /** Returns the ids of the given processes and of all that they call, directly or indirectly. */
     private static Set<String> reached(Map<String, Diagram> diagrams, Stream<Diagram> from) {
-        Set<String> reached = new HashSet<>();
-        List<Diagram> open = new ArrayList<>(from.toList());
-        while (!open.isEmpty()) {
-            Diagram diagram = open.remove(open.size() - 1);
-            if (reached.add(diagram.id())) {
-                diagram.all(CallActivity.class)
-                        .map(call -> diagrams.get(String.valueOf(call.getCalledElement())))
-                        .filter(Objects::nonNull)
-                        .forEach(open::add);
-            }
-        }
-        return reached;
+        Set<Diagram> reached = Diagram.reachable(from.toList(), diagram -> diagram.all(CallActivity.class)
+                .map(call -> diagrams.get(String.valueOf(call.getCalledElement())))
+                .filter(Objects::nonNull)
+                .toList());
+        return reached.stream().map(Diagram::id).collect(Collectors.toSet());
     }
 
     /** Returns the caller and all processes that it calls, directly or indirectly, in the order of their ids. */
@@ -104,8 +99,8 @@ record Contents(
         return Stream.concat(diagram.within(node, ServiceTask.class), ofCalled);
     }
 
-    static Stream<Breach> unreadable(Contents contents) {
-        return contents.read().breaches().stream();
+    Stream<StepDescription> stepsWithin(Diagram diagram, FlowNode node) {
+        return tasksWithin(diagram, node).flatMap(task -> step(task).stream());
     }
 
     static Stream<Breach> tenant(Contents contents) {
@@ -145,13 +140,22 @@ record Contents(
     }
 
     /** Returns the call activities in the deployment that call this process. */
-    List<PhaseCall> callsOf(Diagram called) {
-        return calls().filter(call -> called.id().equals(call.activity().getCalledElement()))
+    List<Located<CallActivity>> callsOf(Diagram called) {
+        return calls().filter(call -> called.id().equals(call.element().getCalledElement()))
                 .toList();
     }
 
-    Stream<PhaseCall> calls() {
-        return all().flatMap(diagram -> diagram.all(CallActivity.class).map(call -> new PhaseCall(diagram, call)));
+    /** Returns the elements of a type in all diagrams. */
+    <T extends FlowElement> List<Located<T>> elements(Class<T> type) {
+        List<Located<T>> found = new ArrayList<>();
+        for (Diagram diagram : diagrams().values()) {
+            diagram.all(type).forEach(element -> found.add(new Located<>(diagram, element)));
+        }
+        return found;
+    }
+
+    Stream<Located<CallActivity>> calls() {
+        return elements(CallActivity.class).stream();
     }
 
     /** The process that a call names, if it is in the deployment. */
@@ -169,7 +173,7 @@ record Contents(
     /** Whether each file could be read, and each process that is called is there. */
     boolean isWhole() {
         return read.breaches().isEmpty()
-                && calls().allMatch(call -> called(call.activity()).isPresent());
+                && calls().allMatch(call -> called(call.element()).isPresent());
     }
 
     /** Returns the step that a service task names; empty if there is no such step. */
@@ -195,8 +199,13 @@ record Contents(
     /** Returns the service tasks of a diagram. Leaves out those with an unknown step. */
     List<StepTask> stepsOf(Diagram diagram) {
         return diagram.all(ServiceTask.class)
-                .flatMap(task -> step(task).map(step -> new StepTask(diagram, task, step)).stream())
+                .map(task -> step(task).map(step -> new StepTask(diagram, task, step)))
+                .flatMap(Optional::stream)
                 .toList();
+    }
+
+    boolean mayFail(ServiceTask task) {
+        return step(task).stream().anyMatch(step -> step.raisesStepFailed() && !step.refusesOnly());
     }
 
     /** Returns the service tasks of all diagrams. Leaves out those with an unknown step. */

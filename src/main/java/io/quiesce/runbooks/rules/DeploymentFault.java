@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.rules;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -36,16 +37,11 @@ public record DeploymentFault(List<Breach> places) {
     }
 
     private String where() {
-        Map<String, List<String>> elementsByFile = places.stream()
-                .collect(Collectors.groupingBy(
-                        Breach::file, LinkedHashMap::new, Collectors.mapping(Breach::element, Collectors.toList())));
-        return elementsByFile.entrySet().stream()
-                .map(file -> file.getKey()
-                        + file.getValue().stream()
-                                .filter(element -> !element.isEmpty())
-                                .distinct()
-                                .map(element -> ", " + element)
-                                .collect(Collectors.joining()))
-                .collect(Collectors.joining("; "));
+        Map<String, String> byFile = new LinkedHashMap<>();
+        for (Breach place : new LinkedHashSet<>(places)) {
+            String soFar = byFile.getOrDefault(place.file(), place.file());
+            byFile.put(place.file(), place.element().isEmpty() ? soFar : soFar + ", " + place.element());
+        }
+        return String.join("; ", byFile.values());
     }
 }

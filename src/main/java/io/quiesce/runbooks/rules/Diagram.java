@@ -2,7 +2,6 @@ package io.quiesce.runbooks.rules;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.Activity;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
@@ -23,6 +23,7 @@ import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.IntermediateCatchEvent;
 import org.camunda.bpm.model.bpmn.instance.IntermediateThrowEvent;
 import org.camunda.bpm.model.bpmn.instance.LinkEventDefinition;
+import org.camunda.bpm.model.bpmn.instance.MultiInstanceLoopCharacteristics;
 import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
@@ -51,34 +52,34 @@ final class Diagram {
         this.file = file;
         this.process = process;
         gather(process);
-        index(((Document)
-                        process.getModelInstance().getDocument().getDomSource().getNode())
-                .getDocumentElement());
+        var xml = process.getModelInstance().getDocument().getDomSource();
+        index(((Document) xml.getNode()).getDocumentElement());
         all(SequenceFlow.class).forEach(flow -> {
             if (flow.getSource() != null && flow.getTarget() != null) {
-                next.computeIfAbsent(flow.getSource().getId(), id -> new ArrayList<>())
-                        .add(flow.getTarget());
-                flows.computeIfAbsent(flow.getSource().getId(), id -> new ArrayList<>())
-                        .add(flow);
+                add(next, flow.getSource(), flow.getTarget());
+                add(flows, flow.getSource(), flow);
                 entries.merge(flow.getTarget().getId(), 1, Integer::sum);
             }
         });
         all(IntermediateThrowEvent.class).forEach(this::connectLink);
-        all(BoundaryEvent.class).filter(event -> event.getAttachedTo() != null).forEach(event -> boundaries
-                .computeIfAbsent(event.getAttachedTo().getId(), id -> new ArrayList<>())
-                .add(event));
+        all(BoundaryEvent.class)
+                .filter(event -> event.getAttachedTo() != null)
+                .forEach(event -> add(boundaries, event.getAttachedTo(), event));
+    }
+
+    private static <T> void add(Map<String, List<T>> byId, FlowNode node, T value) {
+        byId.computeIfAbsent(node.getId(), id -> new ArrayList<>()).add(value);
     }
 
     private void connectLink(IntermediateThrowEvent link) {
         Optional<String> name = linkName(link);
         in(link.getParentElement(), IntermediateCatchEvent.class)
                 .filter(event -> name.isPresent() && name.equals(linkName(event)))
-                .forEach(event -> next.computeIfAbsent(link.getId(), id -> new ArrayList<>())
-                        .add(event));
+                .forEach(event -> add(next, link, event));
     }
 
     private static Optional<String> linkName(FlowNode event) {
-        return definitions(event, LinkEventDefinition.class).stream()
+        return definitions(event, LinkEventDefinition.class)
                 .map(LinkEventDefinition::getName)
                 .findFirst();
     }
@@ -152,16 +153,28 @@ final class Diagram {
 
     /** Returns the nodes in the same scope that are reachable from this node over at least one flow. */
     Set<FlowNode> reachableFrom(FlowNode node) {
-        Set<FlowNode> reached = new LinkedHashSet<>();
-        Deque<FlowNode> open = new ArrayDeque<>(after(node));
+        return reachable(after(node), one -> {
+            List<FlowNode> successors = new ArrayList<>(after(one));
+            boundariesOf(one).forEach(event -> successors.addAll(after(event)));
+            return successors;
+        });
+    }
+
+    /** Returns the starts and all that their successors lead to, breadth first. */
+    static <T> Set<T> reachable(List<T> starts, Function<T, List<T>> successors) {
+        Set<T> reached = new LinkedHashSet<>();
+        Deque<T> open = new ArrayDeque<>(starts);
         while (!open.isEmpty()) {
-            FlowNode one = open.pop();
+            T one = open.remove();
             if (reached.add(one)) {
-                open.addAll(after(one));
-                boundariesOf(one).forEach(event -> open.addAll(after(event)));
+                open.addAll(successors.apply(one));
             }
         }
         return reached;
+    }
+
+    List<FlowNode> startsOf(ModelElementInstance scope) {
+        return List.copyOf(in(scope, StartEvent.class).toList());
     }
 
     /** Returns the nodes that are reachable from this node, in its own scope and in the enclosing scopes. */
@@ -224,6 +237,10 @@ final class Diagram {
                 .toList();
     }
 
+    static Stream<ModelElementInstance> parameters(BaseElement element) {
+        return Stream.concat(inputs(element).values().stream(), outputs(element).stream());
+    }
+
     static String nameOf(FlowElement element) {
         return element.getName() == null ? element.getId() : element.getName();
     }
@@ -234,12 +251,16 @@ final class Diagram {
                 : element.getExtensionElements().getChildElementsByType(type).stream();
     }
 
-    static <T extends EventDefinition> Collection<T> definitions(FlowNode event, Class<T> type) {
-        return event.getChildElementsByType(type);
+    static <T extends EventDefinition> Stream<T> definitions(FlowNode event, Class<T> type) {
+        return event.getChildElementsByType(type).stream();
+    }
+
+    static Stream<MultiInstanceLoopCharacteristics> loops(FlowElement element) {
+        return element.getChildElementsByType(MultiInstanceLoopCharacteristics.class).stream();
     }
 
     static boolean has(FlowNode event, Class<? extends EventDefinition> definition) {
-        return !definitions(event, definition).isEmpty();
+        return !event.getChildElementsByType(definition).isEmpty();
     }
 
     Breach breach(Rule rule, BaseElement element, String problem, String remedy) {

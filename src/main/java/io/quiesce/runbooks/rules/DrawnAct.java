@@ -38,8 +38,6 @@ import org.jspecify.annotations.Nullable;
  * @param name the name of its task, or of the call activity if that supplies its inputs
  * @param bean the bean name of the step
  * @param inputs the unevaluated inputs, from the task or else from the call of its phase
- * @param when the conditions for reaching the step, such as {@code Any client left? yes}; empty if every run does
- * @param forceful whether a run reaches the step only through a choice that a second person must confirm
  * @param after the names of the activities directly before the step; several where paths merge
  */
 public record DrawnAct(
@@ -48,13 +46,11 @@ public record DrawnAct(
         String name,
         String bean,
         Map<String, String> inputs,
-        List<String> when,
-        boolean forceful,
+        ReachConditions conditions,
         List<String> after) {
 
     public DrawnAct {
         inputs = Map.copyOf(inputs);
-        when = List.copyOf(when);
         after = List.copyOf(after);
     }
 
@@ -62,7 +58,7 @@ public record DrawnAct(
     public DrawnAct with(Map<String, String> given) {
         Map<String, String> stripped = new LinkedHashMap<>();
         given.forEach((input, value) -> stripped.put(input, value.strip()));
-        return new DrawnAct(process, element, name, bean, stripped, when, forceful, after);
+        return new DrawnAct(process, element, name, bean, stripped, conditions, after);
     }
 
     /**
@@ -81,10 +77,15 @@ public record DrawnAct(
         return List.copyOf(acts);
     }
 
-    /** The conditions under which a run reaches an element. */
-    private record ReachConditions(List<String> when, boolean forceful) {
+    /**
+     * The conditions under which a run reaches an element.
+     *
+     * @param when such as {@code Any client left? yes}; none if every run reaches it
+     * @param forceful whether a run reaches it only through a choice that a second person must confirm
+     */
+    public record ReachConditions(List<String> when, boolean forceful) {
 
-        private static final ReachConditions ALWAYS = new ReachConditions(List.of(), false);
+        public static final ReachConditions ALWAYS = new ReachConditions(List.of(), false);
 
         private ReachConditions and(@Nullable String more, boolean force) {
             return new ReachConditions(
@@ -109,11 +110,9 @@ public record DrawnAct(
                     given.put(String.valueOf(in.getCamundaTarget()), in.getCamundaSourceExpression());
                 }
             });
-            return new Caller(
-                    Diagram.nameOf(call),
-                    Stream.concat(processes.stream(), Stream.of(process)).collect(Collectors.toSet()),
-                    given,
-                    before);
+            Set<String> stack = new HashSet<>(processes);
+            stack.add(process);
+            return new Caller(Diagram.nameOf(call), stack, given, before);
         }
     }
 
@@ -151,31 +150,30 @@ public record DrawnAct(
             if (node instanceof SubProcess inner) {
                 visitScope(diagram, inner, way, caller);
             } else if (node instanceof CallActivity call) {
-                contents.called(call)
-                        .filter(called -> !caller.processes().contains(called.id()))
-                        .ifPresent(called -> visitScope(
-                                called,
-                                called.process(),
-                                way,
-                                caller.of(call, called.id(), before(diagram, call, caller))));
+                Diagram called = contents.called(call).orElse(null);
+                if (called != null && !caller.processes().contains(called.id())) {
+                    Caller inner = caller.of(call, called.id(), before(diagram, call, caller));
+                    visitScope(called, called.process(), way, inner);
+                }
             } else if (node instanceof ServiceTask task) {
                 contents.step(task)
                         .filter(step -> step.destructive() || step.sendsCommand())
                         .ifPresent(step -> acts.add(new DrawnAct(
                                 diagram.id(),
                                 task.getId(),
-                                hasInputsFrom(caller, step) ? caller.name() : Diagram.nameOf(task),
+                                inputsFrom(caller, step).isEmpty() ? Diagram.nameOf(task) : caller.name(),
                                 step.bean(),
                                 inputsOf(task, step, caller),
-                                way.when(),
-                                way.forceful(),
+                                way,
                                 before(diagram, task, caller))));
             }
         }
 
-        private static boolean hasInputsFrom(Caller caller, StepDescription step) {
-            return step.inputs().stream()
-                    .anyMatch(input -> input.ofCall() && caller.given().containsKey(input.name()));
+        private static Map<String, String> inputsFrom(Caller caller, StepDescription step) {
+            Map<String, String> given = new LinkedHashMap<>(caller.given());
+            given.keySet()
+                    .removeIf(name -> step.input(name).filter(StepInput::ofCall).isEmpty());
+            return given;
         }
 
         /** Returns the nearest named activity on each path to a node. At a phase's start, looks before its call. */
@@ -222,11 +220,7 @@ public record DrawnAct(
         }
 
         private static Map<String, String> inputsOf(ServiceTask task, StepDescription step, Caller caller) {
-            Map<String, String> given = new LinkedHashMap<>();
-            step.inputs().stream()
-                    .filter(StepInput::ofCall)
-                    .filter(input -> caller.given().containsKey(input.name()))
-                    .forEach(input -> given.put(input.name(), caller.given().get(input.name())));
+            Map<String, String> given = inputsFrom(caller, step);
             Diagram.inputs(task).forEach((name, input) -> {
                 String text = input.getTextContent().strip();
                 if (!text.isEmpty() || !given.containsKey(name)) {
@@ -242,31 +236,21 @@ public record DrawnAct(
         }
 
         private static String conditionLabel(SequenceFlow flow) {
-            return "%s %s"
-                    .formatted(
-                            Diagram.nameOf(flow.getSource()),
-                            Optional.ofNullable(flow.getName()).orElse("otherwise"))
-                    .strip();
+            String answer = flow.getName() == null ? "otherwise" : flow.getName();
+            return (Diagram.nameOf(flow.getSource()) + " " + answer).strip();
         }
 
         /** Returns the nodes of a scope that are reachable without the flow {@code closed}, breadth first. */
         private static Set<FlowNode> reached(
                 Diagram diagram, ModelElementInstance scope, @Nullable SequenceFlow closed) {
-            Set<FlowNode> reached = new LinkedHashSet<>();
-            Deque<FlowNode> open = new ArrayDeque<>();
-            diagram.in(scope, StartEvent.class).forEach(open::add);
-            while (!open.isEmpty()) {
-                FlowNode node = open.remove();
-                if (reached.add(node)) {
-                    diagram.flowsFrom(node).stream()
-                            .filter(flow -> !flow.equals(closed))
-                            .map(SequenceFlow::getTarget)
-                            .forEach(open::add);
-                    open.addAll(linkedFrom(diagram, node));
-                    diagram.boundariesOf(node).forEach(open::add);
-                }
-            }
-            return reached;
+            return Diagram.reachable(diagram.startsOf(scope), node -> {
+                List<FlowNode> next = new ArrayList<>(linkedFrom(diagram, node));
+                diagram.flowsFrom(node).stream()
+                        .filter(flow -> !flow.equals(closed))
+                        .forEach(flow -> next.add(flow.getTarget()));
+                next.addAll(diagram.boundariesOf(node));
+                return next;
+            });
         }
     }
 }

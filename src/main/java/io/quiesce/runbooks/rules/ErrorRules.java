@@ -21,17 +21,20 @@ final class ErrorRules {
     private ErrorRules() {}
 
     static Stream<Breach> uncaughtError(Contents contents) {
-        return contents.all()
-                .filter(diagram -> contents.reached().contains(diagram.id()))
-                .flatMap(diagram -> diagram.all(FlowNode.class).flatMap(node -> raisedBy(contents, node)
-                        .filter(code -> !Caught.onTheWayUp(contents, diagram, node, event -> catches(event, code)))
-                        .map(code -> diagram.breach(
-                                Rule.UNCAUGHT_ERROR,
-                                node,
-                                "It may raise the error '%s', and nothing around it catches that: the run would stop with an incident."
-                                        .formatted(code),
-                                "Put it into a sub-process with an error boundary"
-                                        + " event that leads to Resolve failure."))));
+        return contents.elements(FlowNode.class).stream()
+                .filter(node -> contents.reached().contains(node.diagram().id()))
+                .flatMap(node -> uncaughtAt(contents, node.diagram(), node.element()));
+    }
+
+    private static Stream<Breach> uncaughtAt(Contents contents, Diagram diagram, FlowNode node) {
+        return raisedBy(contents, node)
+                .filter(code -> !Caught.onTheWayUp(contents, diagram, node, event -> catches(event, code)))
+                .map(code -> diagram.breach(
+                        Rule.UNCAUGHT_ERROR,
+                        node,
+                        "It may raise the error '%s', and nothing around it catches that: the run would stop with an incident."
+                                .formatted(code),
+                        "Put it into a sub-process with an error boundary event that leads to Resolve failure."));
     }
 
     /** Skips an incomplete deployment, because a missing or unreadable process may raise any error. */
@@ -39,35 +42,34 @@ final class ErrorRules {
         if (!contents.isWhole()) {
             return Stream.empty();
         }
-        Set<String> raised = new TreeSet<>(
-                contents.steps().all().stream().anyMatch(StepDescription::raisesStepFailed)
-                        ? Set.of(Failure.CODE)
-                        : Set.of());
-        contents.all()
-                .flatMap(diagram -> diagram.all(EndEvent.class))
-                .flatMap(ErrorRules::codesOf)
-                .forEach(raised::add);
-        return contents.all().flatMap(diagram -> diagram.all(Event.class)
-                .filter(event -> event instanceof BoundaryEvent || event instanceof StartEvent)
-                .flatMap(event -> codesOf(event)
-                        .filter(code -> !raised.contains(code))
-                        .map(code -> diagram.breach(
-                                Rule.UNKNOWN_ERROR,
-                                event,
-                                "It waits for the error '%s', which nothing raises.".formatted(code),
-                                "Wait for one of %s.".formatted(String.join(", ", raised))))));
+        Set<String> raised = new TreeSet<>();
+        if (contents.steps().all().stream().anyMatch(StepDescription::raisesStepFailed)) {
+            raised.add(Failure.CODE);
+        }
+        contents.elements(EndEvent.class).forEach(end -> codesOf(end.element()).forEach(raised::add));
+        return contents.elements(Event.class).stream()
+                .filter(event -> event.element() instanceof BoundaryEvent || event.element() instanceof StartEvent)
+                .flatMap(event -> neverRaised(event, raised));
+    }
+
+    private static Stream<Breach> neverRaised(Located<Event> event, Set<String> raised) {
+        return codesOf(event.element())
+                .filter(code -> !raised.contains(code))
+                .map(code -> event.breach(
+                        Rule.UNKNOWN_ERROR,
+                        "It waits for the error '%s', which nothing raises.".formatted(code),
+                        "Wait for one of %s.".formatted(String.join(", ", raised))));
     }
 
     private static Stream<String> raisedBy(Contents contents, FlowNode node) {
-        if (node instanceof ServiceTask task) {
-            return contents.step(task).filter(step -> step.raisesStepFailed() && !step.refusesOnly()).stream()
-                    .map(step -> Failure.CODE);
+        if (node instanceof ServiceTask task && contents.mayFail(task)) {
+            return Stream.of(Failure.CODE);
         }
         return node instanceof EndEvent end ? codesOf(end) : Stream.empty();
     }
 
     private static Stream<String> codesOf(FlowNode event) {
-        return Diagram.definitions(event, ErrorEventDefinition.class).stream()
+        return Diagram.definitions(event, ErrorEventDefinition.class)
                 .map(ErrorEventDefinition::getError)
                 .filter(error -> error != null)
                 .map(Error::getErrorCode)

@@ -1,6 +1,8 @@
 package io.quiesce.runbooks.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.camunda.feel.api.FeelEngineApi;
@@ -14,15 +16,24 @@ final class ExpressionRules {
     private ExpressionRules() {}
 
     static Stream<Breach> brokenExpression(Contents contents) {
-        return Stream.concat(
-                contents.all().flatMap(diagram -> Stream.concat(ofDiagram(diagram), ofConditions(diagram))),
-                contents.forms().stream().flatMap(ExpressionRules::ofForm));
+        List<Breach> breaches = new ArrayList<>();
+        for (Diagram diagram : contents.diagrams().values()) {
+            diagram.all(FlowElement.class)
+                    .flatMap(element -> ofElement(diagram, element))
+                    .forEach(breaches::add);
+            diagram.all(FlowElement.class)
+                    .flatMap(element -> ofConditions(diagram, element))
+                    .forEach(breaches::add);
+        }
+        for (ParsedForm form : contents.forms()) {
+            form.fields().stream().flatMap(field -> ofField(form, field)).forEach(breaches::add);
+        }
+        return breaches.stream();
     }
 
-    private static Stream<Breach> ofDiagram(Diagram diagram) {
-        return diagram.all(FlowElement.class).flatMap(element -> Stream.concat(
-                        Expressions.of(diagram, element).stream(), Expressions.ofMappings(element))
-                .flatMap(text -> ofExpression(diagram, element, text)));
+    private static Stream<Breach> ofElement(Diagram diagram, FlowElement element) {
+        return Stream.concat(Expressions.of(diagram, element).stream(), Expressions.ofMappings(element))
+                .flatMap(text -> ofExpression(diagram, element, text));
     }
 
     private static Stream<Breach> ofExpression(Diagram diagram, FlowElement element, String text) {
@@ -43,8 +54,8 @@ final class ExpressionRules {
     }
 
     /** A condition must be exactly one expression. Anything else yields a string, and the engine needs a boolean. */
-    private static Stream<Breach> ofConditions(Diagram diagram) {
-        return diagram.all(FlowElement.class).flatMap(element -> Expressions.conditionsOf(element)
+    private static Stream<Breach> ofConditions(Diagram diagram, FlowElement element) {
+        return Expressions.conditionsOf(element)
                 .filter(condition -> !Expressions.isScript(condition))
                 .map(condition -> condition.getTextContent().strip())
                 .filter(text -> Expressions.read(text).fault().isEmpty() && !Expressions.isOne(text))
@@ -52,17 +63,17 @@ final class ExpressionRules {
                         Rule.BROKEN_EXPRESSION,
                         element,
                         "The condition '%s' is a text, neither true nor false.".formatted(text),
-                        "Write all of it into one expression: ${variable} or ${variable == 'value'}.")));
+                        "Write all of it into one expression: ${variable} or ${variable == 'value'}."));
     }
 
-    private static Stream<Breach> ofForm(ParsedForm form) {
-        return form.fields().stream().flatMap(field -> expressions(field)
+    private static Stream<Breach> ofField(ParsedForm form, JsonNode field) {
+        return expressions(field)
                 .filter(text -> !FEEL.parseExpression(text.substring(1)).isSuccess())
                 .map(text -> form.breach(
                         Rule.BROKEN_EXPRESSION,
                         field,
                         "The FEEL expression '%s' cannot be read.".formatted(text),
-                        "Correct it; FEEL compares by a single '='.")));
+                        "Correct it; FEEL compares by a single '='."));
     }
 
     /** Returns the field's strings that begin with an equals sign, which form-js treats as expressions. */

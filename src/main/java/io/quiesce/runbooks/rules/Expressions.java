@@ -9,8 +9,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.impl.juel.AstEval;
 import org.camunda.bpm.impl.juel.Builder;
-import org.camunda.bpm.impl.juel.IdentifierNode;
-import org.camunda.bpm.impl.juel.Tree;
 import org.camunda.bpm.impl.juel.TreeBuilderException;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.ConditionalEventDefinition;
@@ -40,8 +38,17 @@ final class Expressions {
      */
     record ParsedExpression(Set<String> variables, Optional<String> fault, boolean callsMethod) {}
 
+    static boolean quotes(String text, String word) {
+        return text.contains('"' + word + '"') || text.contains("'" + word + "'");
+    }
+
     static boolean isPlain(String text) {
         return !text.contains("${") && !text.contains("#{");
+    }
+
+    /** Returns the name if the expression is nothing but one name, like the reference to a step. */
+    static Optional<String> soleName(String text) {
+        return StepReference.bean(text);
     }
 
     static ParsedExpression read(String text) {
@@ -62,11 +69,8 @@ final class Expressions {
     }
 
     private static Set<String> variables(Builder builder, String text) {
-        Tree tree = builder.build(text);
         Set<String> variables = new LinkedHashSet<>();
-        for (IdentifierNode identifier : tree.getIdentifierNodes()) {
-            variables.add(identifier.getName());
-        }
+        builder.build(text).getIdentifierNodes().forEach(identifier -> variables.add(identifier.getName()));
         return variables;
     }
 
@@ -130,7 +134,7 @@ final class Expressions {
     }
 
     /** Returns the conditions of a sequence flow or of a conditional event. */
-    static Stream<Expression> conditionsOf(FlowElement element) {
+    static Stream<Expression> conditionsOf(BaseElement element) {
         return element instanceof SequenceFlow flow
                 ? Stream.ofNullable(flow.getConditionExpression())
                 : element.getChildElementsByType(ConditionalEventDefinition.class).stream()
@@ -153,10 +157,9 @@ final class Expressions {
     /** Returns the expressions in an element's input and output parameters, and in a call's out mappings. */
     static Stream<String> ofMappings(BaseElement element) {
         return Stream.concat(
-                        Stream.concat(Diagram.inputs(element).values().stream(), Diagram.outputs(element).stream())
-                                .map(ModelElementInstance::getTextContent),
-                        Diagram.extensions(element, CamundaOut.class)
-                                .map(out -> Objects.requireNonNullElse(out.getCamundaSourceExpression(), "")))
+                        Diagram.parameters(element).map(ModelElementInstance::getTextContent),
+                        Diagram.extensions(element, CamundaOut.class).map(CamundaOut::getCamundaSourceExpression))
+                .filter(Objects::nonNull)
                 .map(String::strip)
                 .filter(text -> !isPlain(text));
     }

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.Activity;
-import org.camunda.bpm.model.bpmn.instance.BaseElement;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
@@ -23,7 +23,6 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
 final class FixedValues {
 
     private static final Pattern TEXT = Pattern.compile("[$#]\\{\\s*'([^'\\\\]*)'\\s*}");
-    private static final Pattern NAME = Pattern.compile("[$#]\\{\\s*(\\w+)\\s*}");
 
     private final Contents contents;
 
@@ -35,73 +34,66 @@ final class FixedValues {
     }
 
     /** A value, and the element of a diagram that gives it. */
-    record AssignedConstant(Diagram diagram, BaseElement where, String value) {}
+    record AssignedConstant(Located<?> where, String value) {}
 
     /** Returns the constants that a variable of a process may hold. */
     Stream<AssignedConstant> of(Diagram diagram, String variable) {
         return trace(diagram, variable, new HashSet<>()).distinct();
     }
 
-    /** Returns the variable's name if the expression is just one variable; otherwise empty. */
-    static Optional<String> variable(String expression) {
-        Matcher matcher = NAME.matcher(expression.strip());
-        return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
-    }
-
     private Stream<AssignedConstant> trace(Diagram diagram, String variable, Set<String> visited) {
         if (!visited.add(diagram.id() + " " + variable)) {
             return Stream.empty();
         }
-        return Stream.concat(
-                ofProcesses
-                        .computeIfAbsent(diagram.id(), any -> ofProcess(diagram))
-                        .getOrDefault(variable, List.of())
-                        .stream(),
-                contents.callsOf(diagram).stream().flatMap(call -> ofCall(call, variable, visited)));
+        Map<String, List<AssignedConstant>> own = ofProcesses.computeIfAbsent(diagram.id(), any -> ofProcess(diagram));
+        List<AssignedConstant> found = new ArrayList<>(own.getOrDefault(variable, List.of()));
+        for (Located<CallActivity> call : contents.callsOf(diagram)) {
+            Diagram.extensions(call.element(), CamundaIn.class)
+                    .forEach(in -> ofMapping(call, in, variable, visited).forEach(found::add));
+        }
+        return found.stream();
     }
 
     private static Map<String, List<AssignedConstant>> ofProcess(Diagram diagram) {
         Map<String, List<AssignedConstant>> given = new HashMap<>();
         diagram.all(FlowElement.class).forEach(element -> {
+            Located<?> where = new Located<>(diagram, element);
             // the inputs of a step are local to its task, and are checked there
             if (element instanceof Activity && !(element instanceof ServiceTask)) {
                 Diagram.inputs(element).forEach((name, input) -> ParameterRules.text(input)
-                        .ifPresent(text -> add(given, name, text, diagram, element)));
+                        .ifPresent(text -> add(given, name, text, where)));
             }
             Diagram.outputs(element)
-                    .forEach(output -> add(
-                            given, String.valueOf(output.getCamundaName()), output.getTextContent(), diagram, element));
+                    .forEach(output ->
+                            add(given, String.valueOf(output.getCamundaName()), output.getTextContent(), where));
         });
         return given;
     }
 
-    private static void add(
-            Map<String, List<AssignedConstant>> given, String name, String text, Diagram diagram, FlowElement element) {
+    private static void add(Map<String, List<AssignedConstant>> given, String name, String text, Located<?> where) {
         constant(text).filter(value -> !value.isBlank()).ifPresent(value -> given.computeIfAbsent(
                         name, any -> new ArrayList<>())
-                .add(new AssignedConstant(diagram, element, value)));
+                .add(new AssignedConstant(where, value)));
     }
 
-    private Stream<AssignedConstant> ofCall(PhaseCall call, String variable, Set<String> visited) {
-        return Diagram.extensions(call.activity(), CamundaIn.class).flatMap(in -> {
-            if (in.getCamundaVariables() != null) {
-                return trace(call.diagram(), variable, visited);
-            }
-            if (!variable.equals(in.getCamundaTarget())) {
-                return Stream.empty();
-            }
-            String expression = in.getCamundaSourceExpression();
-            if (expression == null) {
-                return in.getCamundaSource() == null
-                        ? Stream.empty()
-                        : trace(call.diagram(), in.getCamundaSource(), visited);
-            }
-            Optional<String> source = variable(expression);
-            return source.isPresent()
-                    ? trace(call.diagram(), source.get(), visited)
-                    : constant(expression).stream()
-                            .map(text -> new AssignedConstant(call.diagram(), call.activity(), text));
-        });
+    private Stream<AssignedConstant> ofMapping(
+            Located<CallActivity> call, CamundaIn in, String variable, Set<String> visited) {
+        if (in.getCamundaVariables() != null) {
+            return trace(call.diagram(), variable, visited);
+        }
+        if (!variable.equals(in.getCamundaTarget())) {
+            return Stream.empty();
+        }
+        String expression = in.getCamundaSourceExpression();
+        if (expression == null) {
+            return in.getCamundaSource() == null
+                    ? Stream.empty()
+                    : trace(call.diagram(), in.getCamundaSource(), visited);
+        }
+        Optional<String> source = Expressions.soleName(expression.strip());
+        return source.isPresent()
+                ? trace(call.diagram(), source.get(), visited)
+                : constant(expression).stream().map(text -> new AssignedConstant(call, text));
     }
 
     private static Optional<String> constant(String expression) {

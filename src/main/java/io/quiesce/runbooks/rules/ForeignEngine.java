@@ -24,8 +24,7 @@ final class ForeignEngine {
         return diagram.contains(OURS) || diagram.contains(OLD)
                 ? Optional.empty()
                 : ENGINES.entrySet().stream()
-                        .filter(engine -> diagram.contains('"' + engine.getKey() + '"')
-                                || diagram.contains("'" + engine.getKey() + "'"))
+                        .filter(engine -> Expressions.quotes(diagram, engine.getKey()))
                         .map(engine -> "%s (%s)".formatted(engine.getValue(), engine.getKey()))
                         .findFirst();
     }

@@ -47,14 +47,14 @@ final class FormRules {
     private FormRules() {}
 
     private static Stream<FormUse> uses(Contents contents) {
-        return contents.all().flatMap(diagram -> Stream.concat(diagram.all(UserTask.class), startsByPeople(diagram))
-                .map(node -> FormUse.at(diagram, node)));
+        return contents.all().flatMap(FormRules::usesIn);
     }
 
-    private static Stream<StartEvent> startsByPeople(Diagram diagram) {
+    private static Stream<FormUse> usesIn(Diagram diagram) {
         boolean isRunbook = ProcessRules.isRunbook(diagram);
-        return diagram.in(diagram.process(), StartEvent.class)
+        Stream<StartEvent> startsByPeople = diagram.in(diagram.process(), StartEvent.class)
                 .filter(start -> isRunbook && start.getEventDefinitions().isEmpty());
+        return Stream.concat(diagram.all(UserTask.class), startsByPeople).map(node -> FormUse.at(diagram, node));
     }
 
     static Stream<Breach> missingForm(Contents contents) {
@@ -74,12 +74,11 @@ final class FormRules {
 
     /** Reports start forms that submit a misspelled or reserved variable, or lack a required one. */
     static Stream<Breach> startFormMisfit(Contents contents) {
-        return uses(contents).filter(use -> use.node() instanceof StartEvent).flatMap(use -> misfits(contents, use)
-                .map(problem -> FormSentences.startMisfit(use, problem)));
+        return uses(contents).filter(use -> use.node() instanceof StartEvent).flatMap(use -> misfits(contents, use));
     }
 
     /** An editor may add fields, as long as no step uses the same name for something else. */
-    private static Stream<String> misfits(Contents contents, FormUse use) {
+    private static Stream<Breach> misfits(Contents contents, FormUse use) {
         RunbookStartVariables start =
                 contents.originals().startOf(use.diagram().id()).orElse(null);
         ParsedForm form = contents.form(use.ref()).orElse(null);
@@ -89,20 +88,20 @@ final class FormRules {
         Set<String> notGiven = new TreeSet<>(start.required());
         notGiven.addAll(start.optional());
         notGiven.removeAll(form.keys());
-        return Stream.concat(
-                form.keys().stream()
-                        .sorted()
-                        .filter(key -> !start.takes(key))
-                        .flatMap(key -> ofEditor(contents, form, key, notGiven)),
-                notGiven.stream().filter(start.required()::contains).map(key -> FormSentences.missingKey(form, key)));
-    }
-
-    private static Stream<String> ofEditor(Contents contents, ParsedForm form, String key, Set<String> notGiven) {
-        Optional<String> meant = Names.surelyMeant(key, notGiven);
-        if (meant.isPresent()) {
-            return Stream.of(FormSentences.misspelledKey(form, key, meant.get()));
+        List<String> problems = new ArrayList<>();
+        Set<String> ofEditor = new TreeSet<>(form.keys());
+        ofEditor.removeIf(start::takes);
+        for (String key : ofEditor) {
+            Optional<String> meant = Names.surelyMeant(key, notGiven);
+            if (meant.isPresent()) {
+                problems.add(FormSentences.misspelledKey(form, key, meant.get()));
+            } else if (contents.isOfSteps(key)) {
+                problems.add(FormSentences.reservedKey(form, key));
+            }
         }
-        return contents.isOfSteps(key) ? Stream.of(FormSentences.reservedKey(form, key)) : Stream.empty();
+        notGiven.retainAll(start.required());
+        notGiven.forEach(key -> problems.add(FormSentences.missingKey(form, key)));
+        return problems.stream().map(problem -> FormSentences.startMisfit(use, problem));
     }
 
     static Stream<Breach> formReference(Contents contents) {
@@ -151,10 +150,10 @@ final class FormRules {
         return Optional.of(FormSentences.otherOptions(use, form, offered, choices));
     }
 
-    static Stream<Breach> fieldNotShown(Contents contents) {
-        return contents.forms().stream().flatMap(form -> form.fields().stream()
+    static Stream<Breach> fieldNotShown(ParsedForm form) {
+        return form.fields().stream()
                 .filter(field -> !isShown(field))
-                .map(field -> FormSentences.fieldNotShown(form, field, FIELD_TYPES)));
+                .map(field -> FormSentences.fieldNotShown(form, field, FIELD_TYPES));
     }
 
     private static boolean isShown(JsonNode field) {
@@ -166,13 +165,13 @@ final class FormRules {
         return field.path("type").asText();
     }
 
-    static Stream<Breach> textWithoutLimit(Contents contents) {
-        return contents.forms().stream().flatMap(form -> form.fields().stream()
+    static Stream<Breach> textWithoutLimit(ParsedForm form) {
+        return form.fields().stream()
                 .filter(field -> TYPED.contains(type(field)))
                 .filter(field -> {
                     int longest = field.path("validate").path("maxLength").asInt(Integer.MAX_VALUE);
                     return longest < 1 || longest > LONGEST;
                 })
-                .map(field -> FormSentences.textWithoutLimit(form, field, LONGEST)));
+                .map(field -> FormSentences.textWithoutLimit(form, field, LONGEST));
     }
 }

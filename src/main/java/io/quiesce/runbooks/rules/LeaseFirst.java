@@ -1,8 +1,6 @@
 package io.quiesce.runbooks.rules;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.EventBasedGateway;
@@ -19,35 +17,24 @@ final class LeaseFirst {
     private LeaseFirst() {}
 
     /** A runbook that takes no lease at all breaks another rule. */
-    static Stream<Breach> leaseNotFirst(Contents contents) {
-        return contents.all().filter(ProcessRules::isRunbook).flatMap(diagram -> {
-            Set<FlowNode> start = startOf(diagram);
-            return Stream.concat(
-                    start.stream().flatMap(node -> tooEarly(diagram, node)),
-                    start.stream()
-                            .filter(ProcessRules::isTakeLease)
-                            .flatMap(lease -> secondLeases(diagram, lease))
-                            .distinct());
-        });
+    static Stream<Breach> leaseNotFirst(Diagram diagram) {
+        Set<FlowNode> start = startOf(diagram);
+        return Stream.concat(
+                start.stream().flatMap(node -> tooEarly(diagram, node)),
+                start.stream()
+                        .filter(ProcessRules::isTakeLease)
+                        .flatMap(lease -> secondLeases(diagram, lease))
+                        .distinct());
     }
 
     /** Returns the elements from the start up to and including the first one that does something. */
     private static Set<FlowNode> startOf(Diagram diagram) {
-        Set<FlowNode> start = new LinkedHashSet<>();
-        Deque<FlowNode> open =
-                new ArrayDeque<>(diagram.in(diagram.process(), StartEvent.class).toList());
-        while (!open.isEmpty()) {
-            FlowNode node = open.pop();
-            if (!start.add(node)) {
-                continue;
+        return Diagram.reachable(diagram.startsOf(diagram.process()), node -> {
+            if (node instanceof SubProcess) {
+                return diagram.startsOf(node);
             }
-            if (node instanceof SubProcess inner) {
-                open.addAll(diagram.in(inner, StartEvent.class).toList());
-            } else if (onlyLeadsOn(node)) {
-                open.addAll(diagram.after(node));
-            }
-        }
-        return start;
+            return onlyLeadsOn(node) ? diagram.after(node) : List.of();
+        });
     }
 
     private static boolean onlyLeadsOn(FlowNode node) {

@@ -6,13 +6,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.camunda.bpm.model.bpmn.instance.Activity;
 import org.camunda.bpm.model.bpmn.instance.CatchEvent;
 import org.camunda.bpm.model.bpmn.instance.Definitions;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.MessageEventDefinition;
-import org.camunda.bpm.model.bpmn.instance.MultiInstanceLoopCharacteristics;
 import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.SignalEventDefinition;
@@ -23,34 +21,21 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaInputParameter;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that each text fits its database column. Otherwise a run would stop when it reaches the element. */
-final class Lengths {
+/** Checks that the texts of an element fit their database columns. Otherwise a run would stop there. */
+record Lengths(String file, String elementId, List<Breach> breaches) {
 
     private static final Pattern EXPRESSION = Pattern.compile("[$#]\\{[^}]*}");
 
     /** The engine appends this suffix to the id of a multi-instance activity. */
     private static final String REPEATED = "#multiInstanceBody";
 
-    private final String file;
-    private final String elementId;
-    private final List<Breach> breaches;
-
-    /** Checks the texts of one element, and adds to the given breaches. */
-    private Lengths(String file, String elementId, List<Breach> breaches) {
-        this.file = file;
-        this.elementId = elementId;
-        this.breaches = breaches;
-    }
-
     static Stream<Breach> textTooLong(Contents contents) {
         List<Breach> breaches = new ArrayList<>();
         contents.files().forEach(file -> new Lengths(file, "", breaches).check(StoredTextKind.FILE_NAME, file));
         contents.all().forEach(diagram -> new Lengths(diagram.file(), diagram.id(), breaches)
                 .checkProcess(diagram.process()));
-        for (Diagram diagram : contents.diagrams().values()) {
-            for (FlowElement element : diagram.all(FlowElement.class).toList()) {
-                new Lengths(diagram.file(), element.getId(), breaches).checkElement(contents, element);
-            }
+        for (Located<FlowElement> at : contents.elements(FlowElement.class)) {
+            new Lengths(at.diagram().file(), at.element().getId(), breaches).checkElement(contents, at.element());
         }
         contents.forms().forEach(form -> new Lengths(form.file(), form.id(), breaches).checkForm(form));
         return breaches.stream().distinct();
@@ -90,7 +75,8 @@ final class Lengths {
     }
 
     private void checkElement(Contents contents, FlowElement element) {
-        check(StoredTextKind.ELEMENT_ID, storedId(element));
+        boolean isRepeated = Diagram.loops(element).findAny().isPresent();
+        check(StoredTextKind.ELEMENT_ID, isRepeated ? elementId + REPEATED : elementId);
         if (element instanceof FlowNode) {
             check(StoredTextKind.ELEMENT_NAME, element.getName());
         }
@@ -111,15 +97,15 @@ final class Lengths {
     }
 
     private void checkEvent(CatchEvent event) {
-        Diagram.definitions(event, MessageEventDefinition.class).stream()
+        Diagram.definitions(event, MessageEventDefinition.class)
                 .map(MessageEventDefinition::getMessage)
                 .filter(Objects::nonNull)
                 .forEach(message -> check(StoredTextKind.EVENT_NAME, message.getName()));
-        Diagram.definitions(event, SignalEventDefinition.class).stream()
+        Diagram.definitions(event, SignalEventDefinition.class)
                 .map(SignalEventDefinition::getSignal)
                 .filter(Objects::nonNull)
                 .forEach(signal -> check(StoredTextKind.EVENT_NAME, signal.getName()));
-        Diagram.definitions(event, TimerEventDefinition.class).stream()
+        Diagram.definitions(event, TimerEventDefinition.class)
                 .flatMap(timer -> Stream.of(timer.getTimeDate(), timer.getTimeDuration(), timer.getTimeCycle()))
                 .filter(Objects::nonNull)
                 // the engine stores a timer's expression itself, so its length counts
@@ -143,14 +129,6 @@ final class Lengths {
     private void checkVariable(@Nullable String name, @Nullable String value) {
         check(StoredTextKind.VARIABLE_NAME, name);
         check(StoredTextKind.VALUE, value);
-    }
-
-    private static String storedId(FlowElement element) {
-        return element instanceof Activity activity
-                        && !activity.getChildElementsByType(MultiInstanceLoopCharacteristics.class)
-                                .isEmpty()
-                ? element.getId() + REPEATED
-                : element.getId();
     }
 
     /** {@link ParameterRules} reports a value that the step refuses, with a more precise message. */

@@ -35,12 +35,11 @@ final class LiveVariables {
 
     private final Map<SequenceFlow, Set<String>> read = new HashMap<>();
     private final Map<FlowNode, Set<String>> set = new HashMap<>();
-    private final Map<String, List<PhaseCall>> calls = new HashMap<>();
+    private final Map<String, List<Located<CallActivity>>> calls = new HashMap<>();
     private boolean changed;
 
     LiveVariables(Contents contents) {
         this.contents = contents;
-        contents.all().forEach(diagram -> before.put(diagram.id(), new HashMap<>()));
         do {
             changed = false;
             contents.all().forEach(this::round);
@@ -93,9 +92,9 @@ final class LiveVariables {
                     : afterAnyExit(diagram, inner);
         }
         Set<String> live = new HashSet<>();
-        for (PhaseCall call : calls.computeIfAbsent(diagram.id(), any -> contents.callsOf(diagram))) {
-            Set<String> later = afterAnyExit(call.diagram(), call.activity());
-            Diagram.extensions(call.activity(), CamundaOut.class)
+        for (Located<CallActivity> call : calls.computeIfAbsent(diagram.id(), any -> contents.callsOf(diagram))) {
+            Set<String> later = afterAnyExit(call.diagram(), call.element());
+            Diagram.extensions(call.element(), CamundaOut.class)
                     .filter(out -> later.contains(String.valueOf(out.getCamundaTarget())))
                     .forEach(out -> live.addAll(source(out.getCamundaSource(), out.getCamundaSourceExpression())));
         }
@@ -163,8 +162,7 @@ final class LiveVariables {
                     .filter(name -> name != null)
                     .forEach(set::add);
         } else if (node instanceof EndEvent end) {
-            ExtensionProperty.of(end, "sets").ifPresent(sets -> set.add(Outcomes.variable(end)));
-            if (diagram.ends().anyMatch(end::equals)) {
+            if (ExtensionProperty.of(end, "sets").isPresent() || diagram.ends().anyMatch(end::equals)) {
                 set.add(Outcomes.variable(end));
             }
         }

@@ -1,10 +1,13 @@
 package io.quiesce.runbooks.rules;
 
+import static io.quiesce.runbooks.rules.Expressions.quotes;
+
 import io.quiesce.runbooks.files.ExtensionProperty;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.ErrorEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;
@@ -31,14 +34,14 @@ final class Outcomes {
     }
 
     private static Stream<Breach> unknownOutcomes(Contents contents, Diagram diagram) {
-        boolean setsUsual = diagram.ends().anyMatch(end -> isUnderstood(value(end), List.of()));
+        boolean setsUsual = diagram.ends().anyMatch(end -> isUnderstood(end, List.of()));
         List<List<String>> readers = contents.callsOf(diagram).stream()
                 .map(Outcomes::readers)
                 .filter(texts -> setsUsual || !texts.isEmpty())
                 .toList();
         return diagram.ends()
                 .filter(end -> !Diagram.has(end, ErrorEventDefinition.class))
-                .filter(end -> !readers.stream().allMatch(texts -> isUnderstood(value(end), texts)))
+                .filter(end -> !readers.stream().allMatch(texts -> isUnderstood(end, texts)))
                 .map(end -> diagram.breach(
                         Rule.UNKNOWN_OUTCOME,
                         end,
@@ -53,7 +56,7 @@ final class Outcomes {
     }
 
     /** Returns the caller's expressions that read the outcome of the call. */
-    private static List<String> readers(PhaseCall call) {
+    private static List<String> readers(Located<CallActivity> call) {
         List<String> targets = takenBack(call);
         return call.diagram()
                 .all(FlowElement.class)
@@ -63,18 +66,16 @@ final class Outcomes {
     }
 
     /** Returns the caller's variables that receive the outcome through out mappings. */
-    static List<String> takenBack(PhaseCall call) {
-        return Diagram.extensions(call.activity(), CamundaOut.class)
+    static List<String> takenBack(Located<CallActivity> call) {
+        return Diagram.extensions(call.element(), CamundaOut.class)
                 .filter(out -> OUTCOME.equals(out.getCamundaSource()))
                 .map(CamundaOut::getCamundaTarget)
                 .toList();
     }
 
-    private static boolean isUnderstood(Optional<String> outcome, List<String> readers) {
-        return outcome.filter(word -> USUAL.contains(word)
-                        || readers.stream()
-                                .anyMatch(text -> text.contains("'" + word + "'") || text.contains('"' + word + '"')))
-                .isPresent();
+    private static boolean isUnderstood(EndEvent end, List<String> readers) {
+        return value(end).stream()
+                .anyMatch(word -> USUAL.contains(word) || readers.stream().anyMatch(text -> quotes(text, word)));
     }
 
     /** Returns the variable that an end event names in {@code sets}, or else {@code outcome}. */

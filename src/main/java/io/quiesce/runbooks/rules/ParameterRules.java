@@ -4,7 +4,6 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.FactSyntax;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.work.InputKind;
-import io.quiesce.work.StepDescription;
 import io.quiesce.work.StepInput;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -16,8 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.camunda.bpm.model.bpmn.instance.BaseElement;
-import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaInputParameter;
 
 /** Checks the literal inputs of steps, whether from task parameters or from variables with a fixed value. */
@@ -28,19 +25,16 @@ final class ParameterRules {
 
     private ParameterRules() {}
 
-    static Stream<Breach> unknownParameter(Contents contents) {
-        return contents.stepTasks().flatMap(use -> Diagram.inputs(use.task()).keySet().stream()
-                .filter(name -> use.step().input(name).isEmpty())
+    static Stream<Breach> unknownParameter(StepTask use) {
+        List<String> known = use.step().inputs().stream().map(StepInput::name).toList();
+        return Diagram.inputs(use.task()).keySet().stream()
+                .filter(name -> !known.contains(name))
                 .map(name -> use.breach(
                         Rule.UNKNOWN_PARAMETER,
                         "The step '%s' knows no parameter '%s'; it knows %s."
-                                .formatted(use.step().name(), name, inputNames(use.step())),
-                        "Remove it or correct its name.")));
-    }
-
-    private static String inputNames(StepDescription step) {
-        List<String> names = step.inputs().stream().map(StepInput::name).toList();
-        return names.isEmpty() ? "none" : String.join(", ", names);
+                                .formatted(
+                                        use.step().name(), name, known.isEmpty() ? "none" : String.join(", ", known)),
+                        "Remove it or correct its name."));
     }
 
     static Stream<Breach> refusedValue(Contents contents) {
@@ -51,17 +45,15 @@ final class ParameterRules {
                         refusedTogether(contents, ParameterRules::actAsRead),
                         drainLimits(contents))
                 .flatMap(Function.identity())
-                .map(given -> given.breach(
-                        Rule.REFUSED_VALUE, given.why() + ".", "Give it a value of the form that it needs."));
+                .map(given -> given.where()
+                        .breach(Rule.REFUSED_VALUE, given.why() + ".", "Give it a value of the form that it needs."));
     }
 
     /** Refuses a reserved name for a step's result. The result would be mistaken for Quiesce's own variable. */
     private static Optional<String> takenName(Contents contents, StepInput input, String name) {
-        return input.kind() == InputKind.NAME
-                        && (FactSyntax.TAKEN.contains(name)
-                                || Variables.ALWAYS.contains(name)
-                                || Outcomes.OUTCOME.equals(name)
-                                || contents.isOfSteps(name))
+        boolean isReserved =
+                FactSyntax.TAKEN.contains(name) || Variables.ALWAYS.contains(name) || Outcomes.OUTCOME.equals(name);
+        return input.kind() == InputKind.NAME && (isReserved || contents.isOfSteps(name))
                 ? Optional.of("'%s' is '%s', a name that Quiesce uses for itself".formatted(input.name(), name))
                 : Optional.empty();
     }
@@ -82,7 +74,6 @@ final class ParameterRules {
                 .flatMap(diagram -> values.of(diagram, DRAIN_LIMIT))
                 .filter(given -> isOutOfRange(given.value()))
                 .map(given -> new RefusedInput(
-                        given.diagram(),
                         given.where(),
                         "'%s' is '%s', expected more than nothing and %d days at the most"
                                 .formatted(DRAIN_LIMIT, given.value(), LONGEST_DRAIN.toDays())))
@@ -103,8 +94,8 @@ final class ParameterRules {
     private static Stream<RefusedInput> refusedTogether(
             Contents contents, Function<StepTask, Optional<String>> refusal) {
         return contents.stepTasks()
-                .flatMap(use ->
-                        refusal.apply(use).map(why -> new RefusedInput(use.diagram(), use.task(), why)).stream());
+                .map(use -> refusal.apply(use).map(why -> new RefusedInput(use, why)))
+                .flatMap(Optional::stream);
     }
 
     /** Returns the task's inputs that are constants and valid. */
@@ -121,7 +112,8 @@ final class ParameterRules {
     /** The run's cluster is not known yet, so it is enough that one possible cluster has the selected nodes. */
     static Stream<Breach> unknownNodes(Contents contents) {
         return refusedInputs(contents, (diagram, input, value) -> selectsNothing(contents, diagram, input, value))
-                .map(given -> given.breach(Rule.UNKNOWN_NODES, given.why(), "Select nodes that the inventory has."));
+                .map(given ->
+                        given.where().breach(Rule.UNKNOWN_NODES, given.why(), "Select nodes that the inventory has."));
     }
 
     /** Skips the inventory check if no cluster has the runbook's stack. That runbook cannot be started anyway. */
@@ -148,21 +140,24 @@ final class ParameterRules {
     }
 
     /** A refused value: the element that supplies it, and the reason. */
-    private record RefusedInput(Diagram diagram, BaseElement where, String why) {
-        Breach breach(Rule rule, String problem, String remedy) {
-            return diagram.breach(rule, where, problem, remedy);
+    private record RefusedInput(Located<?> where, String why) {
+        RefusedInput(StepTask use, String why) {
+            this(new Located<>(use.diagram(), use.task()), why);
         }
     }
 
+    /** Checks the texts that tasks give to their steps, and the fixed values that reach a step through a variable. */
     private static Stream<RefusedInput> refusedInputs(Contents contents, InputRule refusal) {
         FixedValues values = new FixedValues(contents);
         Set<RefusedInput> refused = new LinkedHashSet<>();
         for (StepTask use : contents.stepTasks().toList()) {
             use.filledInputs().forEach((input, text) -> refusal.of(use.diagram(), input, text)
-                    .ifPresent(why -> refused.add(new RefusedInput(use.diagram(), use.task(), why))));
+                    .ifPresent(why -> refused.add(new RefusedInput(use, why))));
             for (StepInput input : use.step().inputs()) {
-                if (!hasOwn(use.task(), input.name())) {
-                    byVariable(values, use.diagram(), input, refusal).forEach(refused::add);
+                if (!Variables.hasOwn(use.task(), input.name())) {
+                    values.of(use.diagram(), input.name())
+                            .forEach(given -> refusal.of(use.diagram(), input, given.value())
+                                    .ifPresent(why -> refused.add(new RefusedInput(given.where(), why))));
                 }
             }
         }
@@ -174,17 +169,5 @@ final class ParameterRules {
         return input.getDomElement().getChildElements().isEmpty()
                 ? Optional.of(input.getTextContent())
                 : Optional.empty();
-    }
-
-    /** Checks the fixed values that reach a step's input through a variable. */
-    private static Stream<RefusedInput> byVariable(
-            FixedValues values, Diagram diagram, StepInput input, InputRule refusal) {
-        return values.of(diagram, input.name()).flatMap(given -> refusal.of(diagram, input, given.value()).stream()
-                .map(why -> new RefusedInput(given.diagram(), given.where(), why)));
-    }
-
-    /** Whether the task sets the input itself, rather than passing on the variable of the same name. */
-    private static boolean hasOwn(ServiceTask task, String name) {
-        return Diagram.inputs(task).containsKey(name) && !Variables.handsOn(task, name);
     }
 }

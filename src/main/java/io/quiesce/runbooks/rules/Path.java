@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param branches the parallel branches that the run is on, as {@code gateway>flow}
  * @param failed the steps of the activity in which a step has just failed
  * @param asked the forceful choice that awaits confirmation; null if none
- * @param answer the answer just given, as {@code process/task/choice>flow>flow}; null once the run has acted on it
+ * @param answer the answer just given; null once the run has acted on it
  */
 record Path(
         Set<String> done,
@@ -26,7 +26,7 @@ record Path(
         Set<String> branches,
         Set<String> failed,
         @Nullable String asked,
-        @Nullable String answer) {
+        @Nullable GivenAnswer answer) {
 
     /** Holds when a person has approved the latest plan. */
     static final String APPROVED = "a plan that a person has approved";
@@ -71,11 +71,7 @@ record Path(
     Path behind(Path before) {
         Set<String> still = difference(before.undone, done);
         still.removeIf(fact -> fact.startsWith(NOT_SEEN));
-        if (undone.containsAll(still)) {
-            return this;
-        }
-        still.addAll(undone);
-        return new Path(done, still, known, branches, failed, asked, answer);
+        return new Path(done, union(still, undone), known, branches, failed, asked, answer);
     }
 
     /** Clears the negative results of probes, because two people have seen them and agreed to go on. */
@@ -122,7 +118,7 @@ record Path(
         return new Path(done, undone, known, branches, failed, choice, answer);
     }
 
-    Path answered(String answer) {
+    Path answered(GivenAnswer answer) {
         return new Path(done, undone, known, branches, failed, asked, answer);
     }
 

@@ -62,11 +62,8 @@ final class PathEffects {
 
     /** At the start of a run nothing is done, and nothing is owed. */
     Path start(boolean makesPlan) {
-        Set<String> facts = new HashSet<>(settledBy(CLEAN_UP));
-        if (!makesPlan) {
-            facts.add(NO_PLAN);
-        }
-        return Path.START.with(facts);
+        Path start = Path.START.with(settledBy(CLEAN_UP));
+        return makesPlan ? start : start.with(Set.of(NO_PLAN));
     }
 
     private Set<String> settledBy(String bean) {
@@ -112,12 +109,6 @@ final class PathEffects {
         return contents.step(task).flatMap(step -> step.input(step.order().inOrder()));
     }
 
-    boolean mayFail(ServiceTask task) {
-        return contents.step(task)
-                .map(step -> step.raisesStepFailed() && !step.refusesOnly())
-                .orElse(false);
-    }
-
     /** A failed follow-up step still counts as settling, because a person learns of the failure. */
     Path afterFailure(ServiceTask task, Path path) {
         return Diagram.bean(task).map(bean -> path.with(settledBy(bean))).orElse(path);
@@ -132,28 +123,18 @@ final class PathEffects {
         Path after = path.forgetting(contents.setBy(task)).with(settledBy(step.bean()));
         Set<String> revoked = new HashSet<>(step.order().undoes());
         revoked.retainAll(needed);
-        if (isSurvey(step)) {
-            revoked.add(Path.APPROVED);
-        }
-        after = revoked.isEmpty() ? after : after.without(revoked);
-        after = isSurvey(step) ? after.with(Set.of(SURVEYED)) : after;
-        Path owing = step.order().owes().isEmpty() ? after : after.without(Set.of(settledFact(step.bean())));
+        after = after.without(revoked);
+        after = isSurvey(step) ? after.without(Set.of(Path.APPROVED)).with(Set.of(SURVEYED)) : after;
+        Set<String> settled = step.order().owes().isEmpty() ? Set.of() : Set.of(settledFact(step.bean()));
+        Path owing = after.without(settled);
         if (step.order().doneWhen().isEmpty()) {
             return List.of(needed.contains(step.bean()) ? owing.with(Set.of(step.bean())) : owing);
         }
+        Set<String> finished = Set.of(step.bean(), Path.NOT_SEEN + step.bean());
         // a probe that reports its work as done owes no follow-up step
         return List.of(
-                after.with(factsOfFinishedProbe(step)).knowing(step.order().done(true)),
-                owing.without(Set.of(step.bean(), Path.NOT_SEEN + step.bean()))
-                        .knowing(step.order().done(false)));
-    }
-
-    private static Set<String> factsOfFinishedProbe(StepDescription step) {
-        Set<String> facts = new HashSet<>(Set.of(step.bean(), Path.NOT_SEEN + step.bean()));
-        if (!step.order().owes().isEmpty()) {
-            facts.add(settledFact(step.bean()));
-        }
-        return facts;
+                after.with(finished).with(settled).knowing(step.order().done(true)),
+                owing.without(finished).knowing(step.order().done(false)));
     }
 
     /** A fork starts the first step of every branch, so no other branch still owes those steps. */
@@ -169,7 +150,7 @@ final class PathEffects {
                 Diagram.bean(task).ifPresent(bean -> begun.addAll(settledBy(bean)));
             }
         }
-        return begun.isEmpty() ? path : path.with(begun);
+        return path.with(begun);
     }
 
     /** Returns the path after a user task, one for each choice. */
@@ -183,7 +164,7 @@ final class PathEffects {
         for (String choice : question.choices()) {
             Path answered = values.pathAfter(task, path, submitted.knowing(Map.of("decision", choice)))
                     .failing(Set.of())
-                    .answered(diagram.id() + "/" + task.getId() + "/" + choice);
+                    .answered(new GivenAnswer(diagram.id(), task.getId(), choice, List.of()));
             answers.add(afterDecision(question, choice, path, answered));
         }
         return answers;
@@ -230,8 +211,7 @@ final class PathEffects {
 
     /** Whether an activity contains a step that must handle groups of nodes one after the other. */
     boolean isInOrder(Diagram diagram, FlowNode activity) {
-        return contents.tasksWithin(diagram, activity)
-                .flatMap(task -> contents.step(task).stream())
+        return contents.stepsWithin(diagram, activity)
                 .anyMatch(step -> !step.order().inOrder().isEmpty());
     }
 }

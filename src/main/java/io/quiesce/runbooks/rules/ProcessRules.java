@@ -65,16 +65,19 @@ final class ProcessRules {
     }
 
     static Stream<Breach> decisionNotLocal(Contents contents) {
-        return contents.all().flatMap(diagram -> diagram.all(UserTask.class)
-                .filter(task -> ExtensionProperty.of(task, "choices").isPresent())
-                .flatMap(task -> Stream.of("decision", "comment")
-                        .filter(variable -> !Diagram.inputs(task).containsKey(variable))
-                        .map(variable -> diagram.breach(
-                                Rule.DECISION_NOT_LOCAL,
-                                task,
-                                "The task has choices, but no '%s' of its own, so that it would read the answer of an earlier task."
-                                        .formatted(variable),
-                                "Give it an empty input parameter '%s'.".formatted(variable)))));
+        return contents.elements(UserTask.class).stream()
+                .filter(task -> ExtensionProperty.of(task.element(), "choices").isPresent())
+                .flatMap(ProcessRules::missingLocals);
+    }
+
+    private static Stream<Breach> missingLocals(Located<UserTask> task) {
+        return Stream.of("decision", "comment")
+                .filter(variable -> !Diagram.inputs(task.element()).containsKey(variable))
+                .map(variable -> task.breach(
+                        Rule.DECISION_NOT_LOCAL,
+                        "The task has choices, but no '%s' of its own, so that it would read the answer of an earlier task."
+                                .formatted(variable),
+                        "Give it an empty input parameter '%s'.".formatted(variable)));
     }
 
     private static boolean isBlank(@Nullable String text) {

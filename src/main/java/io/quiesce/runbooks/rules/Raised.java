@@ -2,6 +2,7 @@ package io.quiesce.runbooks.rules;
 
 import io.quiesce.work.Failure;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.Error;
 import org.camunda.bpm.model.bpmn.instance.ErrorEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.Escalation;
@@ -19,19 +20,12 @@ record Raised(boolean isError, String code) {
 
     /** Returns the error or escalation that an event catches or throws; empty for other events. */
     static Optional<Raised> of(FlowNode event) {
-        Optional<Raised> error = Diagram.definitions(event, ErrorEventDefinition.class).stream()
-                .map(definition -> new Raised(
-                        true,
-                        Optional.ofNullable(definition.getError())
-                                .map(Error::getErrorCode)
-                                .orElse("")))
-                .findFirst();
-        return error.or(() -> Diagram.definitions(event, EscalationEventDefinition.class).stream()
-                .map(definition -> new Raised(
-                        false,
-                        Optional.ofNullable(definition.getEscalation())
-                                .map(Escalation::getEscalationCode)
-                                .orElse("")))
-                .findFirst());
+        Stream<Raised> errors = Diagram.definitions(event, ErrorEventDefinition.class)
+                .map(one -> Optional.ofNullable(one.getError()).map(Error::getErrorCode))
+                .map(code -> new Raised(true, code.orElse("")));
+        Stream<Raised> escalations = Diagram.definitions(event, EscalationEventDefinition.class)
+                .map(one -> Optional.ofNullable(one.getEscalation()).map(Escalation::getEscalationCode))
+                .map(code -> new Raised(false, code.orElse("")));
+        return Stream.concat(errors, escalations).findFirst();
     }
 }

@@ -63,9 +63,7 @@ final class ReadFiles {
     /** Whether an unreadable file mentions this id, or is named after it. */
     boolean mayHold(String id) {
         return unread.entrySet().stream()
-                .anyMatch(file -> stem(file.getKey()).equals(id)
-                        || file.getValue().contains('"' + id + '"')
-                        || file.getValue().contains("'" + id + "'"));
+                .anyMatch(file -> stem(file.getKey()).equals(id) || Expressions.quotes(file.getValue(), id));
     }
 
     private static String stem(String file) {

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.rules;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +42,7 @@ public record ReviewedException(String file, String element, String name, Rule r
     /** Returns the exceptions of a deployment, in the order of its diagrams. */
     public static List<ReviewedException> in(Submission submission) {
         return submission.files().values().stream().anyMatch(file -> mentionsException(file.text()))
-                ? in(new ReadFiles(submission).diagrams().values().stream())
+                ? in(new ReadFiles(submission).diagrams().values())
                 : List.of();
     }
 
@@ -49,9 +50,12 @@ public record ReviewedException(String file, String element, String name, Rule r
         return text.toLowerCase(Locale.ROOT).contains(BEGINNING.toLowerCase(Locale.ROOT));
     }
 
-    static List<ReviewedException> in(Stream<Diagram> diagrams) {
-        return diagrams.flatMap(diagram -> annotations(diagram).flatMap(annotation -> of(diagram, annotation).stream()))
-                .toList();
+    static List<ReviewedException> in(Iterable<Diagram> diagrams) {
+        List<ReviewedException> found = new ArrayList<>();
+        for (Diagram diagram : diagrams) {
+            annotations(diagram).forEach(annotation -> found.addAll(of(diagram, annotation)));
+        }
+        return found;
     }
 
     private static Stream<TextAnnotation> annotations(Diagram diagram) {
@@ -95,8 +99,9 @@ public record ReviewedException(String file, String element, String name, Rule r
     }
 
     /** Reports annotations that look like an exception but are not a valid one. */
-    static Stream<Breach> broken(Contents contents) {
-        return contents.all().flatMap(diagram -> annotations(diagram)
+    static Stream<Breach> broken(Diagram diagram) {
+        List<String> rules = POSSIBLE.stream().map(Rule::id).toList();
+        return annotations(diagram)
                 // a file may hold several processes
                 .filter(annotation -> diagram.process().equals(processOf(annotation)))
                 .filter(annotation -> of(diagram, annotation).isEmpty())
@@ -106,8 +111,7 @@ public record ReviewedException(String file, String element, String name, Rule r
                         "The text '%s' names no rule that has exceptions, or no reason, or is connected with no element."
                                 .formatted(text(annotation)),
                         "Write 'Exception to RULE: REASON' with one of %s, and connect the text with the element."
-                                .formatted(String.join(
-                                        ", ", POSSIBLE.stream().map(Rule::id).toList())))));
+                                .formatted(String.join(", ", rules))));
     }
 
     private static @Nullable ModelElementInstance processOf(TextAnnotation annotation) {

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** The rules for deployments. Each has a paragraph in {@code docs/rules.md} under its id. */
 @SuppressWarnings("ImmutableEnumChecker")
 public enum Rule {
-    UNREADABLE_FILE(Contents::unreadable),
+    UNREADABLE_FILE(contents -> contents.read().breaches().stream()),
     TENANT_GIVEN(Contents::tenant),
     NO_RUNBOOK(CallRules::noRunbook),
     STARTABLE_PHASE(ProcessRules::startablePhase),
@@ -18,9 +18,9 @@ public enum Rule {
     HISTORY_TIME_TO_LIVE(ProcessRules::historyTimeToLive),
     TEXT_TOO_LONG(Lengths::textTooLong),
     UNKNOWN_STEP(StepRules::unknownStep),
-    FOREIGN_CODE(StepRules::foreignCode),
+    FOREIGN_CODE(contents -> contents.all().flatMap(StepRules::foreignCode)),
     ASYNC_BEFORE(StepRules::asyncBefore),
-    UNKNOWN_PARAMETER(ParameterRules::unknownParameter),
+    UNKNOWN_PARAMETER(contents -> contents.stepTasks().flatMap(ParameterRules::unknownParameter)),
     MISSING_PARAMETER(VariableRules::missingParameter),
     REFUSED_VALUE(ParameterRules::refusedValue),
     UNKNOWN_NODES(ParameterRules::unknownNodes),
@@ -31,8 +31,8 @@ public enum Rule {
     ABANDONMENT_IGNORED(Abandonment::ignored),
     UNCAUGHT_ERROR(ErrorRules::uncaughtError),
     UNKNOWN_ERROR(ErrorRules::unknownError),
-    ENDLESS_WAIT(WaitRules::endlessWait),
-    LEASE_NOT_FIRST(LeaseFirst::leaseNotFirst),
+    ENDLESS_WAIT(contents -> contents.all().flatMap(WaitRules::endlessWait)),
+    LEASE_NOT_FIRST(contents -> contents.all().filter(ProcessRules::isRunbook).flatMap(LeaseFirst::leaseNotFirst)),
     PLAN_NOT_APPROVED(Rule::byPaths),
     FORCE_NOT_CONFIRMED(Rule::byPaths),
     STEP_TOO_EARLY(Rule::byPaths),
@@ -40,14 +40,14 @@ public enum Rule {
     DONE_UNSEEN(Rule::byPaths),
     ANSWERS_NOT_TOLD_APART(Rule::byPaths),
     TOO_MANY_PATHS(Rule::byPaths),
-    BROKEN_EXCEPTION(ReviewedException::broken),
+    BROKEN_EXCEPTION(contents -> contents.all().flatMap(ReviewedException::broken)),
     DECISION_NOT_LOCAL(ProcessRules::decisionNotLocal),
     MISSING_FORM(FormRules::missingForm),
     START_FORM_MISFIT(FormRules::startFormMisfit),
     FORM_REFERENCE(FormRules::formReference),
     CHOICES_NOT_OFFERED(FormRules::choicesNotOffered),
-    FIELD_NOT_SHOWN(FormRules::fieldNotShown),
-    TEXT_WITHOUT_LIMIT(FormRules::textWithoutLimit),
+    FIELD_NOT_SHOWN(contents -> contents.forms().stream().flatMap(FormRules::fieldNotShown)),
+    TEXT_WITHOUT_LIMIT(contents -> contents.forms().stream().flatMap(FormRules::textWithoutLimit)),
 
     /** Checked by {@code EngineFaults}, because it needs a running engine. */
     REFUSED_BY_ENGINE(contents -> Stream.empty());

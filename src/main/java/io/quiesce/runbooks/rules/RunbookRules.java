@@ -27,7 +27,8 @@ public final class RunbookRules implements DeploymentRules {
         List<Breach> breaches = Stream.of(Rule.values())
                 .flatMap(rule -> rule.breaches(contents))
                 .toList();
-        List<ReviewedException> exceptions = ReviewedException.in(contents.all());
+        List<ReviewedException> exceptions =
+                ReviewedException.in(contents.diagrams().values());
         return Stream.concat(breaches.stream(), Safety.of(contents, breaches).stream())
                 .filter(breach -> exceptions.stream().noneMatch(exception -> exception.allows(breach)))
                 .distinct()

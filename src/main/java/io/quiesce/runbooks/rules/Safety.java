@@ -2,6 +2,7 @@ package io.quiesce.runbooks.rules;
 
 import io.quiesce.work.StepDescription;
 import io.quiesce.work.StepOrder;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -14,7 +15,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
-import org.camunda.bpm.model.bpmn.instance.MultiInstanceLoopCharacteristics;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaInputParameter;
@@ -65,18 +65,21 @@ final class Safety {
         List<Breach> broken = others.stream()
                 .filter(breach -> MISLEADING.contains(breach.rule()))
                 .toList();
-        Safety safety = new Safety(contents, broken);
+        return new Safety(contents, broken).check();
+    }
+
+    private List<Breach> check() {
         for (Diagram runbook : contents.all().filter(ProcessRules::isRunbook).toList()) {
-            safety.follow(runbook);
-            if (!safety.walk.followedEveryPath()) {
+            follow(runbook);
+            if (!walk.followedEveryPath()) {
                 return List.of(SafetySentences.tooManyPaths(runbook));
             }
         }
-        safety.checkOrder();
-        safety.checkConfirmations();
-        safety.walk.standstills().forEach(safety::reportStandstill);
-        safety.breaches.addAll(safety.answers.breaches());
-        return List.copyOf(safety.breaches);
+        checkOrder();
+        checkConfirmations();
+        walk.standstills().forEach((gateway, diagram) -> breaches.add(SafetySentences.standstill(diagram, gateway)));
+        breaches.addAll(answers.breaches());
+        return List.copyOf(breaches);
     }
 
     private void follow(Diagram runbook) {
@@ -103,7 +106,8 @@ final class Safety {
 
     private void checkElement(Diagram diagram, FlowNode node, Path path) {
         answers.ledTo(diagram, node, path);
-        if (isDoneAtOnce(node) && effects.isInOrder(diagram, node)) {
+        boolean isDoneAtOnce = Diagram.loops(node).anyMatch(loop -> !loop.isSequential());
+        if (isDoneAtOnce && effects.isInOrder(diagram, node)) {
             breaches.add(SafetySentences.allAtOnce(diagram, node));
         }
         if (node instanceof ServiceTask task) {
@@ -113,11 +117,6 @@ final class Safety {
         } else if (node instanceof EndEvent end) {
             checkEnd(diagram, end, path);
         }
-    }
-
-    private static boolean isDoneAtOnce(FlowNode node) {
-        return node.getChildElementsByType(MultiInstanceLoopCharacteristics.class).stream()
-                .anyMatch(loop -> !loop.isSequential());
     }
 
     private void checkStep(Diagram diagram, ServiceTask task, StepDescription step, Path path) {
@@ -130,7 +129,7 @@ final class Safety {
             breaches.add(SafetySentences.notConfirmed(diagram, task, order.force()));
         }
         order.needs().stream()
-                .filter(need -> need.stream().noneMatch(one -> path.has(one)))
+                .filter(need -> need.stream().noneMatch(path::has))
                 .forEach(need -> breaches.add(SafetySentences.tooEarly(diagram, task, stepNames(need))));
         effects.choice(task, path, walk.values())
                 .ifPresent(choice -> orderedVisits.add(new OrderedVisit(diagram, task, choice, path)));
@@ -163,12 +162,8 @@ final class Safety {
                 .filter(step -> !step.order().doneWhen().isEmpty())
                 // STEP_WITHOUT_ITS_END covers the steps that owe a follow-up
                 .filter(step -> step.order().owes().isEmpty())
-                .filter(step -> probeFoundUnfinished(path, step))
+                .filter(step -> path.undone().contains(Path.NOT_SEEN + step.bean()))
                 .forEach(step -> breaches.add(SafetySentences.doneUnseen(diagram, end, step)));
-    }
-
-    private static boolean probeFoundUnfinished(Path path, StepDescription step) {
-        return path.undone().contains(Path.NOT_SEEN + step.bean());
     }
 
     /** Reports confirmations without a request for force, unless the file already breaks FORCE_NOT_CONFIRMED. */
@@ -184,10 +179,6 @@ final class Safety {
         });
     }
 
-    private void reportStandstill(FlowNode gateway, Diagram diagram) {
-        breaches.add(SafetySentences.standstill(diagram, gateway));
-    }
-
     /** Reports choices that run out of order. Ignores an earlier choice that no path uses. */
     private void checkOrder() {
         Set<String> taken =
@@ -200,12 +191,11 @@ final class Safety {
     }
 
     private String stepNames(Collection<String> beans) {
-        return new TreeSet<>(beans)
-                .stream()
-                        .map(bean -> contents.steps()
-                                .find(bean)
-                                .map(StepDescription::name)
-                                .orElse(bean.replace(StepOrder.FORCE, "")))
-                        .collect(Collectors.joining("' or '"));
+        List<String> names = new ArrayList<>();
+        for (String bean : new TreeSet<>(beans)) {
+            Optional<StepDescription> step = contents.steps().find(bean);
+            names.add(step.map(StepDescription::name).orElse(bean.replace(StepOrder.FORCE, "")));
+        }
+        return String.join("' or '", names);
     }
 }

@@ -64,11 +64,13 @@ public record StartConditions(Set<String> fields, List<FixedNodes> nodes) {
 
     /** Returns a refusal if a step names a node that the cluster does not have. */
     public Optional<String> refusal(Cluster cluster) {
-        return nodes.stream()
-                .flatMap(fixed -> NodeSelector.unknownNodes(fixed.nodes(), cluster)
-                        .map(why -> "The step '%s' in the diagram of '%s' is for other nodes. %s"
-                                .formatted(fixed.step(), fixed.process(), why))
-                        .stream())
-                .findFirst();
+        for (FixedNodes fixed : nodes) {
+            Optional<String> why = NodeSelector.unknownNodes(fixed.nodes(), cluster);
+            if (why.isPresent()) {
+                return Optional.of("The step '%s' in the diagram of '%s' is for other nodes. %s"
+                        .formatted(fixed.step(), fixed.process(), why.get()));
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.runbooks.rules;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
@@ -24,9 +26,9 @@ final class StepRules {
     private StepRules() {}
 
     static Stream<Breach> unknownStep(Contents contents) {
-        return contents.all().flatMap(diagram -> diagram.all(ServiceTask.class)
-                .filter(task -> contents.step(task).isEmpty())
-                .map(task -> diagram.breach(Rule.UNKNOWN_STEP, task, problem(task), TEMPLATE)));
+        return contents.elements(ServiceTask.class).stream()
+                .filter(task -> contents.step(task.element()).isEmpty())
+                .map(task -> task.breach(Rule.UNKNOWN_STEP, problem(task.element()), TEMPLATE));
     }
 
     private static String problem(ServiceTask task) {
@@ -45,8 +47,7 @@ final class StepRules {
                 .map(use -> use.task().isCamundaAsyncBefore()
                         ? use.breach(
                                 Rule.ASYNC_BEFORE,
-                                "Take lease is asynchronous, so that whoever starts a run is not told that it is"
-                                        + " refused.",
+                                "Take lease is asynchronous, so that whoever starts a run is not told that it is refused.",
                                 "Clear 'Asynchronous before'.")
                         : use.breach(
                                 Rule.ASYNC_BEFORE,
@@ -55,61 +56,51 @@ final class StepRules {
                                 "Set 'Asynchronous before'."));
     }
 
-    static Stream<Breach> foreignCode(Contents contents) {
-        return contents.all()
-                .flatMap(diagram -> Stream.concat(
-                        diagram.all(FlowElement.class)
-                                .flatMap(element -> codeIn(element).map(what -> foreignCode(diagram, element, what))),
-                        codeInExtensions(diagram.process())
-                                .map(what -> foreignCode(diagram, diagram.process(), what))));
+    static Stream<Breach> foreignCode(Diagram diagram) {
+        return Stream.<BaseElement>concat(diagram.all(FlowElement.class), Stream.of(diagram.process()))
+                .flatMap(element -> foreignCodeAt(diagram, element));
     }
 
-    private static Breach foreignCode(Diagram diagram, BaseElement element, String what) {
-        return diagram.breach(
-                Rule.FOREIGN_CODE,
-                element,
-                "It runs %s, which leaves no transcript and heeds no lease.".formatted(what),
-                "Use the step that does this, or ask for one.");
+    private static Stream<Breach> foreignCodeAt(Diagram diagram, BaseElement element) {
+        return codeIn(element).stream()
+                .map(what -> diagram.breach(
+                        Rule.FOREIGN_CODE,
+                        element,
+                        "It runs %s, which leaves no transcript and heeds no lease.".formatted(what),
+                        "Use the step that does this, or ask for one."));
     }
 
-    private static Stream<String> codeIn(FlowElement element) {
-        Stream<String> own = Stream.empty();
-        if (element instanceof ScriptTask) {
-            own = Stream.of("a script");
-        } else if (element instanceof SendTask || element instanceof BusinessRuleTask) {
-            own = Stream.of("an implementation of its own");
-        } else if (element instanceof EndEvent || element instanceof IntermediateThrowEvent) {
-            own = element.getChildElementsByType(MessageEventDefinition.class).stream()
-                    .filter(message -> Stream.of(
-                                    message.getCamundaClass(),
-                                    message.getCamundaDelegateExpression(),
-                                    message.getCamundaExpression(),
-                                    message.getCamundaType())
-                            .anyMatch(set -> set != null))
-                    .map(message -> "an implementation of its own");
+    private static Set<String> codeIn(BaseElement element) {
+        Set<String> code = new LinkedHashSet<>();
+        if (element instanceof SendTask || element instanceof BusinessRuleTask || sendsMessageByCode(element)) {
+            code.add("an implementation of its own");
         }
-        Stream<String> conditions =
-                Expressions.conditionsOf(element).filter(Expressions::isScript).map(condition -> "a script");
-        return Stream.of(own, conditions, codeInExtensions(element))
-                .flatMap(found -> found)
-                .distinct();
+        if (element instanceof ScriptTask || Expressions.conditionsOf(element).anyMatch(Expressions::isScript)) {
+            code.add("a script");
+        }
+        if (isExtended(element, CamundaExecutionListener.class) || isExtended(element, CamundaTaskListener.class)) {
+            code.add("a listener");
+        }
+        if (isExtended(element, CamundaConnector.class)) {
+            code.add("a connector");
+        }
+        if (Diagram.parameters(element).anyMatch(one -> !one.getChildElementsByType(CamundaScript.class)
+                .isEmpty())) {
+            code.add("a script");
+        }
+        return code;
     }
 
-    private static Stream<String> codeInExtensions(BaseElement element) {
-        return Stream.of(
-                        ifExtended(element, CamundaExecutionListener.class, "a listener"),
-                        ifExtended(element, CamundaTaskListener.class, "a listener"),
-                        ifExtended(element, CamundaConnector.class, "a connector"),
-                        Stream.concat(Diagram.inputs(element).values().stream(), Diagram.outputs(element).stream())
-                                .filter(parameter -> !parameter
-                                        .getChildElementsByType(CamundaScript.class)
-                                        .isEmpty())
-                                .map(parameter -> "a script"))
-                .flatMap(found -> found);
+    private static boolean sendsMessageByCode(BaseElement element) {
+        return (element instanceof EndEvent || element instanceof IntermediateThrowEvent)
+                && element.getChildElementsByType(MessageEventDefinition.class).stream()
+                        .anyMatch(message -> message.getCamundaClass() != null
+                                || message.getCamundaDelegateExpression() != null
+                                || message.getCamundaExpression() != null
+                                || message.getCamundaType() != null);
     }
 
-    private static Stream<String> ifExtended(
-            BaseElement element, Class<? extends ModelElementInstance> type, String what) {
-        return Diagram.extensions(element, type).limit(1).map(extension -> what);
+    private static boolean isExtended(BaseElement element, Class<? extends ModelElementInstance> type) {
+        return Diagram.extensions(element, type).findAny().isPresent();
     }
 }

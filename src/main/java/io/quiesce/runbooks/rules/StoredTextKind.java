@@ -27,12 +27,11 @@ enum StoredTextKind {
         this.longest = longest;
     }
 
-    /** Returns the name of this kind for messages. */
     String label() {
         return label;
     }
 
-    /** Returns the maximum length, in characters. */
+    /** In characters. */
     int longest() {
         return longest;
     }

@@ -1,5 +1,7 @@
 package io.quiesce.runbooks.rules;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.ProcessEngineException;
@@ -23,26 +25,32 @@ final class Timers {
 
     static Stream<Breach> brokenTimer(Contents contents) {
         FixedValues values = new FixedValues(contents);
-        return contents.all().flatMap(diagram -> diagram.all(Event.class)
-                .flatMap(event -> Diagram.definitions(event, TimerEventDefinition.class).stream()
-                        .flatMap(Timers::timesOf)
-                        .flatMap(time -> unreadable(values, diagram, event, time))));
+        List<Breach> breaches = new ArrayList<>();
+        for (Located<Event> event : contents.elements(Event.class)) {
+            Diagram.definitions(event.element(), TimerEventDefinition.class)
+                    .flatMap(Timers::timesOf)
+                    .flatMap(time -> unreadable(values, event, time))
+                    .forEach(breaches::add);
+        }
+        return breaches.stream();
     }
 
     /** The time may be a variable, which has its value from a parameter or a call. */
-    private static Stream<Breach> unreadable(FixedValues values, Diagram diagram, Event event, Time time) {
+    private static Stream<Breach> unreadable(FixedValues values, Located<Event> event, Time time) {
         if (time.isUnreadable(time.text())) {
-            return Stream.of(diagram.breach(Rule.BROKEN_TIMER, event, time.problem(), time.remedy()));
+            return Stream.of(event.breach(Rule.BROKEN_TIMER, time.problem(), time.remedy()));
         }
-        return FixedValues.variable(time.text()).stream().flatMap(variable -> values.of(diagram, variable)
+        String variable = Expressions.soleName(time.text()).orElse(null);
+        if (variable == null) {
+            return Stream.empty();
+        }
+        return values.of(event.diagram(), variable)
                 .filter(given -> time.isUnreadable(given.value()))
-                .map(given -> given.diagram()
-                        .breach(
-                                Rule.BROKEN_TIMER,
-                                given.where(),
-                                "'%s' is '%s', and a timer that it is meant for cannot read that as a %s."
-                                        .formatted(variable, given.value(), time.kind()),
-                                time.remedy())));
+                .map(given -> {
+                    String problem = "'%s' is '%s', and a timer that it is meant for cannot read that as a %s."
+                            .formatted(variable, given.value(), time.kind());
+                    return given.where().breach(Rule.BROKEN_TIMER, problem, time.remedy());
+                });
     }
 
     private static Stream<Time> timesOf(TimerEventDefinition timer) {

@@ -1,10 +1,10 @@
 package io.quiesce.runbooks.rules;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.camunda.bpm.model.bpmn.instance.Activity;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
@@ -48,11 +48,7 @@ final class Values {
     /** The condition of a flow; empty if the flow has none. */
     Optional<Condition> condition(SequenceFlow flow) {
         return ofFlows.computeIfAbsent(
-                flow, any -> Expressions.conditionTexts(flow).findFirst().map(this::read));
-    }
-
-    private Condition read(String text) {
-        return conditions.computeIfAbsent(text, Condition::of);
+                flow, any -> Expressions.conditionTexts(flow).findFirst().map(Condition::of));
     }
 
     private Optional<String> value(@Nullable String text, Path path) {
@@ -61,7 +57,7 @@ final class Values {
         }
         return Expressions.isPlain(text)
                 ? Optional.of(text.strip())
-                : read(text.strip()).value(path.known());
+                : conditions.computeIfAbsent(text.strip(), Condition::of).value(path.known());
     }
 
     /** Returns the path inside an activity, with its input parameters as local variables. */
@@ -101,13 +97,10 @@ final class Values {
     }
 
     private Set<String> setWithin(Diagram diagram, SubProcess scope) {
-        return setWithin.computeIfAbsent(scope, any -> {
-            Set<String> set = new HashSet<>();
-            diagram.all(FlowNode.class)
-                    .filter(node -> diagram.scopesAround(node).contains(scope))
-                    .forEach(node -> set.addAll(live.set(diagram, node)));
-            return set;
-        });
+        return setWithin.computeIfAbsent(scope, any -> diagram.all(FlowNode.class)
+                .filter(node -> diagram.scopesAround(node).contains(scope))
+                .flatMap(node -> live.set(diagram, node).stream())
+                .collect(Collectors.toSet()));
     }
 
     /** Returns the path at the start of a called process. */

@@ -1,8 +1,10 @@
 package io.quiesce.runbooks.rules;
 
 import io.quiesce.runbooks.rules.Variables.Use;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
 
 /** Checks that every variable that is read is also set somewhere. */
 final class VariableRules {
@@ -10,42 +12,47 @@ final class VariableRules {
     private VariableRules() {}
 
     static Stream<Breach> undefinedVariable(Contents contents) {
-        return Stream.concat(
-                breaches(contents, Rule.UNDEFINED_VARIABLE),
-                contents.calls().flatMap(call -> contents.called(call.activity()).stream()
-                        .flatMap(called -> neverSet(contents, call, called))));
+        List<Breach> breaches = unsetReads(contents, Rule.UNDEFINED_VARIABLE);
+        for (Located<CallActivity> call : contents.elements(CallActivity.class)) {
+            contents.called(call.element()).ifPresent(called -> breaches.addAll(neverSet(contents, call, called)));
+        }
+        return breaches.stream();
     }
 
-    private static Stream<Breach> neverSet(Contents contents, PhaseCall call, Diagram called) {
+    private static List<Breach> neverSet(Contents contents, Located<CallActivity> call, Diagram called) {
         Variables variables = new Variables(contents, called);
-        return Variables.takenBack(call.activity())
-                .filter(name -> !variables.isKnownAtEnd(name, call.activity()))
+        return Variables.takenBack(call.element())
+                .filter(name -> !variables.isKnownAtEnd(name, call.element()))
                 .map(name -> call.breach(
                         Rule.UNDEFINED_VARIABLE,
                         "The call takes '%s' back, which %s never sets.".formatted(name, called.id()),
-                        "Correct its name in the 'Out mapping', or have the called process set it."));
+                        "Correct its name in the 'Out mapping', or have the called process set it."))
+                .toList();
     }
 
     static Stream<Breach> missingParameter(Contents contents) {
-        return breaches(contents, Rule.MISSING_PARAMETER);
+        return unsetReads(contents, Rule.MISSING_PARAMETER).stream();
     }
 
     /** Skips phases that no runbook calls, because the variables that they would receive are unknown. */
-    private static Stream<Breach> breaches(Contents contents, Rule rule) {
-        return contents.all()
-                .filter(diagram -> contents.reached().contains(diagram.id()))
-                .flatMap(diagram -> {
-                    Variables variables = new Variables(contents, diagram);
-                    List<PhaseCall> calls = contents.callsOf(diagram);
-                    return variables.fromOutside().stream()
-                            .filter(use -> use.rule() == rule)
-                            .flatMap(use -> breaches(diagram, variables, calls, use));
-                });
+    private static List<Breach> unsetReads(Contents contents, Rule rule) {
+        List<Breach> breaches = new ArrayList<>();
+        for (Diagram diagram : contents.diagrams().values()) {
+            if (contents.reached().contains(diagram.id())) {
+                Variables variables = new Variables(contents, diagram);
+                List<Located<CallActivity>> calls = contents.callsOf(diagram);
+                variables.fromOutside().stream()
+                        .filter(use -> use.rule() == rule)
+                        .forEach(use -> breaches(diagram, variables, calls, use).forEach(breaches::add));
+            }
+        }
+        return breaches;
     }
 
-    private static Stream<Breach> breaches(Diagram diagram, Variables variables, List<PhaseCall> calls, Use use) {
-        List<PhaseCall> without = calls.stream()
-                .filter(call -> !Variables.handsOver(call.activity(), use.variable()))
+    private static Stream<Breach> breaches(
+            Diagram diagram, Variables variables, List<Located<CallActivity>> calls, Use use) {
+        List<Located<CallActivity>> without = calls.stream()
+                .filter(call -> !Variables.handsOver(call.element(), use.variable()))
                 .toList();
         boolean isGiven =
                 diagram.isStartable() ? variables.isKnownAtStart(use.variable()) : without.size() < calls.size();

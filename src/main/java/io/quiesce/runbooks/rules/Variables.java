@@ -64,16 +64,11 @@ final class Variables {
 
     private void declare(Activity activity) {
         Set<String> names = new HashSet<>(Diagram.inputs(activity).keySet());
-        loopOf(activity).ifPresent(loop -> {
+        Diagram.loops(activity).forEach(loop -> {
             names.addAll(OF_LOOPS);
             Optional.ofNullable(loop.getCamundaElementVariable()).ifPresent(names::add);
         });
         local.put(activity, names);
-    }
-
-    private static Optional<MultiInstanceLoopCharacteristics> loopOf(Activity activity) {
-        return activity.getChildElementsByType(MultiInstanceLoopCharacteristics.class).stream()
-                .findFirst();
     }
 
     private void assign(FlowElement element) {
@@ -110,11 +105,10 @@ final class Variables {
     }
 
     private void start(StartEvent start) {
-        if (!start.getEventDefinitions().isEmpty()) {
-            return;
+        if (start.getEventDefinitions().isEmpty()) {
+            contents.form(start.getCamundaFormRef())
+                    .ifPresentOrElse(form -> ofStart.addAll(form.keys()), () -> startsWithAny = true);
         }
-        contents.form(start.getCamundaFormRef())
-                .ifPresentOrElse(form -> ofStart.addAll(form.keys()), () -> startsWithAny = true);
     }
 
     private List<ModelElementInstance> selfAndScopes(FlowElement element) {
@@ -156,49 +150,51 @@ final class Variables {
     }
 
     private Stream<Use> readBy(FlowElement element) {
-        Stream<Use> own = Stream.concat(
-                        Expressions.of(diagram, element).stream()
-                                .flatMap(text -> Expressions.read(text).variables().stream()),
-                        element instanceof Activity activity ? plainNames(activity) : Stream.empty())
-                .filter(name -> !isKnown(selfAndScopes(element), name))
-                .map(name -> new Use(Rule.UNDEFINED_VARIABLE, element, name));
-        return Stream.of(
-                        own,
-                        readByParameters(element),
-                        element instanceof ServiceTask task ? needed(task) : Stream.<Use>empty())
-                .flatMap(uses -> uses)
-                .distinct();
+        Stream<String> own = Stream.concat(
+                Expressions.of(diagram, element).stream().flatMap(Variables::names),
+                element instanceof Activity activity ? plainNames(activity) : Stream.empty());
+        List<Use> uses = new ArrayList<>(unknownAt(element, own));
+        uses.addAll(readByInputs(element));
+        Diagram.outputs(element).forEach(output -> uses.addAll(unknownAt(element, names(output.getTextContent()))));
+        if (element instanceof ServiceTask task) {
+            needed(task).forEach(uses::add);
+        }
+        return uses.stream().distinct();
+    }
+
+    private List<Use> unknownAt(FlowElement element, Stream<String> names) {
+        return names.filter(name -> !isKnown(selfAndScopes(element), name))
+                .map(name -> new Use(Rule.UNDEFINED_VARIABLE, element, name))
+                .toList();
     }
 
     /** Returns the variables that an activity reads by bare name, without an expression. */
     private static Stream<String> plainNames(Activity activity) {
         return Stream.concat(
                         Diagram.extensions(activity, CamundaIn.class).map(CamundaIn::getCamundaSource),
-                        loopOf(activity).stream().map(MultiInstanceLoopCharacteristics::getCamundaCollection))
+                        Diagram.loops(activity).map(MultiInstanceLoopCharacteristics::getCamundaCollection))
                 .filter(name -> name != null && Expressions.isPlain(name));
     }
 
     /** Inputs are evaluated in order. An input can read the inputs before it, but not itself. */
-    private Stream<Use> readByParameters(FlowElement element) {
+    private List<Use> readByInputs(FlowElement element) {
         List<Use> uses = new ArrayList<>();
         Set<String> before = new HashSet<>();
-        if (element instanceof Activity activity && loopOf(activity).isPresent()) {
-            before.addAll(local.getOrDefault(activity, Set.of()));
-            before.removeAll(Diagram.inputs(activity).keySet());
+        if (Diagram.loops(element).findAny().isPresent()) {
+            before.addAll(local.getOrDefault(element, Set.of()));
+            before.removeAll(Diagram.inputs(element).keySet());
         }
-        for (Map.Entry<String, CamundaInputParameter> input :
-                Diagram.inputs(element).entrySet()) {
+        Diagram.inputs(element).forEach((input, parameter) -> {
             boolean handedOn =
-                    element instanceof ServiceTask task && needs(task, input.getKey()) && handsOn(task, input.getKey());
-            (handedOn ? Stream.<String>empty() : names(input.getValue().getTextContent()))
-                    .filter(name -> !before.contains(name) && !isKnown(diagram.scopesAround(element), name))
-                    .forEach(name -> uses.add(new Use(Rule.UNDEFINED_VARIABLE, element, name)));
-            before.add(input.getKey());
-        }
-        Diagram.outputs(element).forEach(output -> names(output.getTextContent())
-                .filter(name -> !isKnown(selfAndScopes(element), name))
-                .forEach(name -> uses.add(new Use(Rule.UNDEFINED_VARIABLE, element, name))));
-        return uses.stream();
+                    element instanceof ServiceTask task && requiredInputs(task).contains(input) && !hasOwn(task, input);
+            if (!handedOn) {
+                names(parameter.getTextContent())
+                        .filter(name -> !before.contains(name) && !isKnown(diagram.scopesAround(element), name))
+                        .forEach(name -> uses.add(new Use(Rule.UNDEFINED_VARIABLE, element, name)));
+            }
+            before.add(input);
+        });
+        return uses;
     }
 
     private static Stream<String> names(String text) {
@@ -206,27 +202,23 @@ final class Variables {
     }
 
     private Stream<Use> needed(ServiceTask task) {
-        return contents.step(task).map(StepDescription::inputs).orElse(List.of()).stream()
-                .map(StepInput::name)
-                .filter(name -> needs(task, name))
-                .filter(name -> isEmptyInput(task, name)
-                        || ((!Diagram.inputs(task).containsKey(name) || handsOn(task, name))
-                                && !isKnown(diagram.scopesAround(task), name)))
+        return requiredInputs(task).stream()
+                .filter(name ->
+                        isEmptyInput(task, name) || (!hasOwn(task, name) && !isKnown(diagram.scopesAround(task), name)))
                 .map(name -> new Use(Rule.MISSING_PARAMETER, task, name));
     }
 
-    private boolean needs(ServiceTask task, String name) {
-        return contents.step(task)
-                .flatMap(step -> step.input(name))
-                .filter(StepInput::required)
-                .isPresent();
+    private List<String> requiredInputs(ServiceTask task) {
+        List<StepInput> inputs =
+                contents.step(task).map(StepDescription::inputs).orElse(List.of());
+        return inputs.stream().filter(StepInput::required).map(StepInput::name).toList();
     }
 
-    /** Whether an input only passes on the variable of the same name. */
-    static boolean handsOn(ServiceTask task, String name) {
+    /** Whether the task sets the input itself, rather than passing on the variable of the same name. */
+    static boolean hasOwn(ServiceTask task, String name) {
         CamundaInputParameter input = Diagram.inputs(task).get(name);
         return input != null
-                && ("${" + name + "}").equals(input.getTextContent().strip());
+                && !("${" + name + "}").equals(input.getTextContent().strip());
     }
 
     private static boolean isEmptyInput(ServiceTask task, String name) {

@@ -2,9 +2,7 @@ package io.quiesce.runbooks.rules;
 
 import static io.quiesce.runbooks.rules.Diagram.has;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -44,11 +42,7 @@ final class WaitRules {
 
     private WaitRules() {}
 
-    static Stream<Breach> endlessWait(Contents contents) {
-        return contents.all().flatMap(diagram -> endlessWaits(diagram).stream());
-    }
-
-    private static List<Breach> endlessWaits(Diagram diagram) {
+    static Stream<Breach> endlessWait(Diagram diagram) {
         List<Breach> breaches = new ArrayList<>();
         Set<ModelElementInstance> reportedScopes = new HashSet<>();
         for (FlowNode node : diagram.all(FlowNode.class).toList()) {
@@ -60,7 +54,7 @@ final class WaitRules {
         loops(diagram)
                 .filter(timer -> !reportedScopes.contains(timer.getParentElement()))
                 .forEach(timer -> breaches.add(breach(diagram, timer, ENDLESS_LOOP)));
-        return breaches;
+        return breaches.stream();
     }
 
     private static Breach breach(Diagram diagram, FlowNode node, String problem) {
@@ -126,18 +120,10 @@ final class WaitRules {
     /** Returns the timers, and the sub-processes with a timer, that are in an unlimited loop. */
     private static Stream<FlowNode> loops(Diagram diagram) {
         return diagram.all(FlowNode.class)
-                .filter(node -> isTimerAtBorder(node)
+                .filter(node -> (node instanceof BoundaryEvent && isTimer(node))
                         || diagram.within(node, IntermediateCatchEvent.class).anyMatch(WaitRules::isTimer))
                 .filter(node ->
                         comesBack(diagram, node) && !isLimitedAround(diagram, node) && !isLimitedBeside(diagram, node));
-    }
-
-    private static boolean isTimerAtBorder(FlowNode node) {
-        return node instanceof BoundaryEvent && isTimer(node);
-    }
-
-    private static Stream<IntermediateCatchEvent> timers(Diagram diagram) {
-        return diagram.all(IntermediateCatchEvent.class).filter(WaitRules::isTimer);
     }
 
     /** Whether a user task or timer on another branch leads to a person or to a terminate end event. */
@@ -145,7 +131,8 @@ final class WaitRules {
         Set<FlowNode> reachableFromStart = diagram.in(node.getParentElement(), StartEvent.class)
                 .flatMap(start -> diagram.reachableFrom(start).stream())
                 .collect(Collectors.toSet());
-        return Stream.concat(diagram.all(UserTask.class), timers(diagram))
+        var timers = diagram.all(IntermediateCatchEvent.class).filter(WaitRules::isTimer);
+        return Stream.concat(diagram.all(UserTask.class), timers)
                 .filter(reachableFromStart::contains)
                 .filter(other -> !diagram.reachableFrom(node).contains(other)
                         && !diagram.reachableFrom(other).contains(node))
@@ -154,15 +141,7 @@ final class WaitRules {
 
     /** Whether a run can loop back to the node without asking a person, and without a step requesting the round. */
     private static boolean comesBack(Diagram diagram, FlowNode node) {
-        Set<FlowNode> reached = new HashSet<>();
-        Deque<FlowNode> open = new ArrayDeque<>(next(diagram, node));
-        while (!open.isEmpty()) {
-            FlowNode one = open.pop();
-            if (reached.add(one)) {
-                open.addAll(next(diagram, one));
-            }
-        }
-        return reached.contains(node);
+        return Diagram.reachable(next(diagram, node), one -> next(diagram, one)).contains(node);
     }
 
     /** Returns the successors that a run reaches without a person's answer or a step's request. */

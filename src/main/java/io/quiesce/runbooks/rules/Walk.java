@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -220,10 +221,8 @@ final class Walk {
         private void arrive(FlowNode node, Path path, String flow) {
             Path here = path.keeping(live.at(diagram, node));
             if (node instanceof ParallelGateway && diagram.flowsTo(node) > 1) {
-                addUnlessCovered(
-                        joins.computeIfAbsent(node, any -> new LinkedHashMap<>())
-                                .computeIfAbsent(flow, any -> new ArrayList<>()),
-                        here);
+                Map<String, List<Path>> byFlow = joins.computeIfAbsent(node, any -> new LinkedHashMap<>());
+                addUnlessCovered(byFlow.computeIfAbsent(flow, any -> new ArrayList<>()), here);
             } else if (addUnlessCovered(arrivals.computeIfAbsent(node, any -> new ArrayList<>()), here)) {
                 open.push(Map.entry(node, here));
             }
@@ -260,10 +259,11 @@ final class Walk {
         private static List<Path> joined(List<List<Path>> branches) {
             List<Path> all = branches.get(0);
             for (List<Path> other : branches.subList(1, branches.size())) {
-                all = all.stream()
-                        .flatMap(path -> other.stream().map(path::joined))
-                        .distinct()
-                        .toList();
+                Set<Path> pairs = new LinkedHashSet<>();
+                for (Path path : all) {
+                    other.forEach(beside -> pairs.add(path.joined(beside)));
+                }
+                all = List.copyOf(pairs);
             }
             return all;
         }
@@ -309,7 +309,7 @@ final class Walk {
             if (!ProcessRules.isTakeLease(task)) {
                 waitAt(task, path);
             }
-            if (effects.mayFail(task)) {
+            if (contents.mayFail(task)) {
                 raise(task, new Thrown(Raised.STEP_FAILED, effects.afterFailure(task, path)));
             }
             effects.afterSuccess(task, path).forEach(done -> fork(task, done));
@@ -331,8 +331,7 @@ final class Walk {
         /** @param leaving joins the path that led to the activity with a path inside it */
         private void repeat(
                 FlowNode activity, Path path, Function<Path, ScopeExits> inner, BinaryOperator<Path> leaving) {
-            boolean repeats = activity.getChildElementsByType(MultiInstanceLoopCharacteristics.class).stream()
-                    .anyMatch(MultiInstanceLoopCharacteristics::isSequential);
+            boolean repeats = Diagram.loops(activity).anyMatch(MultiInstanceLoopCharacteristics::isSequential);
             List<Path> begun = new ArrayList<>(List.of(path));
             for (int round = 0; round < begun.size(); round++) {
                 Path before = begun.get(round);
@@ -412,10 +411,8 @@ final class Walk {
             Path after = values.pathAfterEnd(end, isOfProcess, isOfProcess ? path.withoutAnswer() : path)
                     .keeping(live.after(diagram, end));
             Optional<Raised> raised = raisedAt(end);
-            if (raised.isPresent()
-                    && (raised.get().isError()
-                            || Stream.concat(around.caught().stream(), ownHandlers())
-                                    .anyMatch(raised.get()::isCaughtBy))) {
+            Stream<Raised> caught = Stream.concat(around.caught().stream(), ownHandlers());
+            if (raised.isPresent() && (raised.get().isError() || caught.anyMatch(raised.get()::isCaughtBy))) {
                 raise(new Thrown(raised.get(), after));
             } else if (Diagram.has(end, TerminateEventDefinition.class)) {
                 terminated.add(after);
@@ -451,11 +448,10 @@ final class Walk {
         }
 
         private void take(SequenceFlow flow, Path path) {
-            Path asked =
-                    path.answer() == null || diagram.flowsFrom(flow.getSource()).size() == 1
-                            ? path
-                            : path.answered(path.answer() + ">" + flow.getId());
-            arrive(flow.getTarget(), asked, flow.getId());
+            GivenAnswer answer = path.answer();
+            boolean isOnlyWay = diagram.flowsFrom(flow.getSource()).size() == 1;
+            Path onward = answer == null || isOnlyWay ? path : path.answered(answer.along(flow.getId()));
+            arrive(flow.getTarget(), onward, flow.getId());
         }
 
         /** Follows every outgoing flow. The flows become parallel branches only if all are certain to be taken. */
@@ -473,13 +469,11 @@ final class Walk {
                 }
                 arrive(flow.getTarget(), isSure ? forked.forked(branch) : path, flow.getId());
             }
-            if (flows.isEmpty()) {
-                // a link continues without a flow, and an element without a successor acts as an end
-                List<FlowNode> next = diagram.after(node);
-                next.forEach(one -> arrive(one, path));
-                if (next.isEmpty()) {
-                    ended.add(path);
-                }
+            // an element without a successor acts as an end, and a link continues without a flow
+            if (diagram.after(node).isEmpty()) {
+                ended.add(path);
+            } else if (flows.isEmpty()) {
+                diagram.after(node).forEach(link -> arrive(link, path));
             }
         }
     }
