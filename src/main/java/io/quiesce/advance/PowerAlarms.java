@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
@@ -41,7 +42,7 @@ final class PowerAlarms {
         UUID id = UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8));
         boolean isNews = alarm.raise(id.toString(), "", cluster, "The power fails, and the shutdown cannot begin", why);
         if (isNews) {
-            attempts.keep("", person, (cluster + ": the shutdown cannot begin. " + why).strip());
+            attempts.keep(Optional.empty(), person, (cluster + ": the shutdown cannot begin. " + why).strip());
         }
     }
 

@@ -93,7 +93,7 @@ public sealed interface Reading<T> {
     }
 
     /** The last line with text on it, of standard error or else of standard output; empty when there is none. */
-    private static String lastLine(Exited exited) {
+    static String lastLine(Exited exited) {
         String err = exited.err().text().strip();
         String text = err.isEmpty() ? exited.out().text().strip() : err;
         return text.substring(text.lastIndexOf('\n') + 1).strip();

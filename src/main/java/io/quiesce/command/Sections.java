@@ -13,30 +13,6 @@ import java.util.regex.Pattern;
  */
 public record Sections(List<Section> all) {
 
-    /** One probe: its exit code and what it printed on both streams. */
-    public record Section(String name, int code, List<String> lines) {
-        public boolean ok() {
-            return code == 0;
-        }
-
-        /** 137: {@code timeout -s KILL} ended it. */
-        public boolean killed() {
-            return code == 137;
-        }
-
-        public boolean notInstalled() {
-            return code == 127;
-        }
-
-        public String text() {
-            return String.join("\n", lines);
-        }
-
-        public String firstLine() {
-            return lines.isEmpty() ? "" : lines.get(0).strip();
-        }
-    }
-
     /** Shell functions that every sectioned script begins with. */
     public static final String PRELUDE =
             """

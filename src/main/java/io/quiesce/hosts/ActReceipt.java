@@ -34,9 +34,6 @@ public record ActReceipt(boolean accepted, String lastLine) {
     }
 
     private static ActReceipt of(Exited exited) {
-        String err = exited.err().text().strip();
-        String text = err.isEmpty() ? exited.out().text().strip() : err;
-        return new ActReceipt(
-                exited.ok(), text.substring(text.lastIndexOf('\n') + 1).strip());
+        return new ActReceipt(exited.ok(), Reading.lastLine(exited));
     }
 }

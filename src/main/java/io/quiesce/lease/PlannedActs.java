@@ -8,5 +8,5 @@ import java.util.List;
 public interface PlannedActs {
 
     /** Returns the acts in order; none if an earlier release stored the plan. */
-    List<PlannedAct> of(StoredPlan plan);
+    List<PlannedAct> actsOf(StoredPlan plan);
 }

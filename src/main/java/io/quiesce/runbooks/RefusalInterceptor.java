@@ -1,7 +1,7 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.transcript.RefusedAttempts;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.context.Context;
@@ -51,20 +51,20 @@ final class RefusalInterceptor extends CommandInterceptor {
         }
     }
 
-    private String run(TurnedDownAttempt attempt) {
+    private Optional<String> run(TurnedDownAttempt attempt) {
         String id = attempt.id();
         return switch (attempt.target()) {
-            case RUN -> id;
+            case RUN -> id.isEmpty() ? Optional.empty() : Optional.of(id);
             case TASK ->
                 rootOf(context -> context.getHistoricTaskInstanceManager().findHistoricTaskInstanceById(id));
             case PROCESS_INSTANCE ->
                 rootOf(context -> context.getHistoricProcessInstanceManager().findHistoricProcessInstance(id));
-            case OTHER -> "";
+            case OTHER -> Optional.empty();
         };
     }
 
-    private String rootOf(Command<HistoryEvent> lookUp) {
+    private Optional<String> rootOf(Command<HistoryEvent> lookUp) {
         HistoryEvent event = next.execute(context -> context.runWithoutAuthorization(() -> lookUp.execute(context)));
-        return event == null ? "" : Objects.requireNonNullElse(event.getRootProcessInstanceId(), "");
+        return Optional.ofNullable(event).map(HistoryEvent::getRootProcessInstanceId);
     }
 }

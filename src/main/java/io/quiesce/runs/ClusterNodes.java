@@ -55,7 +55,7 @@ final class ClusterNodes {
     Map<String, String> workAhead(String rootId, List<NodeSeen> nodes, Optional<DrainChart> awaited) {
         return plans.of(rootId)
                 .filter(plan -> plan.approvedBy() != null)
-                .map(plan -> NodesAhead.of(acts.of(plan), nodes, awaited))
+                .map(plan -> NodesAhead.of(acts.actsOf(plan), nodes, awaited))
                 .orElse(Map.of());
     }
 

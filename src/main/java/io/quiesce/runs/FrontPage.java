@@ -46,7 +46,7 @@ final class FrontPage {
         if (visitor.mayLook()) {
             model.addAttribute("now", overview.now(all));
             model.addAttribute("runbooks", startable.runbooks());
-            model.addAttribute("toSetUp", addresses.now().sentences());
+            model.addAttribute("toSetUp", addresses.sentences());
             model.addAttribute("canFail", !failures.clusters().isEmpty());
             model.addAttribute("failures", failures);
             model.addAttribute("inAdvance", approvals.open());

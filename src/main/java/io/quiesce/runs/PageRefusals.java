@@ -2,6 +2,7 @@ package io.quiesce.runs;
 
 import io.quiesce.transcript.RefusedAttempts;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.Optional;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -26,7 +27,7 @@ final class PageRefusals {
     ModelAndView refused(RunRefused refused, HttpServletRequest request, Visitor visitor) {
         boolean isAttempt = request.getMethod().equals("POST");
         if (isAttempt) {
-            attempts.keep("", visitor.person(), refused.sentence());
+            attempts.keep(Optional.empty(), visitor.person(), refused.sentence());
         }
         ModelAndView page = new ModelAndView("run-refused", refused.status());
         page.addObject("sentence", refused.sentence());

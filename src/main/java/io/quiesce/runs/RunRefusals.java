@@ -39,7 +39,7 @@ final class RunRefusals {
     @ExceptionHandler
     ResponseEntity<RefusalBody> refused(RunRefused refused, HttpServletRequest request, Visitor visitor) {
         if (request.getMethod().equals("POST")) {
-            attempts.keep(runInPath(request).orElse(""), visitor.person(), refused.sentence());
+            attempts.keep(runInPath(request), visitor.person(), refused.sentence());
         }
         return refusal(refused.status(), refused.sentence());
     }

@@ -3,15 +3,11 @@ package io.quiesce.ssh;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.connection.ConnectionException;
-import net.schmizz.sshj.connection.channel.direct.DirectConnection;
 import net.schmizz.sshj.connection.channel.direct.Session;
 import org.jspecify.annotations.Nullable;
 
 /** An open, logged-in connection, and the tunnel it runs through if there is a jump host. */
 record Connection(SSHClient client, @Nullable Tunnel tunnel) {
-
-    /** A channel of the jump host's connection, which stays open while the tunnel does. */
-    record Tunnel(EndpointPool jump, DirectConnection channel) {}
 
     /** Whether the connection is usable. The {@code isConnected} of sshj stays true after a connection breaks. */
     boolean isRunning() {

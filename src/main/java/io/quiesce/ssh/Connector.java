@@ -2,7 +2,6 @@ package io.quiesce.ssh;
 
 import com.hierynomus.sshj.userauth.certificate.Certificate;
 import io.quiesce.command.CommandResult.Reason;
-import io.quiesce.ssh.Connection.Tunnel;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;

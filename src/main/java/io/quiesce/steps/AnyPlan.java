@@ -30,7 +30,7 @@ public final class AnyPlan implements PlannedActs {
     }
 
     @Override
-    public List<PlannedAct> of(StoredPlan plan) {
+    public List<PlannedAct> actsOf(StoredPlan plan) {
         PlanSurvey survey = plan.survey() == null ? null : surveys.get(plan.survey());
         return survey == null
                 ? List.of()

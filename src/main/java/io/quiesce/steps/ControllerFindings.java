@@ -35,9 +35,7 @@ record ControllerFindings(
         findings.addAll(silentControllers("it cannot tell whether the node is off, nor switch it on again"));
         otherOwners()
                 .forEach((target, owner) -> findings.add(needsConsent(
-                        target.node(),
-                        "The controller at %s belongs to %s. Whether this node is off, it cannot tell."
-                                .formatted(places.get(target), owner.node()))));
+                        target.node(), ControllerSentences.cannotTellOff(places.get(target), owner.node()))));
         return findings;
     }
 
@@ -46,18 +44,13 @@ record ControllerFindings(
         List<Finding> findings = new ArrayList<>(contradictions());
         findings.addAll(silentControllers("a person has to switch the node on"));
         otherOwners()
-                .forEach((target, owner) -> findings.add(blocks(
-                        target.node(),
-                        "The controller at %s belongs to %s. Correct the inventory."
-                                .formatted(places.get(target), owner.node()))));
+                .forEach((target, owner) -> findings.add(
+                        blocks(target.node(), ControllerSentences.wrongInInventory(places.get(target), owner.node()))));
         List<String> proved = nodes(Own.class);
         List<String> unproved = nodes(Unproved.class);
         if (!unproved.isEmpty()) {
             String provedNames = proved.isEmpty() ? "none" : Naming.firstFew(proved, NAMED);
-            findings.add(informs(
-                    cluster,
-                    "Nothing proves yet that the controllers of %s are their own. A person has to cut the power there. Proved: %s."
-                            .formatted(Naming.firstFew(unproved, NAMED), provedNames)));
+            findings.add(informs(cluster, ControllerSentences.unproved(Naming.firstFew(unproved, NAMED), provedNames)));
         } else if (!proved.isEmpty()) {
             findings.add(informs(cluster, "Every controller is proved to be that of its node."));
         }
@@ -77,25 +70,22 @@ record ControllerFindings(
         }
         return Optional.of(
                 ownership instanceof OfAnother other
-                        ? "the controller at %s belongs to %s. Cut the power of %s by hand, switch it on again, and retry"
-                                .formatted(places.get(target), other.owner().node(), target.node())
-                        : "nothing proves yet that the controller at %s is its own. Cut the power of %s by hand, and retry"
-                                .formatted(places.get(target), target.node()));
+                        ? ControllerSentences.cutsAnother(
+                                places.get(target), other.owner().node(), target.node())
+                        : ControllerSentences.mayCutAnother(places.get(target), target.node()));
     }
 
     /** Why a node is not switched on through its controller; empty if it may be. */
     Optional<String> notToSwitchOn(Target target) {
         return Optional.ofNullable(otherOwners().get(target))
-                .map(owner -> "the controller at %s belongs to %s, so a person has to switch %s on"
-                        .formatted(places.get(target), owner.node(), target.node()));
+                .map(owner -> ControllerSentences.switchesAnotherOn(places.get(target), owner.node(), target.node()));
     }
 
     /** Reports silent controllers early. A wrong password costs far more time once the nodes are off. */
     private List<Finding> silentControllers(String consequence) {
         List<Finding> findings = new ArrayList<>();
         silent.forEach((target, why) -> {
-            String text =
-                    "The controller at %s tells nothing: %s. So %s.".formatted(places.get(target), why, consequence);
+            String text = ControllerSentences.silent(places.get(target), why, consequence);
             findings.add(needsConsent(target.node(), text).ofKind("controller"));
         });
         return findings;
@@ -107,9 +97,7 @@ record ControllerFindings(
             if (ownership instanceof Contradicted contradicted) {
                 String owner = contradicted.owner().map(Target::node).orElse("another machine");
                 findings.add(blocks(
-                        target.node(),
-                        "%s answers, and the controller at %s says that it is off. So this is the controller of %s. Correct the inventory."
-                                .formatted(target.node(), places.get(target), owner)));
+                        target.node(), ControllerSentences.contradicted(target.node(), places.get(target), owner)));
             }
         });
         return findings;

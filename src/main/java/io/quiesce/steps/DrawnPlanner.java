@@ -68,9 +68,17 @@ final class DrawnPlanner {
             findings.add(Finding.informs(act.name(), "All nodes of this step are left out, so it does nothing."));
         } else {
             String atOnce = act.inputs().getOrDefault("atOnce", CommandPace.ALL);
-            String when = String.join("; ", act.when());
+            String when = String.join("; ", act.conditions().when());
             String after = String.join(" or ", act.after());
-            rows.add(new DrawnRow(element(act), act.name(), nodes, atOnce, description, when, act.forceful(), after));
+            rows.add(new DrawnRow(
+                    element(act),
+                    act.name(),
+                    nodes,
+                    atOnce,
+                    description,
+                    when,
+                    act.conditions().forceful(),
+                    after));
         }
     }
 

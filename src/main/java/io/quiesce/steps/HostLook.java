@@ -5,6 +5,7 @@ import io.quiesce.command.CommandLine;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
+import io.quiesce.command.Section;
 import io.quiesce.command.Sections;
 import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
@@ -76,7 +77,7 @@ final class HostLook {
     }
 
     static InspectedHost parse(String node, Sections sections, Instant before, Instant after) {
-        Sections.Section clock = sections.get(WHAT, "clock");
+        Section clock = sections.get(WHAT, "clock");
         if (!clock.firstLine().matches("[0-9]{1,12}")) {
             throw new Unreadable(WHAT, clock.text(), "seconds since 1970");
         }

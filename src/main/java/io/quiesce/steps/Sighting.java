@@ -1,11 +1,9 @@
 package io.quiesce.steps;
 
-import io.quiesce.basics.Durations;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.NodePresence;
-import io.quiesce.command.Reading;
 import io.quiesce.power.PowerState;
 import java.time.Duration;
 import java.util.Optional;
@@ -76,16 +74,12 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
 
     /** Describes both the network and the power state; empty if the power control was not asked. */
     public Optional<String> bothSides() {
-        return power.map(state -> network() + power(state));
+        return SightingSentences.bothSides(this);
     }
 
     /** The state of the node, as the end of a sentence: "ovs-m1 is …". */
     public String state() {
-        return switch (presence()) {
-            case DOWN -> bothSides().map(text -> "down: " + text).orElse("down");
-            case UP -> bothSides().map(text -> "up: " + text).orElse("up");
-            case UNKNOWN -> "in an unknown state: " + bothSides().orElseGet(() -> Reading.endingText(probe));
-        };
+        return SightingSentences.state(this);
     }
 
     /**
@@ -94,43 +88,11 @@ public record Sighting(CommandResult probe, Optional<PowerState> power) {
      * @param waited how long ago the node was asked to go down
      */
     public String notDown(Duration waited) {
-        String since = Durations.text(waited) + " after it was asked to go down";
-        Optional<String> bothSides = bothSides();
-        if (bothSides.isPresent()) {
-            return bothSides.get() + " (" + since + ")";
-        }
-        return presence() == NodePresence.UP
-                ? "it still answers " + since
-                : "it is not known whether it is down " + since + ": " + Reading.endingText(probe);
+        return SightingSentences.notDown(this, waited);
     }
 
     /** Describes a node that does not answer, for the operator. */
     public String silence() {
-        return bothSides().orElseGet(() -> "it does not answer: " + Reading.endingText(probe));
-    }
-
-    private String network() {
-        Reason reason = probe instanceof NotStarted notStarted ? notStarted.reason() : Reason.UNREACHABLE;
-        return switch (reason) {
-            case REFUSED -> "its port is closed";
-            case NO_WAY -> "there is no way to it";
-            case SILENT -> "it accepts connections and says nothing";
-            default -> "it cannot be reached";
-        };
-    }
-
-    private static String power(PowerState state) {
-        if (state instanceof PowerState.Off) {
-            return " and its power is off";
-        }
-        if (state instanceof PowerState.On) {
-            return ", but its power is still on";
-        }
-        if (state instanceof PowerState.Changing changing) {
-            return changing.towards() == PowerState.Towards.OFF
-                    ? ", but its power is not off yet"
-                    : ", but its power is being switched on";
-        }
-        return ", but its power state could not be read: " + ((PowerState.PowerUnknown) state).why();
+        return SightingSentences.silence(this);
     }
 }

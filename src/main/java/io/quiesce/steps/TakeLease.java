@@ -142,7 +142,7 @@ final class TakeLease implements JavaDelegate {
         } catch (LeaseHeld held) {
             throw new StartRefused(String.valueOf(held.getMessage()), runbook, cluster);
         }
-        transcript.indexStart(rootId, start.node().orElse(""), start.reason());
+        transcript.indexStart(rootId, start.node(), start.reason());
         execution.setProcessBusinessKey(
                 start.node().map(node -> cluster + "/" + node).orElse(cluster));
         start.settings().forEach((name, value) -> execution.setVariable(name, typed(value)));

@@ -1,7 +1,7 @@
 package io.quiesce.vxvm;
 
+import io.quiesce.command.Section;
 import io.quiesce.command.Sections;
-import io.quiesce.command.Sections.Section;
 import io.quiesce.command.Unreadable;
 import java.util.ArrayList;
 import java.util.HashSet;

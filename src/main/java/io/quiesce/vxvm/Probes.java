@@ -2,8 +2,8 @@ package io.quiesce.vxvm;
 
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Reading;
+import io.quiesce.command.Section;
 import io.quiesce.command.Sections;
-import io.quiesce.command.Sections.Section;
 import io.quiesce.command.Unreadable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

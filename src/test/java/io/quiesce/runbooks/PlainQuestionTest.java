@@ -67,11 +67,10 @@ class PlainQuestionTest {
 
     @Test
     void saysFirstWhatTheFormSaysFirst() {
-        FormPart text =
-                new FormPart(FormPartKind.text, "", List.of("What it costs: new data", "Is it?"), List.of(), List.of());
+        FormPart text = new FormPart(FormPartKind.text, "", List.of("What it costs: new data", "Is it?"));
         List<String> row = List.of("db7.raw", "", "ovs-e1", "vpool1/5e1c3f0a");
-        FormPart table =
-                new FormPart(FormPartKind.table, "At stake", List.of(), List.of(), List.of(row, row, row, row, row));
+        FormPart table = new FormPart(
+                FormPartKind.table, "At stake", List.of(), List.of(), List.of(row, row, row, row, row), List.of());
 
         assertThat(detail(text, table, text))
                 .isEqualTo("What it costs: new data. Is it? At stake: db7.raw, ovs-e1; db7.raw, ovs-e1; db7.raw,"

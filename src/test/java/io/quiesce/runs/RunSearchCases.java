@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.camunda.bpm.engine.authorization.Permissions;
 import org.camunda.bpm.engine.authorization.Resources;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ interface RunSearchCases extends TidyUpRuns {
     @Test
     default void findsRunsByTheBeginningsOfWords() {
         String run = start("Change the fan");
-        transcript().indexStart(run, "", "Change the fan of rack-9");
+        transcript().indexStart(run, Optional.empty(), "Change the fan of rack-9");
         String other = start("because");
         recordOutput(other, "df", "/dev/vg7/brick_a 4096\n");
         String third = start("because");
@@ -55,7 +56,7 @@ interface RunSearchCases extends TidyUpRuns {
         List<String> runs = new ArrayList<>();
         for (String reason : List.of("rack-1 and rack-2", "shelf", "rack-3", "rack-1 on a shelf")) {
             runs.add(start(reason));
-            transcript().indexStart(runs.get(runs.size() - 1), "", reason);
+            transcript().indexStart(runs.get(runs.size() - 1), Optional.empty(), reason);
         }
         RunsByWord atOnce = new RunsByWord(jdbc(), 1_000);
         RunsByWord oneByOne = new RunsByWord(jdbc(), 0);
@@ -76,7 +77,7 @@ interface RunSearchCases extends TidyUpRuns {
     @Test
     default void findsRunsByTheNodesTheyHadToDoWith() {
         String about = start("because", "ovs-lab/ovs-m7");
-        transcript().indexStart(about, "ovs-m7", "because");
+        transcript().indexStart(about, Optional.of("ovs-m7"), "because");
         String acting = start("because");
         recordingRunner(acting, new ScriptedCommandRunner().when("df").prints(""))
                 .run(new Target("ovs-lab", "OVS-M7"), Command.read("df", "df", Duration.ofSeconds(5)));
@@ -213,7 +214,7 @@ interface RunSearchCases extends TidyUpRuns {
     @Test
     default void findsNumbersThatPeopleWroteAndNoneThatHostsPrinted() {
         String run = start("because");
-        transcript().indexStart(run, "", "Change 48213");
+        transcript().indexStart(run, Optional.empty(), "Change 48213");
         recordOutput(run, "ls", "/mnt/lake/reed.raw 77123\n");
 
         assertThat(searchHits("text=change+48213")).containsExactly(run);

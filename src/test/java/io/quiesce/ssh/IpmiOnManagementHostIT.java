@@ -11,6 +11,7 @@ import io.quiesce.command.CommandResult.TimedOut;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.IpmiPrivilege;
 import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.PowerControl.Ipmi;
@@ -134,6 +135,7 @@ class IpmiOnManagementHostIT {
                 "adm",
                 new SecretSource.SecretVariable("BMC"),
                 17,
+                IpmiPrivilege.ADMINISTRATOR,
                 Optional.of(new JumpHost("ops", "127.0.0.1", port)));
         Node node = new Node("n1", "127.0.0.1", 22, Set.of(), ssh, Optional.of(control));
         Inventory inventory = new Inventory(List.of(new Cluster("ovs", OpenVStorage.STACK, List.of(node), List.of())));

@@ -234,7 +234,10 @@ class CommandOrderTest {
                         "ovs-m2:\nhalf\nnot running",
                         "ovs-m2: exit code 3: not running.",
                         "Whatever the command was for is not known to be so on these nodes.",
-                        List.of("ovs-m2")));
+                        List.of("ovs-m2"),
+                        List.of(),
+                        List.of(),
+                        List.of()));
     }
 
     @Test

@@ -14,7 +14,14 @@ import org.junit.jupiter.api.Test;
 class DrawnPlanTest {
 
     private static DrawnAct command(String name, Map<String, String> inputs, String... when) {
-        return new DrawnAct("x", "Task_" + name, name, "runCommand", inputs, List.of(when), false, List.of("Look"));
+        return new DrawnAct(
+                "x",
+                "Task_" + name,
+                name,
+                "runCommand",
+                inputs,
+                new DrawnAct.ReachConditions(List.of(when), false),
+                List.of("Look"));
     }
 
     private static DrawnPlan plan(DrawnAct... acts) {

@@ -44,7 +44,16 @@ class HostStepsTest {
         @Override
         public Optional<Failure> owedBeforeOff(Assignment assignment, Collection<Target> going) {
             return Optional.of(new Failure(
-                    "Power off nodes", "", "", "", "A volume is not flushed.", "The nodes stay on.", List.of("vp/a")));
+                    "Power off nodes",
+                    "",
+                    "",
+                    "",
+                    "A volume is not flushed.",
+                    "The nodes stay on.",
+                    List.of("vp/a"),
+                    List.of(),
+                    List.of(),
+                    List.of()));
         }
     }
 

@@ -16,6 +16,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.PowerControl.Redfish;
+import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.lease.ControllersInMemory;
@@ -115,7 +116,8 @@ class OwnControllersTest {
                                 "admin",
                                 new SecretSource.SecretVariable("BMC"),
                                 Optional.empty(),
-                                Optional.empty()))))
+                                Optional.empty(),
+                                RedfishLogin.BASIC))))
                 .toList();
         Inventory inventory = new Inventory(List.of(new Cluster(CLUSTER, OpenVStorage.STACK, nodes, List.of())));
         return new OwnControllers(

@@ -59,7 +59,8 @@ record PhaseTemplate(String process, int version, String outcome, Map<String, St
                             "",
                             "",
                             "What it costs depends on what follows.",
-                            List.of()))));
+                            List.of(),
+                            false))));
 
     ObjectNode tree(StepCatalogue catalogue) {
         BpmnModelInstance diagram =
@@ -95,7 +96,8 @@ record PhaseTemplate(String process, int version, String outcome, Map<String, St
                                 NAME,
                                 NO_NAME,
                                 outcome,
-                                List.of()));
+                                List.of(),
+                                false));
         handedOver(diagram, catalogue).values().forEach(input -> draft.field(Binding.HANDED_OVER, input.name(), input));
         return draft.tree();
     }
@@ -143,7 +145,8 @@ record PhaseTemplate(String process, int version, String outcome, Map<String, St
                 ofStart.pattern(),
                 ofStart.message(),
                 "${" + LIMIT + "}",
-                List.of());
+                List.of(),
+                false);
     }
 
     private StepInput required(StepInput input) {
@@ -158,6 +161,7 @@ record PhaseTemplate(String process, int version, String outcome, Map<String, St
                 input.pattern(),
                 input.message(),
                 input.defaultValue(),
-                input.choices());
+                input.choices(),
+                false);
     }
 }

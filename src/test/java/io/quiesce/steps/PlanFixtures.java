@@ -60,7 +60,7 @@ final class PlanFixtures {
     }
 
     static DrawnAct act(String name, String bean, Map<String, String> inputs) {
-        return new DrawnAct("x", "Task_" + name, name, bean, inputs, List.of(), false, List.of());
+        return new DrawnAct("x", "Task_" + name, name, bean, inputs, DrawnAct.ReachConditions.ALWAYS, List.of());
     }
 
     static RunScope whole(Cluster cluster) {

@@ -124,7 +124,7 @@ record QuestionTemplate(
             String pattern,
             String message,
             String first) {
-        return new StepInput(name, label, text, kind, group, true, false, pattern, message, first, List.of());
+        return new StepInput(name, label, text, kind, group, true, false, pattern, message, first, List.of(), false);
     }
 
     ObjectNode tree() {

@@ -67,7 +67,6 @@ class StepDescriptionsTest {
             "io.quiesce.command.Command#longAct",
             "io.quiesce.command.CommandRunner#stop",
             "io.quiesce.power.Power#on",
-            "io.quiesce.power.Power#askOff",
             "io.quiesce.power.Power#forceOff");
 
     static Stream<String> steps() {

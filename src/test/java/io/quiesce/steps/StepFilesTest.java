@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -188,7 +190,8 @@ class StepFilesTest {
                 true,
                 true,
                 false,
-                StepOrder.ANY);
+                new StepOrder(
+                        false, Optional.empty(), List.of(), Set.of(), Set.of(), Optional.empty(), Optional.empty()));
     }
 
     private static StepInput input(
@@ -210,6 +213,7 @@ class StepFilesTest {
                 pattern,
                 "is not an ISO-8601 duration such as PT30M",
                 defaultValue,
-                choices);
+                choices,
+                false);
     }
 }

@@ -88,8 +88,8 @@ record StepsPage(StepCatalogue catalogue) {
         if (order.plan()) {
             before.add("an approved plan");
         }
-        if (!order.force().isEmpty()) {
-            before.add(name(StepOrder.FORCE + order.force()));
+        if (order.force().isPresent()) {
+            before.add(name(StepOrder.FORCE + order.force().get()));
         }
         order.needs().forEach(need -> before.add(names(need)));
         return (before.isEmpty() ? "" : "\nBefore it: " + String.join("; ", before) + ".\n")

@@ -17,6 +17,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.PowerControl.Redfish;
+import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.openvstorage.OpenVStorage;
@@ -71,7 +72,8 @@ class StillThereTest {
                 "admin",
                 new SecretSource.SecretVariable("BMC"),
                 Optional.of("1"),
-                Optional.empty());
+                Optional.empty(),
+                RedfishLogin.BASIC);
         inventory = new Inventory(List.of(new Cluster(
                 "ovs",
                 OpenVStorage.STACK,

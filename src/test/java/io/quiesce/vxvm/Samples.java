@@ -1,6 +1,6 @@
 package io.quiesce.vxvm;
 
-import io.quiesce.command.Sections.Section;
+import io.quiesce.command.Section;
 import java.util.List;
 
 /**

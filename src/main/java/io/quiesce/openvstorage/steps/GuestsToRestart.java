@@ -87,10 +87,10 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
         Set<String> activeUuids = new HashSet<>();
         for (Reading<MachineListing> listing : listings.values()) {
             if (listing instanceof Reading.Read<MachineListing> read) {
-                VirtualMachines.notStopped(read.value().machines()).forEach(machine -> activeUuids.add(machine.uuid()));
+                VirtualMachines.notStopped(read.value().machines())
+                        .forEach(machine -> machine.uuid().ifPresent(activeUuids::add));
             }
         }
-        activeUuids.remove(""); // machines whose UUID is unknown are not one machine
         Map<Target, String> problemsByNode = new TreeMap<>();
         fanOut.over(
                         byNode.keySet(),
@@ -119,7 +119,8 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
         listed.machines().forEach(machine -> now.put(machine.name(), machine));
         List<String> names = new ArrayList<>(byNode.getOrDefault(target, List.of()));
         for (VirtualMachine machine : now.values()) {
-            if (machine.stopped() && activeUuids.contains(machine.uuid())) {
+            if (machine.stopped()
+                    && machine.uuid().filter(activeUuids::contains).isPresent()) {
                 names.removeIf(machine.name()::equals);
             }
         }

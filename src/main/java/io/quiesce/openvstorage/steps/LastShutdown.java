@@ -54,7 +54,7 @@ final class LastShutdown {
         return new PastShutdown(
                 dated.run(),
                 run == null ? dated.at() : run.getStartTime().toInstant(),
-                run == null ? "" : person(run),
+                Optional.ofNullable(run).map(LastShutdown::person).filter(login -> !login.isEmpty()),
                 record.roles(),
                 record.stoppedNodes(),
                 record.machines().stream()

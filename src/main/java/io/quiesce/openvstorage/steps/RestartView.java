@@ -63,7 +63,7 @@ record RestartView(
                 : "the shutdown of ";
         return what
                 + Moments.text(before.at())
-                + (before.person().isEmpty() ? "" : " by " + before.person())
+                + before.person().map(person -> " by " + person).orElse("")
                 + (before.isBrokenOffEarly() ? ", which was broken off" : "");
     }
 

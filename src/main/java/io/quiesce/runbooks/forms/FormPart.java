@@ -9,13 +9,24 @@ import java.util.List;
  * @param lines the paragraphs of a text, or the lines of an output
  * @param columns the column headings of a table
  * @param rows the rows of a table, with one cell for each column
+ * @param severities the field {@code severity} of each row, which findings have; {@code ""} for any other row
  */
 public record FormPart(
-        FormPartKind kind, String label, List<String> lines, List<String> columns, List<List<String>> rows) {
+        FormPartKind kind,
+        String label,
+        List<String> lines,
+        List<String> columns,
+        List<List<String>> rows,
+        List<String> severities) {
 
     public FormPart {
         lines = List.copyOf(lines);
         columns = List.copyOf(columns);
         rows = List.copyOf(rows);
+        severities = List.copyOf(severities);
+    }
+
+    public FormPart(FormPartKind kind, String label, List<String> lines) {
+        this(kind, label, lines, List.of(), List.of(), List.of());
     }
 }

@@ -102,7 +102,7 @@ public final class FormReader {
                 title = lines.remove(0);
             }
             if (!lines.isEmpty()) {
-                parts.add(new FormPart(FormPartKind.text, "", lines, List.of(), List.of()));
+                parts.add(new FormPart(FormPartKind.text, "", lines));
             }
         }
 
@@ -110,8 +110,7 @@ public final class FormReader {
         private void output(String template) {
             List<String> lines = FormText.filled(template, feel).lines().toList();
             if (!lines.isEmpty()) {
-                parts.add(new FormPart(
-                        FormPartKind.output, lines.get(0), lines.subList(1, lines.size()), List.of(), List.of()));
+                parts.add(new FormPart(FormPartKind.output, lines.get(0), lines.subList(1, lines.size())));
             }
         }
 
@@ -123,14 +122,21 @@ public final class FormReader {
                 heads.add(column.path("label").asText());
             });
             List<List<String>> rows = new ArrayList<>();
+            List<String> severities = new ArrayList<>();
             if (feel.value(table.path("dataSource").asText().replaceFirst("^=", "")) instanceof Iterable<?> items) {
                 for (Object item : items) {
                     Map<?, ?> row = item instanceof Map<?, ?> map ? map : Map.of();
                     rows.add(keys.stream().map(key -> Feel.asText(row.get(key))).toList());
+                    severities.add(Feel.asText(row.get("severity")));
                 }
             }
             return new FormPart(
-                    FormPartKind.table, FormText.filled(table.path("label").asText(), feel), List.of(), heads, rows);
+                    FormPartKind.table,
+                    FormText.filled(table.path("label").asText(), feel),
+                    List.of(),
+                    heads,
+                    rows,
+                    severities);
         }
 
         private void field(JsonNode field, String type) {

@@ -123,7 +123,8 @@ final class LiveVariables {
         Set<String> live = new HashSet<>();
         if (node instanceof ServiceTask task) {
             contents.step(task)
-                    .map(step -> Diagram.inputs(task).get(step.order().inOrder()))
+                    .flatMap(step -> step.order().inOrder())
+                    .map(input -> Diagram.inputs(task).get(input))
                     .ifPresent(choice -> live.addAll(
                             Expressions.read(choice.getTextContent().strip()).variables()));
         } else if (node instanceof SubProcess inner) {

@@ -106,7 +106,7 @@ final class PathEffects {
     }
 
     private Optional<StepInput> orderedInput(ServiceTask task) {
-        return contents.step(task).flatMap(step -> step.input(step.order().inOrder()));
+        return contents.step(task).flatMap(step -> step.order().inOrder().flatMap(step::input));
     }
 
     /** A failed follow-up step still counts as settling, because a person learns of the failure. */
@@ -212,6 +212,6 @@ final class PathEffects {
     /** Whether an activity contains a step that must handle groups of nodes one after the other. */
     boolean isInOrder(Diagram diagram, FlowNode activity) {
         return contents.stepsWithin(diagram, activity)
-                .anyMatch(step -> !step.order().inOrder().isEmpty());
+                .anyMatch(step -> step.order().inOrder().isPresent());
     }
 }

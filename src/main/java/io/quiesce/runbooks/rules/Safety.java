@@ -125,8 +125,10 @@ final class Safety {
         if (needsApproval && !path.has(Path.APPROVED)) {
             breaches.add(SafetySentences.notApproved(diagram, task));
         }
-        if (!order.force().isEmpty() && !path.has(StepOrder.FORCE + order.force())) {
-            breaches.add(SafetySentences.notConfirmed(diagram, task, order.force()));
+        if (order.force().isPresent()
+                && !path.has(StepOrder.FORCE + order.force().get())) {
+            breaches.add(
+                    SafetySentences.notConfirmed(diagram, task, order.force().get()));
         }
         order.needs().stream()
                 .filter(need -> need.stream().noneMatch(path::has))
@@ -159,7 +161,7 @@ final class Safety {
         }
         contents.stepsOf(diagram).stream()
                 .map(StepTask::step)
-                .filter(step -> !step.order().doneWhen().isEmpty())
+                .filter(step -> step.order().doneWhen().isPresent())
                 // STEP_WITHOUT_ITS_END covers the steps that owe a follow-up
                 .filter(step -> step.order().owes().isEmpty())
                 .filter(step -> path.undone().contains(Path.NOT_SEEN + step.bean()))

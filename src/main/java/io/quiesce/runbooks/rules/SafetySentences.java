@@ -102,9 +102,9 @@ final class SafetySentences {
                 Rule.DONE_UNSEEN,
                 end,
                 "A run can come to this end although '%s' has last set '%s' to false."
-                        .formatted(step.name(), step.order().doneWhen()),
+                        .formatted(step.name(), step.order().doneWhen().orElseThrow()),
                 "Lead here only where '%s' is true, or give the end another outcome."
-                        .formatted(step.order().doneWhen()));
+                        .formatted(step.order().doneWhen().orElseThrow()));
     }
 
     static Breach nothingToConfirm(Diagram diagram, FlowNode task) {

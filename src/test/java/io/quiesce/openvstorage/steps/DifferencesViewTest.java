@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 class DifferencesViewTest {
 
     private static final Optional<Instant> AT = Optional.of(Instant.parse("2026-03-14T03:20:00Z"));
-    private static final Difference ONE = new Difference("m1", "ovs-workers", "running", "stop/waiting");
-    private static final Difference OTHER = new Difference("e1", "node", "up", "not answering: no route");
+    private static final Difference ONE = new Difference("m1", "ovs-workers", "running", "stop/waiting", false);
+    private static final Difference OTHER = new Difference("e1", "node", "up", "not answering: no route", false);
 
     @Test
     void saysThatNothingDiffersFromBeforeWhichShutdown() {
@@ -57,7 +57,8 @@ class DifferencesViewTest {
 
     @Test
     void keepsWhatAFormShowsWithinBounds() {
-        List<Difference> many = Collections.nCopies(500, new Difference("m1", "nginx", "running", "x".repeat(5000)));
+        List<Difference> many =
+                Collections.nCopies(500, new Difference("m1", "nginx", "running", "x".repeat(5000), false));
 
         DifferencesView view = DifferencesView.of(many, AT);
 

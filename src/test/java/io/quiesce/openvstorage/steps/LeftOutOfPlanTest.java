@@ -33,7 +33,8 @@ class LeftOutOfPlanTest {
             List.of(new NodeToPowerOff("m1", "2")),
             List.of(),
             List.of("e2"),
-            Map.of("vp2/c", "disk of web"));
+            Map.of("vp2/c", "disk of web"),
+            List.of());
 
     private static List<Finding> findings(String leftOut, Finding... found) {
         return LeftOutOfPlan.findings(WHOLE, List.of(found), Set.of("vp1", "vp2"), Set.of(leftOut));

@@ -13,6 +13,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class NodesNowTest {
@@ -64,7 +65,8 @@ class NodesNowTest {
         assertThat(now.facts().values()).hasSize(2).allSatisfy(reading -> assertThat(reading)
                 .isInstanceOf(Reading.Read.class));
         assertThat(now.machines()).containsOnlyKeys(E1);
-        assertThat(now.machines().get(E1)).isEqualTo(new Reading.Read<>(new MachineListing(true, List.of())));
+        assertThat(now.machines().get(E1))
+                .isEqualTo(new Reading.Read<>(new MachineListing(true, List.of(), new Reading.Read<>(Set.of()))));
     }
 
     @Test

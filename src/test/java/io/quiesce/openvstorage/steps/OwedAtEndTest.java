@@ -30,7 +30,8 @@ class OwedAtEndTest {
             List.of(new NodeToPowerOff("m1", "2")),
             List.of(),
             List.of(),
-            Map.of("vp2/c", "c.raw of web01"));
+            Map.of("vp2/c", "c.raw of web01"),
+            List.of());
 
     private static final ShutdownRecord OFF =
             ShutdownRecord.EMPTY.withStopped("e1", Instant.EPOCH).withStopped("m1", Instant.EPOCH);

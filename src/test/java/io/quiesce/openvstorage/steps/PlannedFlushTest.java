@@ -32,7 +32,7 @@ class PlannedFlushTest {
 
     private static ShutdownPlan plan(List<PoolToFlush> pools, Map<String, String> disks) {
         return new ShutdownPlan(
-                "ovs", "", List.of(), pools, List.of(), List.of(), List.of(), List.of(), List.of(), disks);
+                "ovs", "", List.of(), pools, List.of(), List.of(), List.of(), List.of(), List.of(), disks, List.of());
     }
 
     private static Volume volume(String id, VolumeState state) {

@@ -43,7 +43,8 @@ class PowerOffDebtsTest {
             entries("m1", "m2", "m3"),
             entries("b1", "b2"),
             List.of(),
-            Map.of());
+            Map.of(),
+            List.of());
 
     private static List<NodeToPowerOff> entries(String... nodes) {
         return Stream.of(nodes)
@@ -196,7 +197,7 @@ class PowerOffDebtsTest {
 
     @Test
     void aMachineThatRunsIsOwedUnlessItsNodeWasLeftOut() {
-        VirtualMachine web = new VirtualMachine("web", "1-2-3", DomainState.RUNNING, false, false);
+        VirtualMachine web = new VirtualMachine("web", Optional.of("1-2-3"), DomainState.RUNNING, false, false);
         BeforePowerOff seen = withMachines(Map.of(E1, List.of(web)), Map.of());
 
         assertThat(debts().first(seen))
@@ -219,7 +220,17 @@ class PowerOffDebtsTest {
     @Test
     void aServerWithoutWhichTheQuorumIsLostStaysOn() {
         ShutdownPlan ofM1 = new ShutdownPlan(
-                "ovs", "m1", List.of(), List.of(), List.of(), List.of(), entries("m1"), List.of(), List.of(), Map.of());
+                "ovs",
+                "m1",
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                entries("m1"),
+                List.of(),
+                List.of(),
+                Map.of(),
+                List.of());
         Optional<String> lost = Optional.of("1 of 3 masters would be left");
 
         assertThat(new PowerOffDebts(ofM1, ShutdownRecord.EMPTY, Set.of())

@@ -16,7 +16,17 @@ class PowerOffSelectionTest {
     private static final NodeToPowerOff M2 = new NodeToPowerOff("m2", "id-m2");
     private static final NodeToPowerOff E1 = new NodeToPowerOff("e1", "id-e1");
     private static final ShutdownPlan PLAN = new ShutdownPlan(
-            "c1", "", List.of(), List.of(), List.of(), List.of(E1), List.of(M2, M1), List.of(), List.of(), Map.of());
+            "c1",
+            "",
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(E1),
+            List.of(M2, M1),
+            List.of(),
+            List.of(),
+            Map.of(),
+            List.of());
 
     @Test
     void selectsAllExtras() {
@@ -46,7 +56,17 @@ class PowerOffSelectionTest {
     @Test
     void aPlanOfOneServerIsForThatServerWhateverGroupIsAskedFor() {
         ShutdownPlan one = new ShutdownPlan(
-                "c1", "m1", List.of(), List.of(), List.of(), List.of(), List.of(M1), List.of(), List.of(), Map.of());
+                "c1",
+                "m1",
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(M1),
+                List.of(),
+                List.of(),
+                Map.of(),
+                List.of());
 
         for (String group : List.of("server", "extras", "backend", "masters", "")) {
             assertThat(PowerOffSelection.of(one, group, "7")).as(group).containsExactly(M1);
@@ -56,7 +76,8 @@ class PowerOffSelectionTest {
     @Test
     void refusesAPlanOfOneServerThatHasNoneToPowerOff() {
         ShutdownPlan none = new ShutdownPlan(
-                "c1", "b1", List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Map.of());
+                "c1", "b1", List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(),
+                List.of());
 
         assertThatThrownBy(() -> PowerOffSelection.of(none, "server", ""))
                 .isInstanceOf(StepRefused.class)

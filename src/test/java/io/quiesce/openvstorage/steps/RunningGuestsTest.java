@@ -15,6 +15,7 @@ import io.quiesce.openvstorage.VirtualMachine;
 import io.quiesce.steps.DrainRow;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,7 @@ class RunningGuestsTest {
 
     /** One machine runs on e1. The libvirt of e2 is dead, and m1 does not answer at all. */
     private static final RunningGuests SEEN = new RunningGuests(
-            Map.of(E1, List.of(new VirtualMachine("web01", "", DomainState.RUNNING, true, false))),
+            Map.of(E1, List.of(new VirtualMachine("web01", Optional.empty(), DomainState.RUNNING, true, false))),
             Map.of(
                     E2, new NotRead<>("libvirt did not answer", new Exited(1, Output.EMPTY, Output.EMPTY)),
                     M1, new NotRead<>("nothing was sent", new NotStarted(Reason.UNREACHABLE, "no route"))));
@@ -44,7 +45,8 @@ class RunningGuestsTest {
                 new MachineToStop("e1", "db01", "running", true),
                 new MachineToStop("e2", "wiki01", "running", true));
         ShutdownPlan plan = new ShutdownPlan(
-                "ovs", "", planned, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Map.of());
+                "ovs", "", planned, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(),
+                List.of());
 
         assertThat(SEEN.rows(plan))
                 .containsExactly(new DrainRow("web01", "e1", "running"), new DrainRow("wiki01", "e2", "not known"));
