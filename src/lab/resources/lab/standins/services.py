@@ -39,7 +39,7 @@ def act(work):
     forget()
 
 
-def _without_graph():
+def _graphless_stack():
     """Returns the module for the services of a stack that has no graph; None for Open vStorage."""
     if node_state.is_vxvm():
         import vx_services
@@ -54,15 +54,15 @@ def _without_graph():
 
 def declared(node=None):
     """Returns the entries of a node's services, by name."""
-    other = _without_graph()
-    if other is not None:
-        return other.declared(node)
+    stack = _graphless_stack()
+    if stack is not None:
+        return stack.declared(node)
     return look().entries(node or node_state.NODE)
 
 
 def state(name, node=None):
-    """RUNNING, WAITING (behind its gate, or for others), STOPPED or FAILED; None for a service that the node does not have."""
-    if _without_graph() is not None:
+    """RUNNING, WAITING (for its start condition, the "gate", or for other services), STOPPED or FAILED; None for a service that the node does not have."""
+    if _graphless_stack() is not None:
         return declared(node).get(name, {}).get("state")
     return look().state(node or node_state.NODE, name)
 
@@ -85,9 +85,9 @@ def wait_while(condition):
 
 def change(name, wanted, waits=True):
     """Starts or stops a service, and returns whether that succeeded. With `waits`, a start blocks while a gate is shut."""
-    other = _without_graph()
-    if other is not None:
-        return other.change(name, wanted)
+    stack = _graphless_stack()
+    if stack is not None:
+        return stack.change(name, wanted)
     watcher = look().watcher_of(node_state.NODE, name)
     if wanted == RUNNING and watcher is not None and node_state.is_systemd() and not is_running(watcher):
         # Requires= and After=: the watcher is started first, and waited for.
@@ -99,13 +99,13 @@ def change(name, wanted, waits=True):
 def _change_in_graph(name, wanted, waits):
     before = None
 
-    def work(now):
+    def work(graph):
         nonlocal before
-        before = now.state(node_state.NODE, name)
+        before = graph.state(node_state.NODE, name)
         if wanted != RUNNING:
-            now.stop_by_hand(node_state.NODE, name)
+            graph.stop_by_hand(node_state.NODE, name)
         elif before not in (RUNNING, WAITING):
-            now.start(node_state.NODE, name, by_hand=True)
+            graph.start(node_state.NODE, name, by_hand=True)
 
     act(work)
     if wanted == RUNNING and waits:
@@ -116,4 +116,5 @@ def _change_in_graph(name, wanted, waits):
         node_state.effect("service stopped", name)
     elif before != RUNNING and after == RUNNING:
         node_state.effect("service started", name)
-    return (after == RUNNING) == (wanted == RUNNING) or (not waits and after == WAITING)
+    as_wanted = after == RUNNING if wanted == RUNNING else after != RUNNING
+    return as_wanted or (not waits and after == WAITING)

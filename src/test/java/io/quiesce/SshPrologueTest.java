@@ -55,17 +55,17 @@ final class SshPrologueTest {
                 .put(packet(KEXINIT, 50))
                 .put(packet(NEWKEYS, 1))
                 .array();
-        int login = 11 + packet(KEXINIT, 50).length + packet(NEWKEYS, 1).length;
+        int keyExchangeAt = "SSH-2.0-x\r\n".length();
+        int loginAt = keyExchangeAt + packet(KEXINIT, 50).length + packet(NEWKEYS, 1).length;
 
         for (int i = 0; i < 200; i++) {
-            assertThat(read(new byte[] {all[i]}))
-                    .as("byte %d", i)
-                    .isEqualTo(i < 11 ? Phase.CONNECT : i < login ? Phase.KEY_EXCHANGE : Phase.LOGIN);
+            Phase expected = i < keyExchangeAt ? Phase.CONNECT : i < loginAt ? Phase.KEY_EXCHANGE : Phase.LOGIN;
+            assertThat(read(new byte[] {all[i]})).as("byte %d", i).isEqualTo(expected);
         }
     }
 
     @Test
-    void whatIsNoSshNeverBegins() {
+    void anotherProtocolStaysInTheConnectPhase() {
         assertThat(read("GET / HTTP/1.1\r\nHost: SSH-2.0\r\n\r\n")).isEqualTo(Phase.CONNECT);
         assertThat(read("x".repeat(10_000))).isEqualTo(Phase.CONNECT);
     }

@@ -11,7 +11,7 @@ import org.camunda.bpm.engine.impl.interceptor.SessionFactory;
 import org.camunda.bpm.engine.impl.persistence.entity.FilterEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.FilterManager;
 
-/** Has the engine do the {@link ExpressionCheck} before it runs a query or a filter, and before it keeps a filter. */
+/** Applies the {@link ExpressionCheck} before the engine runs a query or a filter, and before it saves a filter. */
 final class QueriesWithoutCode extends AbstractProcessEnginePlugin {
 
     @Override

@@ -32,6 +32,7 @@ public final class NodeMachines {
         transcript.write(() -> replace(rootId, cluster, seen));
     }
 
+    /** An approved row holds the new sighting in its {@code seen_} columns; any other row is written anew. */
     private void replace(String rootId, String cluster, Collection<NodeMachine> seen) {
         jdbc.sql("update machine set seen_id = null, seen_name = null where root_id = ?")
                 .param(rootId)

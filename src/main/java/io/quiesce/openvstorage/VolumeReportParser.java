@@ -21,7 +21,7 @@ final class VolumeReportParser {
     private final List<Volume> volumes = new ArrayList<>();
     private final List<PoolFault> faults = new ArrayList<>();
     private final List<EdgeClient> clients = new ArrayList<>();
-    private final Set<String> tooOld = new TreeSet<>();
+    private final Set<String> tooOldToListClients = new TreeSet<>();
     private final Map<String, String> disks = new HashMap<>();
 
     /** Call this once per instance. */
@@ -41,7 +41,7 @@ final class VolumeReportParser {
         if (!ended) {
             throw new Unreadable(WHAT, lines.isEmpty() ? "" : lines.get(lines.size() - 1), "'end' with the line count");
         }
-        return new VolumeReport(listed, volumes, faults, clients, tooOld, disks);
+        return new VolumeReport(listed, volumes, faults, clients, tooOldToListClients, disks);
     }
 
     private void add(JsonNode json, String line) {
@@ -67,7 +67,7 @@ final class VolumeReportParser {
             faults.add(new PoolFault(vpool, VolumeState.of(state), error(json).orElse("")));
         }
         if (json.path("clients").isNull()) {
-            tooOld.add(vpool);
+            tooOldToListClients.add(vpool);
         }
         for (JsonNode client : json.path("clients")) {
             String address = client.path(0).asText();

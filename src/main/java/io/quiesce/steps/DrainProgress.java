@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * Derives a drain's verdict, rate, forecast and next pause from its samples. Pure.
  *
  * @param samples all measurements, oldest first; at least one
- * @param rebased when a person last chose "wait", or else the start; earlier time never counts as lack of progress
+ * @param rebased when the stuck timer was last reset: at the start, or when a person last chose "wait"
  * @param stuckAfter how long the drain may make no progress before it is stuck
  */
 record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter) {
@@ -79,7 +79,7 @@ record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter)
         return Optional.of(Duration.ofSeconds((long) Math.ceil(latest().left() / perSecond)));
     }
 
-    /** Returns a copy that counts no time before this moment as lack of progress. */
+    /** Returns a copy with the stuck timer reset at this moment, unless the last reset is later. */
     DrainProgress rebasedAt(Instant moment) {
         return moment.isAfter(rebased) ? new DrainProgress(samples, moment, stuckAfter) : this;
     }

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Asks the power controls of nodes that do not answer and have no power to switch them on. */
+/** Switches on silent, powered-off nodes through their power controls. */
 @Component
 public final class SwitchOnRequest {
 

@@ -26,23 +26,24 @@ record QueryDoor(String method, String path, String body, List<String> expressio
 
     static Stream<QueryDoor> all() {
         return API.get("paths").properties().stream().flatMap(path -> path.getValue().properties().stream()
-                .flatMap(operation -> of(operation.getKey(), path.getKey(), operation.getValue())));
+                .flatMap(verb -> ofOperation(verb.getKey(), path.getKey(), verb.getValue())));
     }
 
-    private static Stream<QueryDoor> of(String verb, String path, JsonNode operation) {
+    private static Stream<QueryDoor> ofOperation(String verb, String path, JsonNode operation) {
         String method = verb.toUpperCase(Locale.ROOT);
+        Stream<JsonNode> declared =
+                StreamSupport.stream(operation.path("parameters").spliterator(), false);
         List<String> parameters =
-                expressions(StreamSupport.stream(operation.path("parameters").spliterator(), false)
-                        .map(parameter -> parameter.get("name").asText()));
-        Stream<QueryDoor> inTheAddress =
+                expressions(declared.map(parameter -> parameter.get("name").asText()));
+        Stream<QueryDoor> inUrl =
                 parameters.isEmpty() ? Stream.of() : Stream.of(new QueryDoor(method, path, "", parameters));
         JsonNode schema = resolved(operation.at("/requestBody/content/application~1json/schema"));
-        List<String> fields = fieldsOf(API.at("/components/schemas/TaskQueryDto"));
-        return Stream.concat(inTheAddress, bodies(schema).map(body -> new QueryDoor(method, path, body, fields)));
+        List<String> fields = expressionFields(API.at("/components/schemas/TaskQueryDto"));
+        return Stream.concat(inUrl, bodies(schema).map(body -> new QueryDoor(method, path, body, fields)));
     }
 
     private static Stream<String> bodies(JsonNode schema) {
-        if (isOpen(schema) || !fieldsOf(schema).isEmpty()) {
+        if (isOpen(schema) || !expressionFields(schema).isEmpty()) {
             return Stream.of("%s", "{\"orQueries\": [%s]}");
         }
         if (isOpen(schema.at("/properties/query"))) {
@@ -58,7 +59,7 @@ record QueryDoor(String method, String path, String body, List<String> expressio
                 && !schema.has("additionalProperties");
     }
 
-    private static List<String> fieldsOf(JsonNode schema) {
+    private static List<String> expressionFields(JsonNode schema) {
         return expressions(schema.path("properties").properties().stream().map(Map.Entry::getKey));
     }
 

@@ -15,9 +15,9 @@ class NodeMachinesTest {
     private static final NodeMachine OLD = new NodeMachine("m1", "id-1", "storage1");
     private static final NodeMachine NEW = new NodeMachine("m1", "id-9", "storage9");
 
-    /** Advances by one second each time it is read. */
     private final AtomicLong seconds = new AtomicLong();
 
+    /** Advances by one second each time it is read. */
     private final InstantSource ticking = () -> Instant.ofEpochSecond(seconds.incrementAndGet());
 
     private final NodeMachines machines = MachinesInMemory.at(ticking.withZone(ZoneOffset.UTC));
@@ -76,7 +76,7 @@ class NodeMachinesTest {
     }
 
     @Test
-    void aNameOfAnyLengthIsKept() {
+    void anOverlongNameIsTruncated() {
         agreed("run 1", new NodeMachine("m1", "i".repeat(300), "n".repeat(300)));
 
         assertThat(machines.lastApproved("ovs").get("m1").name()).hasSize(255);

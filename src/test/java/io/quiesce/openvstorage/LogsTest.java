@@ -34,6 +34,7 @@ class LogsTest {
     void aNodeOfTheOldEraThatServesOnePool() {
         node.vpools = Map.of("vp1", MountStatus.MOUNTED);
         node.services("ovs-volumedriver_vp1", "ovs-volumerouter-consumer");
+        // this tail passes a pipe on to the real one, and looks for a named file below the pretended root
         host = new PretendedHost(directory)
                 .program(
                         "tail",
@@ -79,7 +80,7 @@ class LogsTest {
     }
 
     @Test
-    void manyLogsTogetherStayBelowWhatIsKeptOfAStream() {
+    void manyLogsTogetherStayWithinTheLimitPerNode() {
         List<String> services = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
             services.add("ovs-arakoon-" + i);

@@ -47,13 +47,13 @@ class DecisionIT {
     private String task = "";
 
     @BeforeEach
-    void open() {
+    void startRun() {
         run = runs.start(diagram(), "decide");
         task = runs.awaitTask(run, "Task_Decide").getId();
     }
 
     @AfterEach
-    void close() {
+    void endRun() {
         identity.clearAuthentication();
         if (!runs.isOver(run)) {
             runtime.deleteProcessInstance(run, "the test is over");
@@ -144,7 +144,7 @@ class DecisionIT {
     }
 
     @Test
-    void whoAskedForForceSeesTheSecondQuestionAndWithdraws() {
+    void theRequesterOfForceSeesTheConfirmationTaskAndCanWithdraw() {
         answer("olga", Map.of("decision", "destroy", "comment", "nobody can reach the machine"));
         task = runs.awaitTask(run, "Task_ConfirmForce").getId();
         assertThat(tasks.createTaskQuery()
@@ -162,7 +162,7 @@ class DecisionIT {
 
     @Test
     void aConfirmationWithAnotherIdAsksForTheSecondPersonToo() {
-        close();
+        endRun();
         BpmnModelInstance renamed = diagram();
         renamed.getModelElementById("Task_ConfirmForce").setAttributeValue("id", "Task_AskBert");
         run = runs.start(renamed, "decide");
@@ -173,11 +173,12 @@ class DecisionIT {
         refused(() -> answer("olga", Map.of("decision", "confirm")), "needs another person than olga");
         answer("bert", Map.of("decision", "confirm"), "administrator", "approver");
 
+        // the renamed task is recorded under the standard id
         assertThat(decisions()).extracting(row -> row.get("TASK")).containsExactly("Task_Decide", "Task_ConfirmForce");
     }
 
     @Test
-    void anAnswerWritesNothingThatTheNextPersonReads() {
+    void aVariableThatTheTaskDoesNotAskForIsRefused() {
         refused(
                 () -> answer("olga", Map.of("decision", "destroy", "comment", "x", "drain", "{\"rows\":[]}")),
                 "The task 'Decide long drain' does not ask for 'drain'; it asks for comment, decision.");

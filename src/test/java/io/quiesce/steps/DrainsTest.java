@@ -41,7 +41,7 @@ class DrainsTest {
     }
 
     @Test
-    void saysNothingOfTheFutureWhereNothingTellsOfIt() {
+    void thereIsNoForecastWithoutProgress() {
         assertThat(byAmount(sample(0, 2, 2, "[]")).forecast()).isEmpty();
         assertThat(byAmount(sample(0, 2, 2, "[]"), sample(40, 2, 2, "[]")).forecast())
                 .isEmpty();
@@ -82,7 +82,7 @@ class DrainsTest {
     }
 
     @Test
-    void minutesAreLeftOfAVolumeThatIsNotFarThoughOthersWereQuick() {
+    void forecastsFromThePercentageOfTheRemainingVolume() {
         DrainView shown = byPercent(done(2.6), done(12.6));
 
         assertThat(shown.forecast()).isEqualTo("about 5 min more, if it goes on like this");
@@ -119,7 +119,7 @@ class DrainsTest {
     /** The author of a runbook chooses the unit freely. */
     @ParameterizedTest
     @CsvSource({"processes, process", "queries, query", "databases, database", "caches, cache", "GiB, GiB"})
-    void theSingularOfADrawnUnitIsAWord(String unit, String singular) {
+    void findsTheSingularOfACustomUnit(String unit, String singular) {
         assertThat(byAmount(new Sample(BEGUN, 1, 1, unit, "[]")).unit()).isEqualTo(singular);
     }
 }

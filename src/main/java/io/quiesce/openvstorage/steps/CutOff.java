@@ -18,7 +18,7 @@ sealed interface CutOff {
     /** Only a person can cut the power. */
     record OnlyByHand(String why) implements CutOff {}
 
-    /** @param power the state that the node's power control reports; empty if no power control can cut the power */
+    /** @param power what the node's power control reports; empty if the node has no control that can cut it off */
     static CutOff of(Sighting seen, Optional<PowerState> power) {
         if (power.isEmpty()) {
             return new OnlyByHand("no power control cuts it off, a person has to");

@@ -9,7 +9,7 @@ import java.util.List;
  * @param lines the paragraphs of a text, or the lines of an output
  * @param columns the column headings of a table
  * @param rows the rows of a table, with one cell for each column
- * @param severities the field {@code severity} of each row, which findings have; {@code ""} for any other row
+ * @param severities one for each row: its {@code severity} if the row is a finding, otherwise {@code ""}
  */
 public record FormPart(
         FormPartKind kind,

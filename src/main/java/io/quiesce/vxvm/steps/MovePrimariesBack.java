@@ -51,12 +51,12 @@ final class MovePrimariesBack implements Step {
         if (openness instanceof NotRead<Openness> silent) {
             return round.unanswered(silent);
         }
-        for (String point : taken.record().primaries()) {
-            if (!primary(openness.orElseThrow(), point).equals(taken.host())) {
+        for (String mountPoint : taken.record().primaries()) {
+            if (!primary(openness.orElseThrow(), mountPoint).equals(taken.host())) {
                 return round.afterRequest(
-                        new Mounts(round.runner()).makePrimary(round.node(), point),
-                        "The node could not become CFS primary of " + point,
-                        "The node is not the CFS primary of %s.".formatted(point));
+                        new Mounts(round.runner()).makePrimary(round.node(), mountPoint),
+                        "The node could not become CFS primary of " + mountPoint,
+                        "The node is not the CFS primary of %s.".formatted(mountPoint));
             }
         }
         return closeRecord(round, taken);
@@ -75,7 +75,7 @@ final class MovePrimariesBack implements Step {
         return Outcome.done();
     }
 
-    /** After a crash, no record lists the node's groups. Names the groups that could run there but are offline. */
+    /** Names the groups that could run on the node but are offline, since no record lists them after a crash. */
     private String offlineGroupsClause(NodeRound round, NodeToRestore taken) {
         List<ServiceGroup> all =
                 round.readServiceGroups().asOptional().map(Vcs::groups).orElse(List.of());
@@ -87,7 +87,7 @@ final class MovePrimariesBack implements Step {
         return groups.isEmpty() ? "" : "; offline there: " + String.join(", ", groups);
     }
 
-    private static String primary(Openness openness, String point) {
-        return openness.mountAt(point).map(ClusterMount::primary).orElse("");
+    private static String primary(Openness openness, String mountPoint) {
+        return openness.mountAt(mountPoint).map(ClusterMount::primary).orElse("");
     }
 }
