@@ -11,9 +11,6 @@ import java.util.Set;
 /** Computes the state after a scope whose parallel branches each reach their own end. */
 final class Branches {
 
-    /** The prefix of a branch that a non-interrupting event started. */
-    static final String BESIDE = "beside ";
-
     private Branches() {}
 
     /**
@@ -22,13 +19,13 @@ final class Branches {
      * @param ends the paths at the non-terminating ends of branches
      * @param forks the branches of each fork, by its id
      */
-    static List<Path> finishedPaths(List<Path> ends, Map<String, Set<String>> forks) {
-        Map<String, List<Path>> byBranch = new HashMap<>();
+    static List<Path> finishedPaths(List<Path> ends, Map<String, Set<Branch>> forks) {
+        Map<Branch, List<Path>> byBranch = new HashMap<>();
         ends.forEach(
                 path -> path.branches().forEach(branch -> byBranch.computeIfAbsent(branch, any -> new ArrayList<>())
                         .add(path)));
         return ends.stream()
-                .filter(path -> path.branches().stream().noneMatch(branch -> branch.startsWith(BESIDE)))
+                .filter(path -> path.branches().stream().noneMatch(Branch::isOfEvent))
                 .flatMap(path -> withOthers(path, byBranch, forks).stream())
                 .toList();
     }
@@ -41,10 +38,10 @@ final class Branches {
     }
 
     private static Optional<Path> withOthers(
-            Path path, Map<String, List<Path>> byBranch, Map<String, Set<String>> forks) {
+            Path path, Map<Branch, List<Path>> byBranch, Map<String, Set<Branch>> forks) {
         Path all = path;
-        for (String branch : path.branches()) {
-            for (String other : forks.getOrDefault(branch.substring(0, branch.indexOf('>')), Set.of())) {
+        for (Branch branch : path.branches()) {
+            for (Branch other : forks.getOrDefault(branch.origin(), Set.of())) {
                 List<Path> ends = byBranch.getOrDefault(other, List.of());
                 if (ends.isEmpty()) {
                     return Optional.empty();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param done the facts that hold, such as the bean names of completed steps and people's decisions
  * @param undone the facts that were revoked: work that no longer counts, or that is still owed
  * @param known the values of variables that a later condition may read
- * @param branches the parallel branches that the run is on, as {@code gateway>flow}
+ * @param branches the parallel branches that the run is on
  * @param failed the steps of the activity in which a step has just failed
  * @param asked the forceful choice that awaits confirmation; null if none
  * @param answer the answer just given; null once the run has acted on it
@@ -23,7 +23,7 @@ record Path(
         Set<String> done,
         Set<String> undone,
         Map<String, String> known,
-        Set<String> branches,
+        Set<Branch> branches,
         Set<String> failed,
         @Nullable String asked,
         @Nullable GivenAnswer answer) {
@@ -106,7 +106,7 @@ record Path(
         return new Path(done, undone, less, branches, failed, asked, answer);
     }
 
-    Path on(Set<String> branches) {
+    Path on(Set<Branch> branches) {
         return new Path(done, undone, known, branches, failed, asked, answer);
     }
 
@@ -130,7 +130,7 @@ record Path(
      * Enters a branch and drops the undone facts, which all branches share. Keeps the negative results of probes,
      * because any branch may ask about them.
      */
-    Path forked(String branch) {
+    Path forked(Branch branch) {
         Set<String> notSeen = new HashSet<>(undone);
         notSeen.removeIf(fact -> !fact.startsWith(NOT_SEEN));
         return new Path(done, notSeen, known, union(branches, Set.of(branch)), failed, asked, answer);
@@ -162,7 +162,7 @@ record Path(
         Set<String> either = union(other.undone, undone);
         Map<String, String> same = new HashMap<>(known);
         same.entrySet().retainAll(other.known.entrySet());
-        Set<String> branch = intersection(branches, other.branches);
+        Set<Branch> branch = intersection(branches, other.branches);
         return new Path(both, either, same, branch, Set.of(), Objects.equals(asked, other.asked) ? asked : null, null);
     }
 
@@ -174,12 +174,12 @@ record Path(
         gone.removeIf(fact -> fact.startsWith(NOT_SEEN) && either.contains(fact.substring(NOT_SEEN.length())));
         Map<String, String> values = new HashMap<>(other.known);
         values.putAll(known);
-        Set<String> shared = intersection(branches, other.branches);
+        Set<Branch> shared = intersection(branches, other.branches);
         return new Path(either, gone, values, shared, failed, asked, answer);
     }
 
-    private static Set<String> union(Set<String> one, Collection<String> other) {
-        Set<String> result = new HashSet<>(one);
+    private static <T> Set<T> union(Set<T> one, Collection<T> other) {
+        Set<T> result = new HashSet<>(one);
         result.addAll(other);
         return result;
     }
@@ -190,8 +190,8 @@ record Path(
         return result;
     }
 
-    private static Set<String> intersection(Set<String> one, Collection<String> other) {
-        Set<String> result = new HashSet<>(one);
+    private static <T> Set<T> intersection(Set<T> one, Collection<T> other) {
+        Set<T> result = new HashSet<>(one);
         result.retainAll(other);
         return result;
     }

@@ -50,6 +50,15 @@ class FormReaderTest {
                 .noneMatch(line -> line.contains("{{") || line.contains("**"));
     }
 
+    @Test
+    void givesTheSeverityOfARowThoughNoColumnShowsIt() {
+        AskedForm form = form(
+                "{'type': 'table', 'dataSource': '=rows', 'columns': [{'key': 'text'}]}",
+                Map.of("rows", List.of(Map.of("severity", "blocks"), Map.of("text", "no finding"))));
+
+        assertThat(form.parts().get(0).severities()).containsExactly("blocks", "");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"drain", "flush", "recovery", "vm-drain"})
     void aQuestionAboutALongDrainBeginsWithWhatIsKnown(String name) throws IOException {
