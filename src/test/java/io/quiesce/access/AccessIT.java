@@ -195,14 +195,14 @@ class AccessIT extends WithDecideRunbook {
         }
 
         @Test
-        void whoIsLoggedInToTasklistIsLoggedInHere() {
+        void aTasklistLoginAlsoOpensTheRunPages() {
             Browser browser = operatorInTasklist();
 
             assertStatus(404, browser.get("/runs/x"));
         }
 
         @Test
-        void whoLogsInHereIsLoggedInToTasklist() {
+        void theLoginPageAlsoLogsInToTasklist() {
             Browser browser = Browser.anonymous(port);
             browser.get("/camunda/app/tasklist/default/");
             String before = browser.cookie("JSESSIONID");
@@ -255,7 +255,7 @@ class AccessIT extends WithDecideRunbook {
         }
 
         @Test
-        void whoIsDeletedIsLoggedOut() {
+        void aDeletedUserIsLoggedOut() {
             newcomer("leaver", "a-password", "operator");
             Browser browser = Browser.anonymous(port);
             browser.form("/login", Map.of("user", "leaver", "password", "a-password"));
@@ -344,7 +344,7 @@ class AccessIT extends WithDecideRunbook {
 
         @ParameterizedTest
         @ValueSource(strings = {"/h2-console", "/actuator/env", "/runsx", "/WEB-INF/x", "/whatever"})
-        void nothingElseIsThere(String path) {
+        void otherPathsAnswer404WithoutAChallenge(String path) {
             HttpResponse<String> answer = as("admin").get(path);
 
             assertThat(answer.statusCode()).isEqualTo(404);
@@ -370,7 +370,7 @@ class AccessIT extends WithDecideRunbook {
 
         @ParameterizedTest
         @ValueSource(strings = {"/actuator/health", "/actuator/health/db", "/actuator/prometheus"})
-        void whoMayLookAtRunsReadsTheRest(String path) {
+        void monitoringDetailsNeedTheRightToSeeRuns(String path) {
             HttpResponse<String> stranger = Browser.anonymous(port).get(path);
             assertStatus(401, stranger);
             assertThat(stranger.headers().firstValue("WWW-Authenticate"))

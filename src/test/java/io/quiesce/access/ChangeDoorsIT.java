@@ -36,7 +36,7 @@ class ChangeDoorsIT extends WithDecideRunbook {
 
     @ParameterizedTest
     @MethodSource("io.quiesce.access.ChangeDoor#all")
-    void noneLetsAPersonChangeMoreThanTheAnswer(ChangeDoor door) {
+    void noRestRouteChangesMoreThanTheAnswer(ChangeDoor door) {
         tries(door, as("approver"), REST);
 
         assertUnchanged();
@@ -44,7 +44,7 @@ class ChangeDoorsIT extends WithDecideRunbook {
 
     @ParameterizedTest
     @MethodSource("io.quiesce.access.ChangeDoor#all")
-    void noneDoesSoInCamundasPages(ChangeDoor door) {
+    void noWebappRouteChangesMoreThanTheAnswer(ChangeDoor door) {
         Browser browser = Browser.anonymous(port);
         browser.logIn("tasklist", "approver");
         browser.get("/camunda/app/tasklist/default/"); // the session is new, and so is its token

@@ -21,7 +21,7 @@ class ExpressionCheckTest {
                 "${now()}",
                 "${\tnow( ) }"
             })
-    void onlyAFilterTakes(String expression) {
+    void allowsASafeExpressionInAFilterButNotInAQuery(String expression) {
         assertThatCode(() -> ExpressionCheck.filter("mine", asking(expression))).doesNotThrowAnyException();
         assertThatThrownBy(() -> ExpressionCheck.query(asking(expression)))
                 .isInstanceOf(BadUserRequestException.class)
@@ -47,7 +47,7 @@ class ExpressionCheckTest {
                 "${!currentUser()}",
                 "${NOW()}"
             })
-    void noFilterTakes(String expression) {
+    void refusesOtherExpressionsInAFilter(String expression) {
         assertThatThrownBy(() -> ExpressionCheck.filter("mine", asking(expression)))
                 .isInstanceOf(BadUserRequestException.class)
                 .hasMessage(
@@ -57,7 +57,7 @@ class ExpressionCheckTest {
     }
 
     @Test
-    void looksAtEveryPart() {
+    void findsExpressionsInNestedOrQueries() {
         TaskQueryImpl inJava = new TaskQueryImpl();
         inJava.or().taskName("x").endOr().or().taskOwnerExpression("${x}").endOr();
         TaskQueryImpl overRest = new TaskQueryImpl();

@@ -25,7 +25,7 @@ class LoginsFileTest {
     }
 
     @Test
-    void onlyTheOwnerReadsWhatWasTold() throws IOException {
+    void onlyTheOwnerCanReadTheLoginsFile() throws IOException {
         PrintStream out = LoginsFile.orTerminal(file);
         out.println("password  1");
         out.println("für admin");
@@ -36,7 +36,7 @@ class LoginsFileTest {
     }
 
     @Test
-    void aStartThatTellsNothingKeepsWhatIsThere() throws IOException {
+    void aStartWithoutNewLoginsKeepsTheFile() throws IOException {
         Files.writeString(file, "not read yet");
 
         LoginsFile.orTerminal(file).flush();
@@ -45,7 +45,7 @@ class LoginsFileTest {
     }
 
     @Test
-    void whatIsToldReplacesAFileThatOthersMayRead() throws IOException {
+    void newLoginsReplaceAWorldReadableFileByAPrivateOne() throws IOException {
         Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r--r--")));
         Files.writeString(file, "outdated");
 

@@ -84,7 +84,7 @@ class QueryDoorsIT {
         "candidateGroupsExpression, ${currentUserGroups()}",
         "dueBeforeExpression, ${now()}"
     })
-    void aFilterMayAskWhoAndWhen(String criterion, String expression) {
+    void aFilterMayUseTheCurrentUserAndTime(String criterion, String expression) {
         String query = "{\"%s\": \"%s\"}".formatted(criterion, expression);
 
         assertThat(keep(query)).isEqualTo(204);

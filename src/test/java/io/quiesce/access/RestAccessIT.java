@@ -71,7 +71,7 @@ class RestAccessIT extends WithDecideRunbook {
 
     @ParameterizedTest
     @ValueSource(strings = {"jane.doe", "jane@example.org", "jane-doe"})
-    void aLoginMayBeAsPeopleHaveThem(String login) {
+    void acceptsCommonFormsOfLoginNames(String login) {
         HttpResponse<String> answer = as("admin")
                 .post(
                         REST + "/user/create",

@@ -74,7 +74,7 @@ class ClusterNowTest {
     }
 
     @Test
-    void whatWasSeenLongAgoMayHaveChangedByHand() {
+    void offersShutdownIfNodesWereSeenOffLongAgo() {
         assertThat(notNow(THEN.plusSeconds(3600), null, Tone.over, NodePresence.DOWN))
                 .containsEntry("Shut down", "");
     }
@@ -86,7 +86,7 @@ class ClusterNowTest {
     }
 
     @Test
-    void whatIsNotKnownHidesNothing() {
+    void offersAllRunbooksIfNodeStatesAreUnknownOrMixed() {
         Map<String, String> all = Map.of("Check", "", "Shut down", "", "Restart", "");
 
         assertThat(notNow()).isEqualTo(all);

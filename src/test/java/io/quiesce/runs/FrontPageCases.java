@@ -13,7 +13,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 interface FrontPageCases extends TidyUpRuns {
 
     @Test
-    default void tellsEditorsAtTheFrontDoorWhatIsNotDeployedAndNothingOfRuns() {
+    default void frontPageShowsEditorsDeploymentsButNoRuns() {
         String run = start("the true reason", "ovs-lab/ovs-m1");
         breakStep(run, "no broom");
 
@@ -27,7 +27,7 @@ interface FrontPageCases extends TidyUpRuns {
     }
 
     @Test
-    default void callsStepsAndStacksByTheirNamesAtTheFrontDoor() {
+    default void frontPageShowsNamesOfStepsAndStacksNotIds() {
         String run = start("because", "ovs-lab/ovs-m1");
         breakStep(run, "no broom");
 
@@ -37,7 +37,7 @@ interface FrontPageCases extends TidyUpRuns {
     }
 
     @Test
-    default void showsTheFrontDoorToNobodyOutsideOfTheGroups() {
+    default void frontPageRefusesPeopleOfOtherGroups() {
         person("gus", "guest");
 
         HttpResponse<String> front = get("gus", "/");
@@ -72,7 +72,7 @@ interface FrontPageCases extends TidyUpRuns {
     }
 
     @Test
-    default void showsAtTheFrontDoorWhatWaitsLongestAndHowManyMore() {
+    default void frontPageListsTheLongestWaitsAndCountsTheRest() {
         String first = start("because");
         execute("update ACT_RU_TASK set CREATE_TIME_ = '2020-01-01 00:00:00' where PROC_INST_ID_ = ?", first);
         breakStep(first, "the oldest broom");
@@ -103,7 +103,7 @@ interface FrontPageCases extends TidyUpRuns {
     }
 
     @Test
-    default void saysAtTheFrontDoorWhoHasAClusterAndHowItWasSeenLast() {
+    default void frontPageShowsTheHolderAndStateOfACluster() {
         finish(start("because"));
         String ended = finish(start("because", "ovs-lab/ovs-m1"));
         assertThat(get("aude", "/").body()).contains(">Free</a>");
@@ -124,7 +124,7 @@ interface FrontPageCases extends TidyUpRuns {
     }
 
     @Test
-    default void saysAtTheFrontDoorThatTheStateIsNotKnownAfterARunWasDeleted() {
+    default void clusterStateIsUnknownAfterARunWasDeleted() {
         String ended = finish(start("because"));
         String deleted = start("because");
         runtime().deleteProcessInstance(deleted, "not wanted");

@@ -39,18 +39,18 @@ class LastRunsTest {
     }
 
     @Test
-    void whatARunHasLeftStaysWhenALaterOneWasBrokenOff() {
+    void aBrokenOffCheckDoesNotSupersedeAShutdown() {
         assertThat(decisive(CHECK_BROKEN_OFF, OFF)).contains(OFF);
     }
 
     @Test
-    void whatALaterRunHasBroughtBackIsLeftNoMore() {
+    void aRestartSupersedesAShutdown() {
         assertThat(decisive(BACK, OFF)).contains(BACK);
         assertThat(decisive(CHECK_BROKEN_OFF, BACK, OFF)).contains(CHECK_BROKEN_OFF);
     }
 
     @Test
-    void theReturnOfOneNodeSaysNothingOfAnother() {
+    void aRejoinSupersedesOnlyTheStopOfTheSameNode() {
         assertThat(decisive(run("join", "n2", "End_Joined"), LEFT)).contains(LEFT);
         assertThat(decisive(run("join", "n1", "End_Joined"), LEFT)).isNotEqualTo(Optional.of(LEFT));
     }

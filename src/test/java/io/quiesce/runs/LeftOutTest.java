@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class LeftOutTest {
 
     @Test
-    void anAnswerThatGoesOnWithoutTheRestSaysHow() {
+    void classifiesAnswersAsLeftOutForcedOrAccepted() {
         assertThat(Treatment.of("Task_ConfirmForce", "confirm", "proceed", null))
                 .contains(Treatment.leftOut);
         assertThat(Treatment.of("Task_ConfirmForce", "confirm", "destroy", null))
@@ -19,7 +19,7 @@ class LeftOutTest {
     }
 
     @Test
-    void whatNeedsASecondPersonCountsOnlyOnceConfirmed() {
+    void aRequestForForceCountsOnlyOnceConfirmed() {
         assertThat(Treatment.of("Task_ResolveFailure", "skip", "retry", "Task_ConfirmForce"))
                 .as("a second person has the last word")
                 .isEmpty();
@@ -31,7 +31,7 @@ class LeftOutTest {
     }
 
     @Test
-    void theSameWordsAtATaskOfAnEditorLeaveNothingOut() {
+    void answersToCustomTasksLeaveNothingOut() {
         assertThat(Treatment.of("Task_OfAnEditor", "accept", null, null))
                 .as("of goods, say")
                 .isEmpty();

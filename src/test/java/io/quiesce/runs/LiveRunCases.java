@@ -189,7 +189,7 @@ interface LiveRunCases extends TidyUpRuns {
     }
 
     @Test
-    default void showsWhatWasShownWhenAPersonDecided() {
+    default void servesTheFormValuesOfADecision() {
         String run = start("because");
         transcript().recordDecision(run, "t", "Task_Ask", "arno", "skip", "", "{\"drain\":{\"left\":3}}");
         String other = start("because");
@@ -204,7 +204,7 @@ interface LiveRunCases extends TidyUpRuns {
     }
 
     @Test
-    default void tellsOnlookersEachTimeThatSomethingChangesAndThatItIsOver() throws InterruptedException {
+    default void streamsEachChangeToAllClientsUntilTheRunEnds() throws InterruptedException {
         String run = start("because");
 
         try (Events first = follow("olga", run);

@@ -28,7 +28,7 @@ class NoWayBackTest {
     }
 
     @Test
-    void claimsNoReasonThatItDoesNotKnow() {
+    void namesNoPointOfNoReturnIfNoneIsRecorded() {
         assertThat(RunSentences.noWayBack(Optional.empty(), false))
                 .isEqualTo("The diagram of this run waits for no abort at this point. The run goes on to its end.");
     }

@@ -138,7 +138,7 @@ class QuestionIT extends WithPages {
     }
 
     @Test
-    void saysPlainlyThatItIsOver() {
+    void refusesAnAnswerToAClosedOrUnknownQuestion() {
         String task = task();
         answer("arno", task, "{\"decision\": \"wait\"}");
 
@@ -150,7 +150,7 @@ class QuestionIT extends WithPages {
     }
 
     @Test
-    void offersForceToAnotherPersonAndTheWayBackToWhoAsked() {
+    void theRequesterOfForceMayWithdrawButNotConfirm() {
         answer("olga", task(), FORCE);
 
         assertThat(question("olga").at("/choices")).hasSize(1);

@@ -143,7 +143,7 @@ interface RunAbortCases extends TidyUpRuns {
     }
 
     @Test
-    default void saysWhileItIsAbortedThatItIs() {
+    default void reportsAnAbortInProgress() {
         String run = start("because");
         abort("olga", run, "{\"reason\":\"first\"}");
 

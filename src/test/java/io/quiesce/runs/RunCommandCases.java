@@ -43,7 +43,7 @@ interface RunCommandCases extends TidyUpRuns {
     }
 
     @Test
-    default void givesAnAnswerWholeOfWhichOnlyTheDifferenceIsKept() {
+    default void restoresAnOutputStoredAsADifference() {
         String run = start("because");
         String same = "vp1/volume is done\n".repeat(200);
         recordOutput(run, "list", same + "slow: 4096\n");
@@ -100,7 +100,7 @@ interface RunCommandCases extends TidyUpRuns {
     }
 
     @Test
-    default void saysThatThereIsNoSuchResultOfACommand() {
+    default void refusesAnUnknownOutcomeFilter() {
         HttpResponse<String> refused = get("aude", "/runs/" + start("because") + "/commands?how=well");
 
         assertThat(refused.statusCode()).isEqualTo(400);

@@ -49,7 +49,7 @@ class RunCsvTest {
     }
 
     @Test
-    void whatWouldEndACellIsQuoted() throws IOException {
+    void quotesCellsWithCommasQuotesOrLineBreaks() throws IOException {
         assertThat(written("one, \"two\"\nthree")).contains(",\"one, \"\"two\"\"\nthree\",");
     }
 

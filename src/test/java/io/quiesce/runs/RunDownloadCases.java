@@ -141,7 +141,7 @@ interface RunDownloadCases extends TidyUpRuns {
     }
 
     @Test
-    default void recordsByWhatTheFilesOfABugReportAreKnown() {
+    default void theRecordIdentifiesEachBugReportFile() {
         String run = start("because");
         keepReport(run, "m1 is ill", "node-1 is ill");
 

@@ -31,7 +31,7 @@ class RunQueryTest {
     }
 
     @Test
-    void eachThingIsTakenAsItWasGiven() {
+    void parsesTheSearchParameters() {
         RunQuery query = query(Map.of(
                 "text", "Fan ovs-m1",
                 "cluster", "ovs-lab",
@@ -57,7 +57,7 @@ class RunQueryTest {
         "2026-01-31T22:15:00Z, 2026-01-31T22:15:00Z, 2026-01-31T22:15:00Z",
         "2026-07-01T00:00+02:00, 2026-06-30T22:00:00Z, 2026-06-30T22:00:00Z"
     })
-    void aDayIsMeantWholeAndATimeToTheMoment(String given, Instant from, Instant to) {
+    void aDateCoversTheWholeDayAndATimeIsExact(String given, Instant from, Instant to) {
         assertThat(query(Map.of("from", given)).from()).contains(from);
         assertThat(query(Map.of("to", given)).to()).contains(to);
     }
@@ -77,14 +77,14 @@ class RunQueryTest {
                     text    | a b c d e f g h i | 'text' has 9 words, at most 8 are taken.
                     colour  | red        | 'colour' is none of what runs can be searched by: cluster, from, node, outcome, page, person, runbook, sort, state, text, to, version.
                     """)
-    void whatCannotBeSearchedForIsNamed(String name, String value, String sentence) {
+    void refusesAnInvalidParameterAndNamesIt(String name, String value, String sentence) {
         assertThatThrownBy(() -> query(Map.of(name, value)))
                 .isInstanceOf(RunRefused.class)
                 .hasMessage(sentence);
     }
 
     @Test
-    void whatIsTooLongIsNotTaken() {
+    void refusesAValueOver200Characters() {
         assertThatThrownBy(() -> query(Map.of("person", "p".repeat(201))))
                 .hasMessage("'person' has 201 characters, at most 200 are taken.");
     }

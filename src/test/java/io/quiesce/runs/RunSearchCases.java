@@ -52,7 +52,7 @@ interface RunSearchCases extends TidyUpRuns {
     }
 
     @Test
-    default void findsTheSameRunsWhereAWordStandsForTooManyToBeReadAtOnce() {
+    default void bulkAndPerRunWordSearchFindTheSameRuns() {
         List<String> runs = new ArrayList<>();
         for (String reason : List.of("rack-1 and rack-2", "shelf", "rack-3", "rack-1 on a shelf")) {
             runs.add(start(reason));
@@ -224,7 +224,7 @@ interface RunSearchCases extends TidyUpRuns {
     }
 
     @Test
-    default void keepsInTheFormWhatCannotBeSearchedForAndListsNothing() {
+    default void anInvalidSearchKeepsItsInputAndListsNoRuns() {
         String run = start("because", "refused-lab");
 
         HttpResponse<String> answer = get("aude", "/runs?cluster=refused-lab&person=olga&version=one&to=2026-01-31");
@@ -269,7 +269,7 @@ interface RunSearchCases extends TidyUpRuns {
     }
 
     @Test
-    default void keepsInTheFormWhatIsNotOfferedAnyMore() {
+    default void keepsARemovedRunbookOrOutcomeSelected() {
         assertThat(get("aude", "/runs?runbook=tidy-up-once&outcome=End_OfOldTimes")
                         .body())
                 .contains("<option value=\"tidy-up-once\" selected=\"selected\">tidy-up-once</option>")

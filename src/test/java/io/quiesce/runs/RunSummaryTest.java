@@ -74,7 +74,7 @@ class RunSummaryTest {
     }
 
     @Test
-    void saysWhatIsAtWorkAndWhatIsKnownOfTheRest() {
+    void namesTheActivePhaseAndTheDrainProgress() {
         String state = "on its way to the backend";
         List<DrainRow> rows = List.of(
                 DrainRow.ofDisk("vpool1/5e1c", "ovs-e1", state, "root.raw of web01", OptionalLong.of(700 << 20)),
@@ -105,25 +105,25 @@ class RunSummaryTest {
     }
 
     @Test
-    void tellsOfRowsThatAnEarlierReleaseKept() {
+    void readsDrainRowsStoredByAnEarlierRelease() {
         assertThat(atWork(drain("virtual machines", "[{'what': 'db7'}, {'what': 'web1'}]"), phase("Stop", 0, null)))
                 .isEqualTo("ovs: Stop. 2 of 5 virtual machines left, db7 and web1; the last one finished 58 s ago.");
     }
 
     @Test
-    void whatAnEarlierPhaseLeftUndoneIsNoPartOfThePresentOne() {
+    void ignoresTheUnfinishedDrainOfAnEarlierPhase() {
         assertThat(atWork(drain("volumes", "[]"), phase("Flush volumes", 0, 95), phase("Power off nodes", 95, null)))
                 .isEqualTo("ovs: Power off nodes.");
     }
 
     @Test
-    void countsNoReasonsAndNoDoubts() {
+    void showsNoAmountForDrainsOfReasonsOrDoubts() {
         assertThat(atWork(drain("reasons", "[]"), phase("Leave", 0, null))).isEqualTo("ovs: Leave.");
         assertThat(atWork(drain("doubts", "[]"), phase("Leave", 0, null))).isEqualTo("ovs: Leave.");
     }
 
     @Test
-    void aQuestionComesBeforeWorkAndWhatBrokeBeforeAQuestion() {
+    void ranksBrokenStepsOverQuestionsOverWork() {
         List<OpenTask> tasks =
                 List.of(new OpenTask("t", "1", "Task_A", "Approve plan", THEN, null, List.of("operator")));
 
@@ -152,7 +152,7 @@ class RunSummaryTest {
     }
 
     @Test
-    void callsNothingGoodThatNoDiagramCallsSo() {
+    void anEndIsGoodOnlyIfTheDiagramMarksItGood() {
         assertThat(over(RunState.ended, "End_Own", List.of()).tone()).isEqualTo(Tone.over);
         assertThat(over(RunState.ended, "End_OfAnOldVersion", List.of()).tone()).isEqualTo(Tone.over);
         assertThat(over(RunState.deleted, null, List.of()).tone()).isEqualTo(Tone.bad);

@@ -27,7 +27,7 @@ class ShownTablesTest {
     }
 
     @Test
-    void ofTwoForTheSameRowsTheOneIsShownThatTheRowsFill() {
+    void picksTheTableWhoseColumnsAllHaveValues() {
         JsonNode shown = ShownTables.asInForm(
                 json(
                         """
@@ -39,14 +39,14 @@ class ShownTablesTest {
     }
 
     @Test
-    void rowsThatAreNotThereStayAway() {
+    void nullRowsStayNull() {
         String nothing = "{'planView': {'changes': null}, 'tables': [{'rows': 'planView.changes', 'columns': []}]}";
 
         assertThat(ShownTables.asInForm(json(nothing))).isEqualTo(json("{'planView': {'changes': null}}"));
     }
 
     @Test
-    void whatAnEarlierReleaseKeptStaysAsItIs() {
+    void leavesValuesOfAnEarlierReleaseUnchanged() {
         JsonNode kept = json("{'drain': {'rows': [{'what': 'web01', 'uuid': '7'}]}}");
 
         assertThat(ShownTables.asInForm(kept)).isEqualTo(kept);

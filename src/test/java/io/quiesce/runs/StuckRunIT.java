@@ -144,7 +144,7 @@ class StuckRunIT extends WithPages {
     }
 
     @Test
-    void whoDeletesARunIsWrittenDownWithTheReason() {
+    void deletingARunRecordsThePersonAndTheReason() {
         String run = held("deleted by somebody");
         mend(run);
         grant("adam", Resources.PROCESS_INSTANCE, Permissions.DELETE);

@@ -70,7 +70,7 @@ class FiguresTest {
     }
 
     @Test
-    void whatTheEngineKnowsByItselfIsThereToo() {
+    void reportsRefusedRunbooksAndWhetherTheEngineMayAct() {
         assertThat(figure("quiesce_refused_runbooks")).isEqualTo(Map.of("{}", 2.0));
         assertThat(figure("quiesce_engine_may_act")).isEqualTo(Map.of("{}", 0.0));
     }
