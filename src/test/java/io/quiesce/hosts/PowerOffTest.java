@@ -132,7 +132,7 @@ class PowerOffTest {
     }
 
     @Test
-    void silenceTellsNothing() {
+    void presenceIsUnknownAfterATimeoutOrLostConnection() {
         assertThat(NodePresence.of(new CommandResult.TimedOut(Duration.ofSeconds(5), Output.EMPTY, Output.EMPTY, -1)))
                 .isEqualTo(NodePresence.UNKNOWN);
         assertThat(NodePresence.of(new CommandResult.ConnectionLost("x", Output.EMPTY, Output.EMPTY)))

@@ -41,7 +41,7 @@ class AddressTest {
                 "-a",
                 ""
             })
-    void isNoneWithAPortOrWithNumbersThatNoMachineHas(String text) {
+    void rejectsAnAddressWithAPortOrInvalidNumbers(String text) {
         assertThat(Address.canonical(text)).isEmpty();
     }
 }

@@ -63,7 +63,7 @@ class InventoryFaultsTest extends InventoryFolder {
         "connecttimeout, connect-timeout",
         "Sudo, sudo"
     })
-    void refusesAKeyThatIsASlipOfTheHandSayingWhatWasMeant(String slip, String meant) {
+    void refusesAMisspeltKeyAndSuggestsTheRightOne(String slip, String meant) {
         FaultInInventory fault = faultOfSshWith(slip + ": x");
 
         assertThat(fault.path()).isEqualTo("quiesce.ssh." + slip);
@@ -72,7 +72,7 @@ class InventoryFaultsTest extends InventoryFolder {
     }
 
     @Test
-    void refusesAKeyThatMeansNothingListingAllThatDo() {
+    void refusesAnUnknownKeyAndListsTheKnownOnes() {
         FaultInInventory fault = onlyFault(ONE_NODE.replace("address:", "colour: blue, address:"));
 
         assertThat(fault.expected()).startsWith("one of name, address, roles, power, ssh");
@@ -143,7 +143,7 @@ class InventoryFaultsTest extends InventoryFolder {
 
     @ParameterizedTest
     @ValueSource(strings = {"bastion", "ops@", "@bastion", "ops@bastion:0", "ops@bastion:ssh", "ops@-oProxyCommand=x"})
-    void refusesAJumpHostThatIsNone(String jump) {
+    void refusesAnInvalidJumpHost(String jump) {
         assertThat(faultOfSshWith("jump: \"" + jump + "\"").path()).isEqualTo("quiesce.ssh.jump");
     }
 
@@ -162,7 +162,7 @@ class InventoryFaultsTest extends InventoryFolder {
                 "127.0.0.256",
                 "\"[10.0.0.11]:22\""
             })
-    void refusesAnAddressThatIsNone(String address) {
+    void refusesAnInvalidAddress(String address) {
         FaultInInventory fault = onlyFault(ONE_NODE.replace("10.0.0.11", address));
 
         assertThat(fault.expected()).isEqualTo(Grammar.PLACE);
@@ -208,7 +208,7 @@ class InventoryFaultsTest extends InventoryFolder {
     }
 
     @Test
-    void refusesATruthValueThatIsNone() {
+    void refusesAnInvalidBoolean() {
         assertThat(faultOfNodeWith("sudo: maybe").expected()).isEqualTo("true or false");
     }
 
@@ -443,7 +443,7 @@ class InventoryFaultsTest extends InventoryFolder {
                 "{ wake-on-lan: { mac: '52:54:00:12:34:56', broadcast: 10.0.0 } }",
                 "{ wake-on-lan: { mac: '52:54:00:12:34:56', port: 0 } }",
             })
-    void refusesAPowerControlThatIsNone(String power) {
+    void refusesAnInvalidPowerControl(String power) {
         assertThat(faultOfNodeWith("power: " + power).path()).startsWith("quiesce.clusters[0].nodes[0].power");
     }
 

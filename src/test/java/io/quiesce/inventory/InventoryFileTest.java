@@ -135,7 +135,7 @@ class InventoryFileTest extends InventoryFolder {
     }
 
     @Test
-    void readsWhatTheRunbooksOfAnyStackNeedToKnow() {
+    void readsTheFactsOfACluster() {
         Inventory inventory = read(
                 """
                 quiesce:
@@ -231,7 +231,7 @@ class InventoryFileTest extends InventoryFolder {
     }
 
     @Test
-    void readsWhatAPersonMustDoForWantOfAPowerControl() {
+    void knowsTheAbilitiesOfEachPowerControl() {
         List<Node> nodes = readNodes(
                 """
                 - { name: a, address: a, power: { redfish: { url: "https://bmc-a", user: adm, password-env: BMC } } }

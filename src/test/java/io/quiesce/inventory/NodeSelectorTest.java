@@ -85,7 +85,7 @@ class NodeSelectorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "\n"})
-    void nothingIsNeverAll(String nothing) {
+    void refusesAnEmptySelector(String nothing) {
         assertThat(refused(nothing, OVS))
                 .isEqualTo("No nodes are given, expected 'all', 'node' (the one that the run is about), a role such as"
                         + " master, or several roles and names separated by commas.");
@@ -104,7 +104,7 @@ class NodeSelectorTest {
     }
 
     @Test
-    void aSlipOfTheHandIsGuessed() {
+    void suggestsACorrectionForAMisspeltSelector() {
         assertThat(refused("masters", OVS)).contains("no node 'masters', perhaps 'master' is meant");
         assertThat(refused("ovs_e1", OVS)).contains("perhaps 'ovs-e1' is meant");
         assertThat(refused("ALL", OVS)).contains("perhaps 'all' is meant");

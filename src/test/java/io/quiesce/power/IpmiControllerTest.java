@@ -87,7 +87,7 @@ class IpmiControllerTest {
         "FORCE_OFF, ipmi-soft-when-off",
         "FORCE_OFF, ipmi-status-on"
     })
-    void afterAnotherAnswerNobodyKnowsWhatWasDone(PowerRequest request, String recorded) {
+    void anUnexpectedAnswerLeavesTheOutcomeUnknown(PowerRequest request, String recorded) {
         assertThat(ask(request, exited(recorded)))
                 .isInstanceOfSatisfying(ConnectionLost.class, it -> assertThat(it.why())
                         .contains(exited(recorded).out().text().strip()));
@@ -121,7 +121,7 @@ class IpmiControllerTest {
                 "lanplus: password is longer than 20 bytes.",
                 "Username is too long (> 16 bytes)"
             })
-    void whatIpmitoolSaysItDidNotDoIsARefusal(String printed) {
+    void aRejectionThatIpmitoolPrintsIsARefusal(String printed) {
         assertThat(ask(PowerRequest.ON, new Exited(1, Output.EMPTY, Output.of(printed + "\n"))))
                 .isInstanceOfSatisfying(Exited.class, it -> {
                     assertThat(it.ok()).isFalse();
@@ -144,19 +144,19 @@ class IpmiControllerTest {
             value = PowerRequest.class,
             mode = Mode.EXCLUDE,
             names = {"STATE", "UUID"})
-    void whatWasKilledMayHaveBeenHeard(PowerRequest request) {
+    void aKilledIpmitoolLeavesTheOutcomeUnknown(PowerRequest request) {
         assertThat(ask(request, new Exited(137, Output.EMPTY, Output.EMPTY))).isInstanceOf(ConnectionLost.class);
     }
 
     @Test
-    void aHostThatIsNotReachedHasAskedNobody() {
+    void aRequestIsNotStartedIfTheIpmitoolHostIsNotReached() {
         NotStarted notStarted = new NotStarted(Reason.HOST_KEY_CHANGED, "the host key of the host has changed");
 
         assertThat(ask(PowerRequest.ON, notStarted)).isEqualTo(notStarted);
     }
 
     @Test
-    void keepsNothingOfWhatWasPrintedBeforeTheEnd() {
+    void dropsPartialOutputAfterATimeoutOrLostConnection() {
         Output printed = Output.of("s3cret");
 
         assertThat(ask(PowerRequest.ON, new TimedOut(Duration.ofSeconds(60), printed, printed, 2)))

@@ -50,7 +50,7 @@ class MagicPacketTest {
     }
 
     @Test
-    void canDoNothingElse() {
+    void wakeOnLanCannotReadOrCutThePower() {
         assertThat(power.read(N1)).isEqualTo(new PowerUnknown("wake-on-lan cannot be read"));
         assertThat(power.forceOff(N1)).isEqualTo(new SwitchRefused("wake-on-lan only switches on"));
     }

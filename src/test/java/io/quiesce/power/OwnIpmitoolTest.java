@@ -89,7 +89,7 @@ class OwnIpmitoolTest {
     }
 
     @Test
-    void whatTakesTooLongIsEndedWithAllThatItStarted() {
+    void aTimeoutKillsIpmitoolAndItsChildren() {
         ipmitool.before("sleep 71.5 & echo $! > child; echo $$ > self; sleep 71.5");
 
         CommandResult result = runner("s3cret").run(N1, Command.power("a", "power on", SHORT));

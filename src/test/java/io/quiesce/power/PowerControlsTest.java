@@ -190,14 +190,14 @@ class PowerControlsTest {
     }
 
     @Test
-    void goesWhereAControllerWantsItsSlash() {
+    void followsARedirectThatAddsATrailingSlash() {
         controller.redirects(SYSTEMS + "/1", SYSTEMS + "/1/").answers(SYSTEMS + "/1/", "{\"PowerState\": \"On\"}");
 
         assertThat(read("1")).isEqualTo(new On());
     }
 
     @Test
-    void takesThePasswordNowhereElse() {
+    void followsNoRedirectToAnotherServer() {
         try (PretendedController other = PretendedController.plain()) {
             controller.redirects(SYSTEMS + "/1", other.url() + SYSTEMS + "/1");
 
@@ -217,7 +217,7 @@ class PowerControlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"<html>\n<b>busy</b>", "", "[]", "\"Off\"", "{\"PowerState\": \"Off\""})
-    void showsWhatIsNoResource(String body) {
+    void quotesABodyThatIsNotARedfishResource(String body) {
         controller.answers(SYSTEMS + "/1", body);
 
         assertThat(whyUnknown(read("1"))).contains("something else than a Redfish resource", body.replace("\n", " "));

@@ -77,7 +77,7 @@ class PowerTest {
     }
 
     @Test
-    void whatWasTakenIsAcceptedAlsoWhereNobodyAnswers() {
+    void theAnswersAcceptedAndSentBothCountAsAccepted() {
         nodes.when("power on").prints("accepted\n");
         assertThat(power.on(N1)).isEqualTo(new SwitchAccepted());
 
@@ -86,7 +86,7 @@ class PowerTest {
     }
 
     @Test
-    void whatNobodyConfirmedIsUnclear() {
+    void anUnconfirmedPowerRequestIsUnclear() {
         nodes.when("power force-off").losesTheLine();
         assertThat(power.forceOff(N1)).isEqualTo(new Unclear("scripted: the line was cut"));
 

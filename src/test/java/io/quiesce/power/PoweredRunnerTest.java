@@ -112,7 +112,7 @@ final class PoweredRunnerTest extends CommandRunnerContract {
     }
 
     @Test
-    void forgettingIsForTheShells() {
+    void delegatesForgetToTheShellRunner() {
         runner.forget(N1, "a");
 
         assertThat(shells.forgotten()).containsExactly(new ScriptedCommandRunner.Named(N1, "a"));

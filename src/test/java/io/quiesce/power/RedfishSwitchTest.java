@@ -186,7 +186,7 @@ class RedfishSwitchTest {
 
     @ParameterizedTest
     @ValueSource(ints = {400, 403, 404, 405, 409, 503})
-    void whatAControllerAnswersThatItDoesNotDoIsARefusal(int status) {
+    void aResetThatTheControllerRejectsIsARefusal(int status) {
         controller.takesResets(
                 "1",
                 exchange -> PretendedController.json(

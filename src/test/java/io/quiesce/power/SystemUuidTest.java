@@ -91,7 +91,7 @@ class SystemUuidTest {
                 "4C4C4544-0000-2010-8020-80C04F202020",
                 "44454C4C-0000-1020-8020-80C04F202020"
             })
-    void whatManyMachinesShareIsNone(String shared) {
+    void ignoresAPlaceholderUuidThatManyMachinesShare(String shared) {
         assertThat(uuid(shared)).isEmpty();
     }
 
@@ -106,7 +106,7 @@ class SystemUuidTest {
                 "00112233-44556677-8899-aabbccddeeff",
                 "00112233-4455-6677-8899-aabbccddeegg"
             })
-    void otherTextIsNone(String text) {
+    void ignoresTextThatIsNotAUuid(String text) {
         assertThat(uuid(text)).isEmpty();
     }
 

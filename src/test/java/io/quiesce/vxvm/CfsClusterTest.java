@@ -136,7 +136,7 @@ class CfsClusterTest {
 
     /** CVM runs on some nodes only. No node may get the state of another. */
     @Test
-    void whatIsReadIsWhatTheTextSaysOfThatNode() {
+    void eachParsedEntryMatchesTheOutputForItsNode() {
         hold(MIXED_TABLE, CfsCluster::read, (text, read) -> {
             assertThat(read.configured()).isTrue();
             assertThat(read.entries()).hasSize((int) Mutations.filled(text) - 1);

@@ -60,7 +60,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
             "Disable, refused by it",
             "DisableClusStop, refused by it"
         })
-        void saysWhatAwaitsWhoeverStopsItLater(String value, String what) {
+        void explainsHowEngineShutdownAffectsALaterHastop(String value, String what) {
             cvm.engineShutdown = value;
 
             assertThat(graver()).isEmpty();
@@ -97,7 +97,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         }
 
         @Test
-        void blocksWhenTheNodeJoinedBehindItsBack() {
+        void blocksWhenTheCvmGroupOfAMemberIsNotOnline() {
             cvm.groups.get("cvm").on("vx2", "OFFLINE");
             assertOnlyBlocks(
                     "cvm",
@@ -178,7 +178,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         }
 
         @Test
-        void asksWhenProgramsAndMountsGoInOne() {
+        void asksWhenAGroupHoldsBothProgramsAndMounts() {
             cvm.group("mix_sg").types("CFSMount", "CVMVolDg", "Application").points("/mix");
 
             assertOnlyAsks(
@@ -303,7 +303,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
                     "SWAP | swap | take it out of use (swapoff) while the run drains.",
                     "LOOP | loop device | detach it (losetup -d) while the run drains."
                 })
-        void asksWhereAPersonHasToLetGo(HolderKind kind, String word, String what) {
+        void asksWhenAHolderMustBeReleasedByHand(HolderKind kind, String word, String what) {
             heldBy(new Holder(kind, "thing"));
 
             assertOnlyAsks("dg1/vol1", "No run lets go of the " + word + " thing: " + what);

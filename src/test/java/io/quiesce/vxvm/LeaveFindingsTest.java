@@ -347,7 +347,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         }
 
         @Test
-        void saysThatItBearsNothingOutWhereNothingIsConfigured() {
+        void informsThatAnUnconfiguredCfsclusterProvesNothing() {
             cvm.nodes.values().forEach(node -> {
                 node.cfsIsConfigured = false;
                 cvm.nodes.keySet().forEach(name -> node.cvmByCfs.put(name, false));

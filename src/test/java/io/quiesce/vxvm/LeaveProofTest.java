@@ -499,7 +499,7 @@ class LeaveProofTest {
         }
 
         @Test
-        void forNothingThatAnybodyCouldName() {
+        void forAnUnknownReasonWhenNoVolumeIsOpen() {
             closeTheVolume();
 
             assertThat(why())

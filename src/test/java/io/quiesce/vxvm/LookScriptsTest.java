@@ -106,7 +106,7 @@ class LookScriptsTest {
     }
 
     @Test
-    void whatBelongsToVcsIsAskedOnlyWhereItAnswers() {
+    void skipsHagrpAndCfsclusterWhenVcsDoesNotAnswer() {
         PretendedNode node = underVcs().ends("hastatus", 1, "VCS ERROR V-16-1-10600 Cannot connect to VCS engine\n");
 
         Reading<Member> look = new MemberLook(node).look(N1);

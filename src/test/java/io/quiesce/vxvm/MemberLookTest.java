@@ -236,7 +236,7 @@ class MemberLookTest {
     }
 
     @Test
-    void aNodeThatNobodyKnowsIsDamage() {
+    void cfsclusterOutputWithAnUnknownNodeIsUnreadable() {
         node.part("cfs", Samples.CFS_TABLE + "serverE        running                        running\n");
 
         assertUnreadable(this::look).hasMessageContaining("and none but");
@@ -250,7 +250,7 @@ class MemberLookTest {
     }
 
     @Test
-    void serviceguardComesFirst() {
+    void serviceguardIsTheActorIfItIsInstalled() {
         node.part("serviceguard", "/usr/local/cmcluster/bin/cmviewcl");
 
         assertThat(read().actor()).isEqualTo(Actor.SERVICEGUARD);
@@ -318,7 +318,7 @@ class MemberLookTest {
     }
 
     @Test
-    void whatWasNotAnsweredIsNotRead() {
+    void aFailedProbeFailsTheLookAndIsNamed() {
         node.part("tasks", 1, "VxVM vxtask ERROR V-5-1-1 no");
         assertThat(whyNot()).isEqualTo("'vxtask list' ended with 1: VxVM vxtask ERROR V-5-1-1 no");
         node.part("tasks", Samples.TASKS).part("ports", 1, "GAB gabconfig ERROR");

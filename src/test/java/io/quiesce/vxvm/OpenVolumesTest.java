@@ -193,7 +193,7 @@ class OpenVolumesTest {
     }
 
     @Test
-    void whoIsPrimaryMayStayUnknown() {
+    void thePrimaryIsEmptyWhenFsclustadmFails() {
         node.part("primary data", 19, "fsclustadm: /data is no cluster mount");
 
         assertThat(read().mounts()).extracting(ClusterMount::primary).containsExactly("", "serverB");
@@ -208,7 +208,7 @@ class OpenVolumesTest {
     }
 
     @Test
-    void whatAnAbortLeftMountedIsStillThere() {
+    void listsTheMountsLeftOnANodeOutsideTheCluster() {
         noGroup("")
                 .part("nodestate", Samples.NODESTATE_OUT)
                 .part("mode", Samples.MODE_OUT)
@@ -237,7 +237,7 @@ class OpenVolumesTest {
     }
 
     @Test
-    void aNodeThatIsOutByOneWordOnlyIsInDoubt() {
+    void isNotReadWhenOtherOutputContradictsNodestateOut() {
         node.part("nodestate", Samples.NODESTATE_OUT);
         assertThat(whyNot()).contains("vxdctl that it is in it");
         node.part("mode", Samples.MODE_OUT);

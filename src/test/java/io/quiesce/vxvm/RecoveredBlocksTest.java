@@ -25,7 +25,7 @@ class RecoveredBlocksTest {
     }
 
     @Test
-    void aGroupInWhichAVolumeHadToBeRecoveredBeforeSaysNothing() {
+    void ignoresADiskGroupThatAlreadyNeededRecovery() {
         Map<String, Long> before = Map.of("dg1", 0L, "dg10", 0L);
 
         assertThat(RecoveredBlocks.grownGroups(before, Map.of("dg1", 8L, "dg10", 8L), List.of("dg1/vol1")))

@@ -35,7 +35,7 @@ class RecoveryTest {
     }
 
     @Test
-    void namesEachVolumeOnceWithWhatMakesItShort() {
+    void listsEachRecoveringVolumeOnceWithItsLog() {
         everybodySees(
                 volume("dg1/b", false, "ENABLED", "NEEDSYNC", VolumeLog.NONE),
                 volume("dg1/a", false, "ENABLED", "REPLAY", VolumeLog.FAST_RESYNC),
@@ -49,7 +49,7 @@ class RecoveryTest {
     }
 
     @Test
-    void takesTheStateThatSaysMost() {
+    void prefersSyncToNeedsyncWhenMembersDisagree() {
         everybodySees(ill("dg1/vol1", "NEEDSYNC"));
         cvm.node("vx3").volumes = List.of(ill("dg1/vol1", "SYNC"));
 
@@ -102,7 +102,7 @@ class RecoveryTest {
     }
 
     @Test
-    void meansTheVolumeThatNeedsItWhereTwoGroupsHaveTheName() {
+    void assignsAnAmbiguousTaskToTheVolumeThatNeedsRecovery() {
         everybodySees(ill("dg1/vol1", "SYNC"), volume("dg2/vol1", false));
         cvm.node("vx1").tasks = List.of(resync(40, "vol1"));
 
@@ -111,7 +111,7 @@ class RecoveryTest {
     }
 
     @Test
-    void meansTheGroupThatIsNamedWhereTwoGroupsHaveTheName() {
+    void assignsATaskToTheDiskGroupThatItNames() {
         everybodySees(ill("dg1/vol1", "SYNC"), ill("dg2/vol1", "SYNC"));
         cvm.node("vx1").tasks = List.of(resync(40, "vol1 dg2"));
 

@@ -91,7 +91,7 @@ class VcsAnswersTest {
     }
 
     @Test
-    void aGroupIsParallelByCountAndFrozenByEitherWord() {
+    void readsTheAttributesParallelFrozenAndTFrozen() {
         groups = groups.replace("ora_sg       Parallel              global     0", "ora_sg Parallel global 2")
                 .replace("ora_sg       TFrozen               global     1", "ora_sg TFrozen global 0")
                 .replace("cvm          Frozen                global     0", "cvm Frozen global 1");

@@ -35,7 +35,7 @@ class HeldVolumesTest {
             value = HolderKind.class,
             mode = Mode.EXCLUDE,
             names = {"MOUNT", "CHECKPOINT"})
-    void whatNoRunTakesAwayItselfHasToLetGo(HolderKind kind) {
+    void aHolderThatTheRunCannotRemoveCountsAsAUser(HolderKind kind) {
         assertThat(HeldVolumes.users("vx-3", held(Map.of("oradg/oravol", List.of(new Holder(kind, "x"))))))
                 .hasSize(1);
     }
@@ -44,7 +44,7 @@ class HeldVolumesTest {
     @EnumSource(
             value = HolderKind.class,
             names = {"MOUNT", "CHECKPOINT"})
-    void whatTheRunUnmountsIsNotWaitedForButKeepsAVolumeOpen(HolderKind kind) {
+    void aMountOrCheckpointIsAHolderButNotAUser(HolderKind kind) {
         Openness openness = held(Map.of("oradg/oravol", List.of(new Holder(kind, "/oradata"))));
 
         assertThat(HeldVolumes.users("vx-3", openness)).isEmpty();
@@ -52,7 +52,7 @@ class HeldVolumesTest {
     }
 
     @Test
-    void whoHoldsTwoVolumesIsNamedForEachInTheOrderOfTheirNames() {
+    void listsAHolderOncePerVolumeSortedByVolume() {
         Openness openness = held(Map.of("webdg/logvol", List.of(ORACLE), "oradg/archvol", List.of(MOUNT, ORACLE)));
 
         assertThat(HeldVolumes.users("vx-3", openness))

@@ -30,7 +30,7 @@ class JoinClusterTest {
     }
 
     @Test
-    void whatWasRecoveredBeforeThisAttemptDoesNotCount() {
+    void ignoresRecoverySamplesFromBeforeThisAttempt() {
         assertThat(JoinCluster.quietSince(BEGUN, List.of(sample(-60, 4), sample(5, 1))))
                 .isEqualTo(BEGUN);
     }

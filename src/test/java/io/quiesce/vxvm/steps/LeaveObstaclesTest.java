@@ -46,7 +46,7 @@ class LeaveObstaclesTest {
     }
 
     @Test
-    void whoSaysNothingStandsInTheWay() {
+    void anUnansweredProbeIsAnObstacle() {
         assertThat(obstacles(silent(), QUIET)).containsExactly("vx3 could not be asked: no route");
         assertThat(obstacles(QUIET, silent())).containsExactly("vx2 could not be asked: no route");
         assertThat(withGroups(silent())).containsExactly("VCS could not be asked: no route");
@@ -54,7 +54,7 @@ class LeaveObstaclesTest {
     }
 
     @Test
-    void whoWasToStayAndIsOutStandsInTheWay() {
+    void aSurvivorOutsideTheClusterIsAnObstacle() {
         assertThat(obstacles(QUIET, read(membership(MembershipState.OUT))))
                 .containsExactly("vx2, which was to stay, is out of the cluster");
     }

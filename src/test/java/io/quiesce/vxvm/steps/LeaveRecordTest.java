@@ -118,7 +118,7 @@ class LeaveRecordTest {
 
     /** Without the run that brought the node back, an older one would say that the node is still out. */
     @Test
-    void theLastWordOnANodeIsThatOfTheRunThatMovedItLast() {
+    void theLastRecordOfANodeIsItsLatestLeaveOrRejoin() {
         LeaveRecord ofNode = LeaveRecord.EMPTY.withNode("vx-1");
         DatedLeaveRecord rejected = new DatedLeaveRecord("rejected", Instant.EPOCH, ofNode);
         DatedLeaveRecord back = new DatedLeaveRecord("back", Instant.EPOCH, ofNode.withLeave(LeaveProgress.BACK));

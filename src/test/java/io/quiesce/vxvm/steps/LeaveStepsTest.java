@@ -29,12 +29,12 @@ class LeaveStepsTest {
     }
 
     @Test
-    void whatWasAcceptedIsNoRefusalWhateverTheProgramSaid() {
+    void anAcceptedRequestWithAWarningIsNoRefusal() {
         assertThat(LeaveSteps.refusal(answered(true, "VCS WARNING something"))).isEmpty();
     }
 
     @Test
-    void whatWasNotAcceptedIsRefusedInTheProgramsOwnWords() {
+    void aRefusalQuotesTheLastLineOfTheProgram() {
         assertThat(LeaveSteps.refusal(answered(false, "Device busy"))).contains("Device busy");
     }
 
@@ -47,7 +47,7 @@ class LeaveStepsTest {
     @EnumSource(
             value = Reason.class,
             names = {"UNREACHABLE", "SILENT", "REFUSED", "NO_WAY", "BROKEN"})
-    void whatWasNotSentForAReasonThatMayPassIsNoRefusal(Reason reason) {
+    void aTemporaryFailureToSendIsNoRefusal(Reason reason) {
         assertThat(LeaveSteps.refusal(unanswered(new NotStarted(reason, "no route"))))
                 .isEmpty();
     }
@@ -57,7 +57,7 @@ class LeaveStepsTest {
             value = Reason.class,
             mode = Mode.EXCLUDE,
             names = {"UNREACHABLE", "SILENT", "REFUSED", "NO_WAY", "BROKEN"})
-    void whatCannotBeSentAtAllIsRefused(Reason reason) {
+    void aPermanentFailureToSendIsARefusal(Reason reason) {
         assertThat(LeaveSteps.refusal(unanswered(new NotStarted(reason, "the host key has changed"))))
                 .contains("nothing was sent: the host key has changed");
     }
@@ -70,12 +70,12 @@ class LeaveStepsTest {
 
     @ParameterizedTest
     @MethodSource("ofUnknownEffect")
-    void whatWasSentAndNotAnsweredIsNoRefusalForItMayHaveHappened(CommandResult result) {
+    void aSentButUnansweredRequestIsNoRefusal(CommandResult result) {
         assertThat(LeaveSteps.refusal(unanswered(result))).isEmpty();
     }
 
     @Test
-    void aSentenceEndsOnce() {
+    void addsAFullStopOnlyIfItIsMissing() {
         assertThat(LeaveSteps.sentence("Device busy")).isEqualTo("Device busy.");
         assertThat(LeaveSteps.sentence("The leave waits: dg/vol is open."))
                 .isEqualTo("The leave waits: dg/vol is open.");

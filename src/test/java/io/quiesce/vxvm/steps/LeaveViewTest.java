@@ -126,7 +126,7 @@ class LeaveViewTest {
     }
 
     @Test
-    void saysWhatItIsWhoAskedForItWhyAndWhenSomebodyIsAskedAgain() {
+    void showsTitleReasonStarterDrainLimitAndFindings() {
         LeaveView view = leave(MASTER, NOTHING_OPEN, Finding.blocks("vx-1", "The node is the last member."));
 
         assertThat(view.title()).isEqualTo("take vx-1 out of vx-lab");

@@ -31,13 +31,13 @@ class MasterHandoverTest {
     }
 
     @Test
-    void nobodyIsAskedWhileSomebodyLeaves() {
+    void theHandoverWaitsWhileANodeLeaves() {
         assertThat(MasterHandover.of(TO_VX1, master, Optional.of(member("vx1", SLAVE, "vx3.lab", 1))))
                 .isEqualTo(new AwaitQuietCluster("vx3", "The cluster is reconfiguring, as vx1 says."));
     }
 
     @Test
-    void itIsOverOnceNobodyTakesTheNodeForTheMaster() {
+    void theHandoverEndsOnceNoMemberNamesTheOldMaster() {
         assertThat(MasterHandover.of(TO_VX1, slave, Optional.of(member("vx1", MASTER, "vx1.lab"))))
                 .isEqualTo(new NothingToHandOver());
         assertThat(MasterHandover.of(TO_VX1, slave, Optional.of(member("vx1", SLAVE, "vx3.lab"))))

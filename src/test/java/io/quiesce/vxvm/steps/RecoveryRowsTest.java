@@ -60,12 +60,12 @@ class RecoveryRowsTest {
     }
 
     @Test
-    void claimsNothingWhereNobodySaysAnything() {
+    void showsNoProgressWithoutAPercentageOrBlocks() {
         assertThat(row(VolumeLog.NONE, OptionalDouble.empty(), 0).left()).isEqualTo("not begun, or nobody says");
     }
 
     @Test
-    void writesDigitsAsEverybodyReadsThem() {
+    void writesAsciiDigitsInAnArabicLocale() {
         Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
 
         assertThat(row(VolumeLog.NONE, OptionalDouble.of(58.48), 0).left()).matches("58[0-9.]* % done");

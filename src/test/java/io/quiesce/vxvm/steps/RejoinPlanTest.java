@@ -56,7 +56,7 @@ class RejoinPlanTest {
     }
 
     @Test
-    void isNotChangedByWhoeverMadeIt() {
+    void keepsImmutableCopiesOfItsLists() {
         List<String> members = new ArrayList<>(MEMBERS);
         List<String> back = new ArrayList<>(BACK);
         RejoinPlan plan = plan("vx-3", Actor.VCS, members, STOPPED, "run-1", back);

@@ -74,7 +74,7 @@ class UnmountingTest {
     }
 
     @Test
-    void whatAGroupMountsGoesWithTheGroup() {
+    void unmountsAGroupsFileSystemByTakingTheGroupOffline() {
         assertThat(Unmounting.next(PLAN, Set.of(), mounted(DATA), List.of(), group("ONLINE")))
                 .isEqualTo(new TakeOffline(MOUNTS, false));
         assertThat(Unmounting.next(PLAN, Set.of(), mounted(DATA), List.of(), group("ONLINE", "STOPPING")))
@@ -82,7 +82,7 @@ class UnmountingTest {
     }
 
     @Test
-    void whatIsStillMountedThenWasMountedByHand() {
+    void unmountsAFileSystemDirectlyIfItsGroupIsOffline() {
         assertThat(Unmounting.next(PLAN, Set.of(), mounted(DATA), List.of(), group("OFFLINE")))
                 .isEqualTo(new Unmount(DATA));
     }
