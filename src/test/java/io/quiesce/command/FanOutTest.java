@@ -101,7 +101,7 @@ final class FanOutTest {
     }
 
     @Test
-    void whatOneNodesWorkThrowsIsThrown() {
+    void rethrowsTheExceptionOfANode() {
         assertThatThrownBy(() -> fanOut.over(MANY, target -> {
                     throw new IllegalStateException(target.node());
                 }))
@@ -110,12 +110,12 @@ final class FanOutTest {
     }
 
     @Test
-    void noNodeIsNeverAllNodes() {
+    void refusesAnEmptyListOfNodes() {
         assertThatIllegalArgumentException().isThrownBy(() -> fanOut.over(List.of(), Target::node));
     }
 
     @Test
-    void aWidthOfNothingIsRefused() {
+    void refusesAWidthOfZero() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new FanOut(threads, 0))
                 .withMessageContaining("0");

@@ -115,7 +115,7 @@ class FilledLineTest {
     }
 
     @Test
-    void leavesAloneWhatIsNoPlace() {
+    void leavesBracesAloneThatAreNoPlaceholder() {
         String line = "docker ps --format '{{.Names}}' --filter {name} | awk '{print $1}'";
 
         assertThat(FilledLine.of(line).names()).isEmpty();

@@ -30,7 +30,7 @@ class ProgramsTest {
                 "sudo -nu postgres -g dba env -u HOME pg_ctl promote  # env pg_ctl sudo",
                 "xargs -a list -n 1 rbd rm                            # rbd xargs"
             })
-    void areThoseAtThePlacesOfCommands(String line, String programs) {
+    void findsTheProgramsThatAShellLineCalls(String line, String programs) {
         assertThat(String.join(" ", Programs.of(line))).isEqualTo(programs);
     }
 

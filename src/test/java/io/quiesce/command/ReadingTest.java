@@ -22,7 +22,7 @@ class ReadingTest {
     }
 
     @Test
-    void complaintsBesideAnAnswerMayBeLong() {
+    void truncatedStandardErrorDoesNotSpoilTheAnswer() {
         Exited complaining = new Exited(0, Output.of("closed\n"), new Output("warning", 10L << 30, "…"));
 
         assertThat(Reading.of(complaining, exited -> new Read<>(exited.out().text())))

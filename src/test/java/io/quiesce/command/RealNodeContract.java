@@ -121,7 +121,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     }
 
     @Test
-    final void whoWatchesAnActEndsWithIt() {
+    final void theWatcherProcessEndsWithItsAct() {
         Command act = Command.act(newId(), "sleep 1.2", PATIENT);
 
         assertThat(runner().run(node(), act)).isEqualTo(new Exited(0, Output.EMPTY, Output.EMPTY));
@@ -255,7 +255,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     }
 
     @Test
-    final void whoeverWaitsForAnActLeavesNoTimerBehind() {
+    final void waitingForAnActLeavesNoTimerBehind() {
         String id = newId();
         Command act = Command.act(id, untilToldToGoOn(id), Duration.ofMillis(47_123));
         CompletableFuture<CommandResult> waiting = CompletableFuture.supplyAsync(() -> runner().run(node(), act));

@@ -60,7 +60,7 @@ class ControllersTest {
     }
 
     @Test
-    void whoNeverAnsweredProvesNothing() {
+    void storesNoProofForANodeThatNeverAnswered() {
         controllers.changed("ovs", "m1", WITH_IT);
 
         assertThat(controllers.all()).isEmpty();

@@ -54,7 +54,7 @@ class PlansTest {
     }
 
     @Test
-    void goOnWithWhatAnEarlierReleaseKept() {
+    void migratesPlansAndMachinesOfAnEarlierRelease() {
         migrations.target("15").load().migrate();
         jdbc.sql("insert into plan (root_id, cluster, hash, body, made_at, approved_by)"
                         + " values ('run', 'ovs', '1', 'first', current_timestamp, 'olga')")

@@ -83,7 +83,7 @@ class RemainderTest {
     }
 
     @Test
-    void whatFinishedAtTheLastLookFinishedJustNow() {
+    void saysJustNowIfNoTimeHasPassedSinceAnItemFinished() {
         List<RemainingCount> looks = List.of(look(0, 2), look(30, 1));
 
         assertThat(sentence("volumes", 2, 30, looks)).isEqualTo("1 of 2 volumes left; the last one finished just now");
@@ -92,7 +92,7 @@ class RemainderTest {
     }
 
     @Test
-    void oneThatCameBackDoesNotHideThatOthersFinished() {
+    void aRisingCountDoesNotHideThatAnItemFinishedLater() {
         assertThat(sentence("volumes", 4, 100, List.of(look(0, 3), look(10, 4), look(40, 3))))
                 .isEqualTo("3 of 4 volumes left; the last one finished 60 s ago");
     }
@@ -116,7 +116,7 @@ class RemainderTest {
     }
 
     @Test
-    void ofMoreUsersThanWereKeptTellsTheirNumber() {
+    void countsHoldersBeyondTheStoredRows() {
         assertThat(sentence("holders", 250, 0, List.of(look(0, 250)), program("pid 42 (dd, user root)", "dg/vol")))
                 .isEqualTo("250 holders left, dg/vol and 249 more");
     }

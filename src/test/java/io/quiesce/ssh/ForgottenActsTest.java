@@ -41,7 +41,7 @@ class ForgottenActsTest {
     }
 
     @Test
-    void whatWasRemovedIsNotPutBack() {
+    void aRemovedActIsNotPutBack() {
         forgotten.add(NODE, "act", false);
         ForgottenActs.Batch removal = forgotten.take(NODE);
         forgotten.removed(removal);
@@ -52,7 +52,7 @@ class ForgottenActsTest {
     }
 
     @Test
-    void anActTakesAlongWhatAFailedRemovalHasLeft() throws Exception {
+    void aNewActTakesOverTheFailedRemovalOfItsId() throws Exception {
         forgotten.add(NODE, "act", false);
         forgotten.putBack(forgotten.take(NODE), 0);
 

@@ -102,7 +102,7 @@ class IpmiOnManagementHostIT {
     }
 
     @Test
-    void isEndedThereAtItsDeadline() throws IOException {
+    void killsTheRemoteCommandAtItsDeadline() throws IOException {
         Path bin = management.home.resolve("bin");
         Files.writeString(bin.resolve("before"), "echo $$ > self; sleep 73.5");
 

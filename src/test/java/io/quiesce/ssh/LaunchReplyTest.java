@@ -39,7 +39,7 @@ final class LaunchReplyTest {
     }
 
     @Test
-    void knowsNoHashOfWhatTheNodeHasTakenAway() {
+    void outputTruncatedOnTheNodeHasNoHash() {
         LaunchReply reply = reply("quiesce started\nquiesce exited 0 900 - 0 " + SHA + "\nab\n", "");
 
         assertThat(reply).isInstanceOfSatisfying(LaunchReply.ActExited.class, e -> assertThat(e.out())
@@ -53,7 +53,7 @@ final class LaunchReplyTest {
     }
 
     @Test
-    void doesNotTakeTheActsOwnWordsForTheScripts() {
+    void statusLinesPrintedByTheActAreOnlyOutput() {
         String own = "quiesce lost\nquiesce exited 9 0 - 0 -\n";
 
         assertThat(reply("quiesce started\nquiesce exited 0 " + own.length() + " - 0 -\n" + own, ""))
@@ -61,7 +61,7 @@ final class LaunchReplyTest {
     }
 
     @Test
-    void halfAnEndIsNoEnd() {
+    void anIncompleteExitLineCountsOnlyAsLaunched() {
         assertThat(reply("quiesce started\nquiesce exited 0 3 " + SHA.substring(5), ""))
                 .isEqualTo(new LaunchReply.ActLaunched());
     }

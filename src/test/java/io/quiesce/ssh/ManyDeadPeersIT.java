@@ -94,7 +94,7 @@ final class ManyDeadPeersIT {
     }
 
     @Test
-    void keepNobodyOutAreGivenUpAndLeaveNothingBehind() {
+    void deadPeersTimeOutWithoutBlockingOthersOrLeaking() {
         long before = threadsOfConnections();
         wires.forEach(wire -> wire.meets(Trouble.BLACK_HOLE));
         long begin = System.nanoTime();

@@ -30,14 +30,14 @@ class PreambleTest {
     }
 
     @Test
-    void isNoOutput() {
+    void textBeforeTheMarkerIsStrippedFromTheOutput() {
         assertThat(tallied("Welcome\nquiesce begins\nup\n").output()).isEqualTo(Output.of("up\n"));
         assertThat(tallied("Welcome", "quiesce begins\n").output()).isEqualTo(Output.EMPTY);
         assertThat(tallied("quiesce begins\nquiesce begins\n").output()).isEqualTo(Output.of("quiesce begins\n"));
     }
 
     @Test
-    void mayEndAnywhereInWhatArrives() {
+    void findsAMarkerThatIsSplitAcrossReads() {
         String all = "Grüße\nquiesce begins\nup\n";
         for (int cut = 0; cut <= all.length(); cut++) {
             assertThat(tallied(all.substring(0, cut), all.substring(cut)).output())
@@ -47,7 +47,7 @@ class PreambleTest {
     }
 
     @Test
-    void mayBeLong() {
+    void findsTheMarkerAfterALongPreamble() {
         String[] lines = new String[50_000];
         Arrays.fill(lines, "a message of the day\n");
         lines[lines.length - 1] = "quiesce begins\nup\n";
@@ -56,7 +56,7 @@ class PreambleTest {
     }
 
     @Test
-    void isAllThatThereIsWhereNothingBegan() {
+    void keepsThePreambleIfTheMarkerNeverComes() {
         assertThat(tallied("This account is not available.\n").textWithoutMarker())
                 .contains("This account is not available.\n");
         assertThat(tallied("quiesce begins\n").textWithoutMarker()).isEmpty();

@@ -37,7 +37,7 @@ class ScriptsTest {
     }
 
     @Test
-    void aTimerThatRingsBeforeTheShellWaitsIsHeard() throws Exception {
+    void launchReturnsIfItsTimerFiresBeforeTheShellWaits() throws Exception {
         Process node = start(FILL + launch(LONG, Duration.ofMillis(10)));
 
         assertThat(node.waitFor(500, TimeUnit.MILLISECONDS))
@@ -47,7 +47,7 @@ class ScriptsTest {
     }
 
     @Test
-    void aTimerWhoseSleepWasEndedRingsAtOnce() throws Exception {
+    void launchReturnsAtOnceIfItsSleepIsKilled() throws Exception {
         program("sleep", "kill $$");
 
         assertThat(output(start(launch(LONG, Duration.ofMinutes(1))))).isEqualTo("quiesce started\nquiesce running\n");
@@ -87,7 +87,7 @@ class ScriptsTest {
 
     /** Imitates a ps that supports none of the script's options. */
     @Test
-    void whereProcessesCannotBeListedNothingIsSaidToBeGone() throws Exception {
+    void aFailingPsNeverReportsAnActAsGone() throws Exception {
         output(start(launch(LONG, Duration.ofMillis(10))));
         program("ps", "echo 'ps: invalid option -- a' >&2; exit 1");
 

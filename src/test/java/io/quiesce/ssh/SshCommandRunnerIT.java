@@ -239,7 +239,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 4})
-    void whatAConnectionHasNoRoomForGoesOverAnother(int room) {
+    void opensMoreConnectionsWhenTheServerLimitsChannels(int room) {
         server.allowChannels(room);
         ExecutorService threads = Executors.newFixedThreadPool(8);
 
@@ -411,14 +411,14 @@ final class SshCommandRunnerIT extends RealNodeContract {
     }
 
     @Test
-    void whatSudoSaysBesideIsNeitherARefusalNorOutput() throws Exception {
+    void aSudoWarningIsNeitherARefusalNorOutput() throws Exception {
         servers.withSudo(server, "echo 'sudo: unable to resolve host n1' >&2; shift; exec \"$@\"");
 
         assertThat(read("exit 1")).isEqualTo(new Exited(1, Output.EMPTY, Output.EMPTY));
     }
 
     @Test
-    void whatALoginShellSaysIsNoOutput() {
+    void loginShellMessagesAreStrippedFromTheOutput() {
         server.profile = "echo Welcome; echo 'no mail' >&2; printf '$ '; ";
 
         assertThat(read("echo up; echo odd >&2")).isEqualTo(new Exited(0, Output.of("up\n"), Output.of("odd\n")));
@@ -535,7 +535,7 @@ final class SshCommandRunnerIT extends RealNodeContract {
     }
 
     @Test
-    void aNameThatNobodyKnowsSaysNothingOfTheNode() {
+    void anUnresolvableHostNameIsReportedAsNoWay() {
         SshAccess like = access(Optional.empty(), false);
 
         assertThat(runner.runOn(

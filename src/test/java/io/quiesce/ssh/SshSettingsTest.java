@@ -28,7 +28,7 @@ final class SshSettingsTest {
     }
 
     @Test
-    void whoeverWouldMissADeadPeerForLongerThanHalfAMinuteIsRefused() {
+    void refusesTimeoutsThatMissADeadPeerForOverThirtySeconds() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> settings(Duration.ofSeconds(15), Duration.ofSeconds(10), 3))
                 .withMessageContaining("on an open connection")

@@ -34,7 +34,7 @@ class TunedSocketsTest {
     }
 
     @Test
-    void whatASilentPeerHasNotTakenNeverReachesIt() throws IOException {
+    void closingResetsTheConnectionToASilentPeer() throws IOException {
         Socket socket = connected();
         try (Socket peer = server.accept()) {
             socket.getInputStream();

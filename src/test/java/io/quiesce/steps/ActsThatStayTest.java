@@ -30,7 +30,7 @@ class ActsThatStayTest {
     }
 
     @Test
-    void saysNothingWhereNothingWasDone() {
+    void givesNoSentenceIfNoActWasSent() {
         assertThat(ActsThatStay.sentence(PLAN, Set.of())).isEmpty();
     }
 }

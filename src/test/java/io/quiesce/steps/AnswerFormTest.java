@@ -48,7 +48,7 @@ class AnswerFormTest {
     }
 
     @Test
-    void saysWhyThereIsNone() {
+    void saysWhyAJsonFieldCannotBeRead() {
         assertThatThrownBy(() -> answer("/pg_summary/num_pg", 0, JSON))
                 .hasMessage("its answer has no field /pg_summary/num_pg");
         assertThatThrownBy(() -> answer("/pg_summary/left", 0, JSON))

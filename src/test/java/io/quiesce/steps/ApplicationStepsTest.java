@@ -40,7 +40,7 @@ class ApplicationStepsTest {
 
     /** As {@code timeout 5 systemctl is-active db} ends on a host that is too busy to answer. */
     @Test
-    void whatMayRunIsNotTakenForHalted() {
+    void haltingFailsIfTheApplicationStateIsUnknown() {
         run.hosts.when("db running").exits(124, "", "").when("web running").exits(1, "", "");
 
         Outcome.Failed failed = run.fails(halt(Duration.ZERO));

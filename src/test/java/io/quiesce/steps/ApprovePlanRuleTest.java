@@ -27,7 +27,7 @@ class ApprovePlanRuleTest {
     }
 
     @Test
-    void onlyWhoGivesUpAFlushNeedsASecondPerson() {
+    void onlyApprovingUnflushedVolumesNeedsASecondPerson() {
         planWithFinding(LeaveOut.NOT_FLUSHED);
 
         assertThat(rule.needsSecondPerson(RUN, "approve")).contains("The plan leaves volumes unflushed.");

@@ -38,7 +38,7 @@ class ApprovedPlanTest {
     }
 
     @Test
-    void isTheOneThatAPersonHasRead() {
+    void returnsThePlanOnlyWithTheApprovedHash() {
         StopPlan plan = new StopPlan("web", List.of(Finding.blocks("e1", "It is down.")));
 
         planHash = approved.keep(RUN, plan, LOOK, Map.of("title", "stop web")).hash();
@@ -98,7 +98,7 @@ class ApprovedPlanTest {
     }
 
     @Test
-    void mayHaveBeenKeptByAnEarlierRelease() {
+    void readsAPlanStoredByAnEarlierRelease() {
         planHash = "hash of web";
         plans.keep(RUN, "ovs", planHash, "{\"machine\":\"web\",\"findings\":[]}", "look");
         plans.approve(RUN, "olga");

@@ -100,7 +100,7 @@ class CommandOrderTest {
     }
 
     @Test
-    void noNodesAreNeverAllNodes() {
+    void refusesAnEmptyOrMissingNodeSelector() {
         assertThat(refusal(Map.of("nodes", ""))).startsWith("Nothing was sent. No nodes are given");
         assertThatThrownBy(() -> CommandOrderReader.read(assignment(Map.of("command", "true")), whole(OVS), Map.of()))
                 .isInstanceOf(StepRefused.class)
@@ -183,7 +183,7 @@ class CommandOrderTest {
     }
 
     @Test
-    void whatEndedWhileNobodyLookedIsStillAskedAfter() {
+    void anActPastItsTimeLimitIsStillPolled() {
         CommandOrder order = order(Map.of("acts", "yes", "within", "PT1M"));
 
         assertThat(order.command(M1, Duration.ofHours(1)).deadline()).isEqualTo(Duration.ofSeconds(5));

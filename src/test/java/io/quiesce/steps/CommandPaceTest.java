@@ -33,7 +33,7 @@ class CommandPaceTest {
     }
 
     @Test
-    void oneIsEnoughWhereAnyWillDo() {
+    void paceAnyEndsOnceOneNodeIsDone() {
         assertThat(pace("any").turn(ALL, fresh)).isEqualTo(ALL);
         assertThat(pace("any").turn(ALL, afterA)).isEmpty();
     }

@@ -100,7 +100,7 @@ class CommandTurnsTest {
 
     /** Two calls of one phase share its task, and a gateway may lead to both at the same moment. */
     @Test
-    void whatOneCallHasDoneIsNotDoneForTheOther() {
+    void eachCallKeepsItsOwnProgress() {
         nodes.when("go").prints("");
 
         next("acts", "yes", "atOnce", "any");
@@ -119,7 +119,7 @@ class CommandTurnsTest {
     }
 
     @Test
-    void nobodyIsAskedWhetherAnActMayBeginThatMayHaveBegun() {
+    void theBeforeCheckIsNotRepeatedOnceAnActMayHaveBegun() {
         nodes.when("may").prints("").when("go").answers(LOST, SILENT, DONE);
         String[] stop = {"nodes", "n1", "acts", "yes", "before", "may"};
 
@@ -160,7 +160,7 @@ class CommandTurnsTest {
     }
 
     @Test
-    void oneNodeThatMayIsEnoughWhereAnyWillDo() {
+    void paceAnyUsesTheFirstNodeThatPassesTheCheck() {
         nodes.when("go").prints("").when("may .*").prints("").when("may 'n1'").answers(NO);
 
         assertThat(next("acts", "yes", "atOnce", "any", "before", "may {{each}}")
@@ -171,7 +171,7 @@ class CommandTurnsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"all", "1"})
-    void whatWasSentIsNeverCalledNotSent(String atOnce) {
+    void aSentActOnASilentNodeIsReportedAsConnectionLost(String atOnce) {
         nodes.when("go").answers(LOST, SILENT);
         String[] stop = {"nodes", "n1", "acts", "yes", "atOnce", atOnce};
 
@@ -192,7 +192,7 @@ class CommandTurnsTest {
     }
 
     @Test
-    void aNoIsFinalWhereOneNodeIsEnough() {
+    void paceAnyTriesNoFurtherNodeAfterAFailingExitCode() {
         nodes.when("go").prints("");
         nodes.when("n1", "go").answers(SILENT);
         nodes.when("n2", "go").exits(16, "", "unsafe to stop");
@@ -245,7 +245,7 @@ class CommandTurnsTest {
     }
 
     @Test
-    void whoSkipsAFailureIsToldOfTheNodesWhoseTurnHadNotCome() {
+    void theSkipWarningMentionsNodesThatHadNoTurn() {
         nodes.when("go").answers(NO);
 
         assertThat(skipping(next("atOnce", "2"))).endsWith("It was not sent to the nodes whose turn had not come.");

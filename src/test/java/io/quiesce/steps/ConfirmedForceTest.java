@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ConfirmedForceTest {
 
     @Test
-    void isAboutTheNodesThatWereSilentThenAndNoOthers() {
+    void coversOnlyTheNodesThatTheFormShowedAsSilent() {
         List<AwaitedNodeRow> rows = List.of(
                 new AwaitedNodeRow("node n1", "n1", "it cannot be reached, but its power is still on", false),
                 new AwaitedNodeRow("node n2", "n2", "up, but no disk of it is mounted", true));
@@ -35,7 +35,7 @@ class ConfirmedForceTest {
     }
 
     @Test
-    void isAboutNothingWhereNothingWasShown() {
+    void anEmptyFormCoversNoNodes() {
         assertThat(ConfirmedForce.silentNodes(Json.readTree("a form", "{}"))).isEmpty();
     }
 

@@ -29,7 +29,7 @@ class KeepDebtsTest {
 
     /** The steps of a stack track their own debts. */
     @Test
-    void countsNoForceOfAStack() {
+    void aForcedFlushDoesNotCountAsASkippedWait() {
         assertThat(KeepDebts.waitsLeftOut(
                         List.of(decision("Task_ConfirmForce", "confirm"), decision("Task_DecideLongFlush", "proceed"))))
                 .isZero();

@@ -20,7 +20,7 @@ class LeaveOutTest {
     }
 
     @Test
-    void isAnythingThatTheClusterHas() {
+    void acceptsNodesAndApplicationsOfTheCluster() {
         assertThat(refusal("")).isEmpty();
         assertThat(refusal(" n1 , web,")).isEmpty();
         assertThat(LeaveOut.of(" n1 , web,").names()).containsExactlyInAnyOrder("n1", "web");

@@ -21,7 +21,7 @@ class MachineFindingsTest {
     }
 
     @Test
-    void machinesUnderTheirOwnNamesAreWhatIsMeant() {
+    void matchingHostNamesRaiseNoFinding() {
         List<NodeMachine> all =
                 NODES.stream().map(node -> new NodeMachine(node, "id", node)).toList();
 
@@ -59,7 +59,7 @@ class MachineFindingsTest {
     }
 
     @Test
-    void anAddressIsNoNameWithADomain() {
+    void anIpAddressIsNotShortenedLikeAHostName() {
         assertThat(MachineFindings.of(
                         List.of(new NodeMachine("10.0.0.1", "id", "10")), List.of("10.0.0.1", "10.0.0.2"), Map.of()))
                 .isEmpty();

@@ -220,7 +220,7 @@ class OwnControllersTest {
     }
 
     @Test
-    void whatAnsweredAtAnEarlierAddressSaysNothingOfTheNode() {
+    void aNewNodeAddressVoidsTheProofOfItsController() {
         own.beforeShutdown(CLUSTER, rack);
         NODES.forEach(node -> rack.serves.put(node, false));
         rack.hangs.put("m1", true);

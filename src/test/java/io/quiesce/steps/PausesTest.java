@@ -19,7 +19,7 @@ class PausesTest {
 
     /** Each probe adds a few rows to the transcript, and none to the engine's history. */
     @Test
-    void makeAFewHundredLooksOfFourHours() {
+    void fourHoursOfWaitingTakeAboutFiveHundredPolls() {
         Duration waited = Duration.ZERO;
         int looks = 0;
         while (waited.compareTo(Duration.ofHours(4)) < 0) {

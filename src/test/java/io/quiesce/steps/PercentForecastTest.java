@@ -50,12 +50,12 @@ class PercentForecastTest {
     }
 
     @Test
-    void thereIsNoneAfterOneLook() {
+    void noForecastFromOneSample() {
         assertThat(forecast(at(0, row("a", 12.6)))).isEmpty();
     }
 
     @Test
-    void thereIsNoneForAVolumeThatWasSeenOnce() {
+    void noForecastIfAVolumeWasSampledOnlyOnce() {
         assertThat(forecast(at(0, row("a", 10)), at(10, row("a", 20), row("b", 1))))
                 .isEmpty();
     }
@@ -67,33 +67,33 @@ class PercentForecastTest {
     }
 
     @Test
-    void thereIsNoneWhileAVolumeStandsStill() {
+    void noForecastWhileAVolumeStandsStill() {
         assertThat(forecast(at(0, row("a", 10), row("b", 4)), at(60, row("a", 20), row("b", 4))))
                 .isEmpty();
     }
 
     @Test
-    void thereIsNoneWhereAVolumeDoesNotSayHowFarItIs() {
+    void noForecastIfAVolumeReportsNoPercentage() {
         assertThat(forecast(at(0, row("a", 10), silent("b")), at(60, row("a", 20), silent("b"))))
                 .isEmpty();
         assertThat(forecast(at(0, silent("b")), at(60, silent("b")))).isEmpty();
     }
 
     @Test
-    void whatSaidNothingBeforeIsJudgedFromItsFirstWordOn() {
+    void forecastsFromTheFirstSampleWithAPercentage() {
         assertThat(forecast(at(0, silent("a")), at(60, row("a", 10)), at(70, row("a", 20))))
                 .contains(Duration.ofSeconds(80));
     }
 
     @Test
-    void whatHasBegunAnewIsJudgedFromItsNewBeginningOn() {
+    void restartsTheForecastWhenThePercentageDrops() {
         assertThat(forecast(at(0, row("a", 80)), at(10, row("a", 90)), at(20, row("a", 5)), at(30, row("a", 10))))
                 .contains(Duration.ofSeconds(180));
         assertThat(forecast(at(0, row("a", 80)), at(10, row("a", 5)))).isEmpty();
     }
 
     @Test
-    void nothingIsLeftWhenNothingIsLeft() {
+    void forecastsZeroWhenNoVolumeIsLeft() {
         assertThat(forecast(at(0, row("a", 80)), at(10))).contains(Duration.ZERO);
     }
 }

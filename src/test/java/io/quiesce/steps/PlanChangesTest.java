@@ -34,13 +34,13 @@ class PlanChangesTest {
     }
 
     @Test
-    void thereAreNoneWhereAllIsAsBefore() {
+    void equalPlansHaveNoChanges() {
         assertThat(between(doing(STOP, OFF), doing(STOP, OFF))).isEmpty();
         assertThat(between(finding(CLOCK), finding(CLOCK))).isEmpty();
     }
 
     @Test
-    void whatIsDoneTooOrNotAnyMoreIsNamed() {
+    void namesAddedAndDroppedActs() {
         assertThat(between(doing(OFF), doing(STOP, OFF)))
                 .containsExactly(new PlanChange("will be done too", "e1", "stop the virtual machine web"));
         assertThat(between(doing(STOP, OFF), doing(OFF)))
@@ -93,13 +93,13 @@ class PlanChangesTest {
     }
 
     @Test
-    void whatOnlyInformsNeedsNoSecondAgreement() {
+    void aNewFindingThatOnlyInformsIsNoChange() {
         assertThat(between(finding(), finding(informs("e1", "3 volumes are owned here."))))
                 .isEmpty();
     }
 
     @Test
-    void whatWasOnlyAnInformationAndNeedsConsentNowIsAChange() {
+    void aFindingThatNowNeedsConsentIsAChange() {
         assertThat(between(finding(informs("e1", "It is silent.")), finding(needsConsent("e1", "It is silent."))))
                 .hasSize(1);
     }

@@ -102,7 +102,7 @@ class RenewOldPlanTest {
     }
 
     @Test
-    void aYoungPlanPassesWithoutALook() {
+    void aRecentPlanPassesWithoutANewSurvey() {
         later(14);
 
         assertThat(step.run(RUN)).isEqualTo(Outcome.done());

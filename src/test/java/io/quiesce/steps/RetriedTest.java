@@ -17,7 +17,7 @@ class RetriedTest {
     private static final String STEP = "Power off nodes";
 
     @Test
-    void areTheNodesOfWhichThisStepCouldNotTellHowTheyAreHoweverMany() {
+    void returnsAllUnclearNodesOfTheSameStepOnly() {
         List<String> silent =
                 IntStream.rangeClosed(1, 400).mapToObj(i -> "node-" + i).toList();
         Map<Target, String> why = new TreeMap<>(Map.of(new Target("c", "other"), "it was refused"));

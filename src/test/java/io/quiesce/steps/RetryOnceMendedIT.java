@@ -104,7 +104,7 @@ class RetryOnceMendedIT {
     }
 
     @Test
-    void isOverWithTheRun() {
+    void deletingTheRunCancelsTheWatch() {
         start(FAILURE.withSilent(List.of("n1")), "retry,skip");
         runs.awaitTask(run, QUESTION);
 
@@ -124,7 +124,7 @@ class RetryOnceMendedIT {
     }
 
     @Test
-    void isLeftToPeopleIfThereIsMoreToItThanSilence() {
+    void aFailureWithoutSilentNodesStartsNoWatch() {
         start(FAILURE, "retry,skip");
 
         runs.awaitTask(run, QUESTION);

@@ -179,7 +179,7 @@ class RunCommandIT {
     }
 
     @Test
-    void anActIsAnotherWhenTheTaskIsReachedAgain() {
+    void anActGetsANewIdWhenItsTaskIsReachedAgain() {
         nodes.when("change --twice").prints("");
         BpmnModelInstance diagram = holdAndRun(
                         "runCommandTwice", Map.of("nodes", "n1", "command", "change --twice", "acts", "yes"))

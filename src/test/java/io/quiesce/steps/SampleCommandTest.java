@@ -49,7 +49,7 @@ class SampleCommandTest {
     }
 
     @Test
-    void isOneThingUntilTheCommandExitsWithZero() {
+    void countsOneItemLeftUntilTheCommandExitsWithZero() {
         assertThat(left("code", 0, "").number()).isZero();
         assertThat(left("code", 3, "not yet")).isEqualTo(new OutstandingWork(1, List.of("exit code 3: not yet")));
     }
@@ -67,7 +67,7 @@ class SampleCommandTest {
                 "/osds | {\"osds\": {}}",
                 "/osds | {}"
             })
-    void isNotNothingWhereTheAnswerCannotBeRead(String how, String said) {
+    void refusesAnUnreadableAnswerInsteadOfCountingZero(String how, String said) {
         assertThatThrownBy(() -> left(how, 0, said)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -77,7 +77,7 @@ class SightingTest {
     }
 
     @Test
-    void whereNobodyGetsAsFarAsItOnlyItsPowerControlTells() {
+    void aNodeBehindADeadJumpHostIsDownOnlyIfItsPowerIsOff() {
         CommandResult noWay = new NotStarted(Reason.NO_WAY, "the jump host is away");
 
         assertThat(seen(noWay).isDown()).isFalse();

@@ -55,7 +55,7 @@ class StartVariablesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"open-vstorage-shutdowns", "open-vstorage", "shutdown", ""})
-    void whatIsACopyOfNoneIsRefused(String runbook) {
+    void refusesARunbookIdThatMatchesNoOriginal(String runbook) {
         assertThatThrownBy(() -> RUNBOOKS.checkStart(runbook, Map.of("cluster", "c1", "reason", "r")))
                 .isInstanceOf(StartRefused.class)
                 .hasMessageStartingWith("The runbook '" + runbook + "' is none of open-vstorage-health-check, ")

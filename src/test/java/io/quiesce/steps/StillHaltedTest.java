@@ -25,7 +25,7 @@ class StillHaltedTest {
     }
 
     @Test
-    void isWhatNoRunHasStartedSince() {
+    void listsHaltedApplicationsThatNoRunHasStartedSince() {
         assertThat(StillHalted.of(List.of(started(WEB), halted(ON_N1, ON_N2, WEB))))
                 .isEqualTo(new StillHalted(List.of(ON_N1, ON_N2), List.of()));
         assertThat(StillHalted.of(List.of(halted(WEB), started(WEB), halted(WEB)))
@@ -50,7 +50,7 @@ class StillHaltedTest {
     }
 
     @Test
-    void whatARunHaltsOnceMoreIsHalted() {
+    void anApplicationHaltedAgainAfterItsStartCountsAsHalted() {
         DrawnRecord twice = halted(WEB).withStarted(List.of(WEB)).withHalted(WEB);
 
         assertThat(StillHalted.of(List.of(twice)).last()).containsExactly(WEB);

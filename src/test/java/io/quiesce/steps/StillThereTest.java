@@ -114,7 +114,7 @@ class StillThereTest {
     }
 
     @Test
-    void takesNobodyForSilentWhoMissesOneLook() {
+    void aNodeThatMissesOneProbeIsNotSilent() {
         CommandResult silence = new NotStarted(Reason.UNREACHABLE, "no route");
         ScriptedCommandRunner nodes = new ScriptedCommandRunner()
                 .when("plain", "true")

@@ -43,7 +43,7 @@ class UnheardTest {
 
     /** No probe reached the node, so a plain "retry" by a person does not confirm that it is off. */
     @Test
-    void oneToWhichThereIsNoWayNeverCountsAsOffByBeingSilentAgain() {
+    void aNodeWithNoWayToItDoesNotCountAsOffOnRetry() {
         Map<Target, Sighting> noWay = Map.of(
                 node(1), seen(Reason.NO_WAY, Optional.empty()), node(2), seen(Reason.NO_WAY, Optional.of(new Off())));
 
