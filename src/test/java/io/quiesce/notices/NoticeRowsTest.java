@@ -67,7 +67,7 @@ class NoticeRowsTest {
     }
 
     @Test
-    void whatAnEngineWasSendingWhenItDiedItsNextStartSendsAgain() {
+    void aRestartRequeuesTheNoticesThatTheEngineWasSending() {
         rows.claim(rows.due(NOW).get(0), "east");
 
         assertThat(rows.takeBack("west")).isZero();
@@ -101,7 +101,7 @@ class NoticeRowsTest {
     }
 
     @Test
-    void whatCouldNotBeSentIsTriedLaterUnlessTheQuestionIsOver() {
+    void aFailedNoticeIsRetriedUnlessTheQuestionIsOver() {
         QueuedNotice notice = rows.due(NOW).get(0);
         rows.claim(notice, "east");
         rows.putOff(notice, "east", NOW.plusSeconds(10));

@@ -329,7 +329,7 @@ class NoticesIT {
     }
 
     @Test
-    void whoMayApproveAShutdownInAdvanceIsToldOnceAndThatItIsDone() throws Exception {
+    void aRequestInAdvanceSendsApproversOneNoticeAndAnAllClear() throws Exception {
         String request = "/in-advance?cluster=test-ovs&reason=batteries&until=" + LocalDate.now();
         assertThat(post("oskar", "operator", request).statusCode()).isEqualTo(302);
 

@@ -126,7 +126,7 @@ class AbortAndDeletionIT extends ScenarioIT {
     @Tag("ci")
     @ParameterizedTest
     @EnumSource(names = "FLUSH", mode = EnumSource.Mode.EXCLUDE)
-    void anAbortDoesSoInEveryOtherPhaseToo(Phase phase) {
+    void anAbortCleansUpInEveryOtherPhase(Phase phase) {
         aborts(runIn(phase));
     }
 
@@ -153,7 +153,7 @@ class AbortAndDeletionIT extends ScenarioIT {
     @Tag("matrix")
     @ParameterizedTest
     @EnumSource(names = "FLUSH", mode = EnumSource.Mode.EXCLUDE)
-    void aDeletionDoesSoInEveryOtherPhaseToo(Phase phase) {
+    void aDeletionCleansUpInEveryOtherPhase(Phase phase) {
         isDeleted(phase);
     }
 

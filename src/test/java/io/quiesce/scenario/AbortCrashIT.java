@@ -61,7 +61,7 @@ class AbortCrashIT {
     @EnumSource(
             names = {"COCKPIT"},
             mode = EnumSource.Mode.EXCLUDE)
-    void byEveryOtherDoorToo(Door door) {
+    void theNextEngineEndsProcessesHoweverTheRunWasAborted(Door door) {
         isEndedByTheNextEngine(door);
     }
 

@@ -119,12 +119,12 @@ class AbortOnHostsIT extends ScenarioIT {
 
     @ParameterizedTest
     @EnumSource(names = "MESSAGE", mode = EnumSource.Mode.EXCLUDE)
-    void whatRunsOnHostsIsGoneWithinSecondsOfTheClick(Door door) {
+    void anAbortEndsProcessesOnHostsWithinSeconds(Door door) {
         assertGoneAfter(door);
     }
 
     @Test
-    void soItIsWhenAnAdministratorSendsTheMessageByHand() {
+    void anAbortMessageSentByHandEndsProcessesOnHosts() {
         assertGoneAfter(Door.MESSAGE);
     }
 

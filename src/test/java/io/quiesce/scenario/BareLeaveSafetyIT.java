@@ -548,7 +548,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
 
     @Tag("ci")
     @Test
-    void whatIsWrittenIntoVariablesDoesNotChangeWhoLeaves() {
+    void editedVariablesDoNotChangeWhichNodeLeaves() {
         Run run = start(LEAVE, of("vb-2"));
         run.awaitTask("Task_ApprovePlan");
 

@@ -118,7 +118,7 @@ class CephDecisionsIT extends CephScenarioIT {
     }
 
     @Test
-    void whatAnAbandonedShutdownHasStoppedIsStartedByARestart() {
+    void aRestartStartsServicesThatAnAbandonedShutdownStopped() {
         List<String> monitors = List.of("ce-1", "ce-2", "ce-3");
         monitors.forEach(node -> hosts.fault(node, "odd-output", Map.of("program", "ceph")));
         dropCommands("ce-3", "ceph-mon@");

@@ -68,13 +68,13 @@ class DatabaseAwayIT {
 
     @ParameterizedTest
     @EnumSource
-    void soItIsAfterAMinute(Loss loss) {
+    void aRunResumesAfterAnOutageOfAMinute(Loss loss) {
         assertSurvivesOutage(loss, Duration.ofSeconds(60));
     }
 
     /** Both heartbeats are then stale. The engine that reconnects first must not take the other for dead. */
     @Test
-    void twoEnginesThatBothLostItLeaveEachOtherWhatTheyAreAt() throws IOException {
+    void noEngineTakesOverWorkAfterBothLostTheDatabase() throws IOException {
         try (Wire second = new Wire(shared.postgres().port())) {
             Forked other = shared.engine("engine-2", shared.postgres().url(second.port()));
             other.awaitPort();

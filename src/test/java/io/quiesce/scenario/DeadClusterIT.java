@@ -108,7 +108,7 @@ class DeadClusterIT {
     }
 
     @Test
-    void holdsUpNobodyIsGivenUpAndComesBack() throws Exception {
+    void aDeadClusterBlocksNoOtherRunAndIsReachedAgainLater() throws Exception {
         Run first = check(LabHosts.CLUSTER);
         awaitEnded(first);
         assertThat(first.outcome()).isEqualTo("End_ServicesAndVPoolsAreHealthy");

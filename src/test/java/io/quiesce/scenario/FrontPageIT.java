@@ -82,7 +82,7 @@ class FrontPageIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"editor", "operator"})
-    void whatIsNotDeployedCanBeReadByEverybodyAndOnASmallScreen(String person) {
+    void theListOfRefusedRunbooksIsAccessibleAndFitsASmallScreen(String person) {
         logIn(person);
         pages.sees(REFUSED, "unknown-step");
         Axe.findsNothingSerious(browser.driver());

@@ -97,7 +97,7 @@ class HostsIT extends ScenarioIT {
 
     @Tag("matrix")
     @Test
-    void whatAnAbandonedShutdownHasHaltedIsStartedByTheNextRestart() {
+    void aRestartStartsApplicationsThatAnAbandonedShutdownHalted() {
         hosts.fault("db-2", "ignores-shutdown", Map.of());
         Run shutdown = approvedRun("hosts-shutdown");
         shutdown.resolveFailure("db-2: it still answers", "abandon");

@@ -31,7 +31,7 @@ class LeaveCrashIT {
     }
 
     @Test
-    void soDoesOneThatVcsWasAskedFor() {
+    void aLeaveThroughVcsIsNotSentAgainAfterTheEngineWasKilled() {
         killedWhileLeaving("vx-lab", "vx-4", "rawdg/rawvol", "-offline cvm");
     }
 

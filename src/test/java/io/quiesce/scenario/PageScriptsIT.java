@@ -155,7 +155,7 @@ class PageScriptsIT {
     }
 
     @Test
-    void namesWhatOneStepHasCalledOftenByItsNodesAndElseByANumber() {
+    void namesTheTabsOfARepeatedPhaseByNodeOrByNumber() {
         assertThat(
                         run(
                                 RUN

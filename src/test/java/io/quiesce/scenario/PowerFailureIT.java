@@ -203,7 +203,7 @@ class PowerFailureIT extends ScenarioIT {
     }
 
     @Test
-    void whatCannotBeIsSaidToEverybodyAndNothingBegins() {
+    void anInvalidPowerReportRaisesAnAlarmAndStartsNoRun() {
         Desk.Answer unnamed = desk("powersupply").post("/power-failure", null);
         assertThat(unnamed.status()).isEqualTo(409);
         assertThat(unnamed.body().at("/0/text").asText()).contains("named no cluster");

@@ -154,7 +154,7 @@ class PowerOnIT extends ScenarioIT {
     }
 
     @Test
-    void whoSwitchedItOnByHandSaysSoAndTheRunWaitsUntilItAnswers() {
+    void theRunWaitsForANodeThatIsSwitchedOnByHand() {
         hosts.fault(NODE, "bmc-dead", Map.of());
         Run run = restart();
         awaitQuestion(run);
@@ -231,7 +231,7 @@ class PowerOnIT extends ScenarioIT {
     }
 
     @Test
-    void whoSkipsANodeComesBackWithOpenIssues() {
+    void skippingANodeEndsTheRestartWithOpenIssues() {
         hosts.fault(NODE, "bmc-dead", Map.of());
         Run run = restart();
 
@@ -243,7 +243,7 @@ class PowerOnIT extends ScenarioIT {
     }
 
     @Test
-    void whoAbandonsLeavesTheNodesAsTheyAre() {
+    void abandoningTheRestartLeavesTheNodesAsTheyAre() {
         hosts.fault(NODE, "bmc-dead", Map.of());
         Run run = restart();
 

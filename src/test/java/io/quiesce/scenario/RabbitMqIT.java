@@ -162,7 +162,7 @@ class RabbitMqIT extends ScenarioIT {
     }
 
     @Test
-    void theOthersComeBesideOneWhoseBootWasForced() {
+    void otherBrokersJoinABrokerWhoseBootWasForced() {
         stop(systemdMaster(1), systemdMaster(2), systemdMaster(3));
 
         assertThat(new ForcedBoot(wire).force(systemdMaster(1)).asOptional())
@@ -178,7 +178,7 @@ class RabbitMqIT extends ScenarioIT {
     }
 
     @Test
-    void oneThatWaitsIsStoppedAndForced() {
+    void aWaitingBrokerIsStoppedAndItsBootForced() {
         stop(systemdMaster(1), systemdMaster(2), systemdMaster(3));
         byHand(systemdMaster(1), "systemctl start --no-block rabbitmq-server");
         await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(
@@ -337,7 +337,7 @@ class RabbitMqIT extends ScenarioIT {
     }
 
     @Test
-    void oneThatWaitsIsNotTouchedAndComesWithTheOthers() {
+    void aWaitingBrokerComesUpWithTheOthersWithoutARestart() {
         stop(systemdMaster(1), systemdMaster(2), systemdMaster(3));
         byHand(systemdMaster(1), "systemctl start --no-block rabbitmq-server");
 

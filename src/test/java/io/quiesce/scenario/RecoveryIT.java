@@ -114,7 +114,7 @@ class RecoveryIT extends VxScenarioIT {
 
     /** One large volume may take hours without being stuck. In the lab, a drain is stuck after four seconds. */
     @Test
-    void aVolumeThatComesOnIsNotCalledStuck() {
+    void aSlowResynchronisationIsNotCalledStuck() {
         crashWithSlowResync(10);
 
         Run run = startAssessment("PT30M");

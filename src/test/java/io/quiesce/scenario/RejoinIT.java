@@ -120,7 +120,7 @@ class RejoinIT extends VxScenarioIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"wording", "nodestate-layout", "cfscluster-layout", "vxtask-unsupported"})
-    void aNodeComesBackWhateverTheProgramsSound(String fault) {
+    void aNodeRejoinsDespiteUnusualProgramOutput(String fault) {
         hosts.nodes().forEach(node -> hosts.fault(node, fault, Map.of()));
         outByHand("vx-4");
         recordOfALeave("vx-4");

@@ -58,7 +58,7 @@ class RestartIT extends ScenarioIT {
     }
 
     @Test
-    void soItDoesWithUpstart() {
+    void anEnvironmentWithUpstartComesBack() {
         comesBack("ovs-lab");
     }
 
@@ -159,7 +159,7 @@ class RestartIT extends ScenarioIT {
     }
 
     @Test
-    void whoAbandonsTheCheckOfServicesAbandonsTheRestart() {
+    void abandoningTheCheckOfServicesAbandonsTheRestart() {
         hosts.fault("ovs-e1", "service-will-not-start", Map.of("service", "ovs-workers"));
         Run run = restart();
 

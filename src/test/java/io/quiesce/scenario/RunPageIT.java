@@ -27,7 +27,7 @@ class RunPageIT extends ScenarioIT {
 
     /** Between two polls, a run may send more commands than one response holds. */
     @Test
-    void whoeverLooksBeforeTheFirstCommandMissesNone() {
+    void aPageOpenedBeforeTheFirstCommandLoadsAllCommands() {
         pages.open(port, "/login");
 
         Object shown = browser.driver()

@@ -128,7 +128,7 @@ class TasklistIT extends ScenarioIT {
     @Tag("matrix")
     @Tag("ci")
     @Test
-    void whoAnswersTooLateIsToldSoInTasklist() {
+    void tasklistSaysThatALateAnswerDoesNotCount() {
         Run run = start(SHUTDOWN);
         Tasklist tasklist = new Tasklist(browser.driver(), port);
         tasklist.logIn("operator", "lab");

@@ -135,7 +135,7 @@ class TwoEnginesIT {
 
     /** The other engine does not wait for the twelve seconds of silence after which an engine counts as dead. */
     @Test
-    void whatAnEngineThatEndsInOrderIsAtGoesOnAtOnceOnTheOther() {
+    void workOfACleanlyStoppedEngineIsTakenOverAtOnce() {
         Run run = SharedDatabase.start(east, SHUTDOWN);
         // slow answers keep the step running until its engine is stopped
         shared.hosts().fault("ovs-m1", "slow", Map.of("delay", 4_000));
@@ -187,7 +187,7 @@ class TwoEnginesIT {
     }
 
     @Test
-    void anAbortThatOneEngineIsAskedForEndsWhatTheOtherIsAt() {
+    void anAbortOnOneEngineStopsTheWorkOfTheOther() {
         // keeps a command of the survey open until the abort
         shared.hosts().fault("ovs-m1", "slow", Map.of("delay", 120_000));
         Run run = SharedDatabase.start(east, SHUTDOWN);

@@ -147,7 +147,7 @@ class UpgradeIT {
     }
 
     @Test
-    void whatWasDoneBeforeIsStillShown() {
+    void runsFromBeforeTheUpgradeAreStillShown() {
         Desk auditor = new Desk(port, "auditor");
         Run left = earlierRun(BARE + "/vb-2");
 

@@ -16,7 +16,7 @@ import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 class DatabaseAddressTest {
 
     @Test
-    void aFileKeepsWhatIsCommittedAtOnce() {
+    void anH2FileIsOpenedWithoutWriteDelay() {
         assertThat(reliableUrl("jdbc:h2:file:./data/quiesce;DB_CLOSE_ON_EXIT=FALSE"))
                 .isEqualTo("jdbc:h2:async:./data/quiesce;DB_CLOSE_ON_EXIT=FALSE;WRITE_DELAY=0");
         assertThat(reliableUrl("jdbc:h2:~/quiesce")).isEqualTo("jdbc:h2:async:~/quiesce;WRITE_DELAY=0");
@@ -68,7 +68,7 @@ class DatabaseAddressTest {
     }
 
     @Test
-    void whatSomebodySetIsLeftAlone() {
+    void settingsGivenInTheUrlAreKept() {
         assertThat(reliableUrl("jdbc:h2:~/quiesce;write_delay=100"))
                 .isEqualTo("jdbc:h2:async:~/quiesce;write_delay=100");
         assertThat(reliableUrl("jdbc:postgresql://db/quiesce?user=q&socketTimeout=90&tcpKeepAlive=false"))

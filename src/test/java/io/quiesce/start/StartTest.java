@@ -14,7 +14,7 @@ class StartTest {
         "--quiesce.reset-admin=false, --quiesce.reset-admin=false",
         "--quiesce.inventory, --quiesce.inventory"
     })
-    void aSwitchAloneSaysYes(String argument, String spelledOut) {
+    void aSwitchWithoutAValueMeansTrue(String argument, String spelledOut) {
         assertThat(Start.spelledOut(argument)).isEqualTo(spelledOut);
     }
 }

@@ -77,7 +77,7 @@ class BugReportsIT {
     }
 
     @Test
-    void whatAStepSentLastAndAllItsActsCanBeReadBack() {
+    void theLastCommandsAndAllActsOfAStepCanBeReadBack() {
         ScriptedCommandRunner nodes = new ScriptedCommandRunner()
                 .when("look")
                 .exits(3, "out\n", "err\n")

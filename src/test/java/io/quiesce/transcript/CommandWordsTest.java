@@ -47,7 +47,7 @@ class CommandWordsTest {
     }
 
     @Test
-    void areReadWhenTheCommandIsOver() {
+    void wordsAreIndexedAfterTheCommandIsOver() {
         send("run", "M1", "df");
 
         assertThat(words("run")).as("no command waits for its words").isEmpty();
@@ -56,7 +56,7 @@ class CommandWordsTest {
     }
 
     @Test
-    void standThereOnceHoweverManyNodesSayThem() {
+    void aWordOfManyCommandsIsIndexedOnce() {
         for (int node = 1; node <= 30; node++) {
             send("run", "m", "df");
         }
@@ -68,7 +68,7 @@ class CommandWordsTest {
     }
 
     @Test
-    void areReadOnceMoreByTheNextEngineIfTheDatabaseGoesAway() {
+    void indexingIsRepeatedAfterADatabaseError() {
         send("run", "m1", "df");
         jdbc.sql("alter table run_word rename to run_word_elsewhere").update();
         assertThatThrownBy(this::readAll).isInstanceOf(DataAccessException.class);
@@ -80,7 +80,7 @@ class CommandWordsTest {
     }
 
     @Test
-    void ofARunThatIsGoneAreForgotten() {
+    void aDeletedCommandIsDroppedFromTheIndexQueue() {
         jdbc.sql("insert into unread_command (command_no) values (4711)").update();
 
         readAll();

@@ -142,7 +142,7 @@ class EvidenceIT {
     }
 
     @Test
-    void whatWasEndedWithItsRunIsNotKept() {
+    void aCompleteStopOfARunMarksItsActsAsRemoved() {
         nodes.when("act").prints("");
         TranscribingRunner runner = runner("stopped");
         runner.run(NODE, act("act"));
@@ -183,7 +183,7 @@ class EvidenceIT {
     }
 
     @Test
-    void thatAnActEndedBeforeItWasStartedAnewProvesNothing() {
+    void aRestartedActIsOpenDespiteItsEarlierExit() {
         nodes.when("again")
                 .answers(
                         new Exited(1, Output.EMPTY, Output.EMPTY),
@@ -279,7 +279,7 @@ class EvidenceIT {
     }
 
     @Test
-    void littleIsKeptOfAFloodAndItSaysSo() {
+    void hugeOutputIsCutAndMarkedAsCut() {
         String beginning = "x".repeat(1024 * 1024);
         nodes.when("hostname")
                 .answers(new Exited(0, new Output(beginning, 10L << 30, "of all of it"), Output.of("complaint\n")));
@@ -352,7 +352,7 @@ class EvidenceIT {
 
     /** A long drain sends the same command to every node each half minute. */
     @Test
-    void ofAReadThatComesAgainOnlyWhatDiffersIsKept() {
+    void aRepeatedReadStoresOnlyTheLinesThatDiffer() {
         String volumes = IntStream.range(0, 200)
                 .mapToObj("vp1/volume%d is done%n"::formatted)
                 .collect(Collectors.joining());

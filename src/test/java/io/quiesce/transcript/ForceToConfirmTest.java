@@ -14,7 +14,7 @@ class ForceToConfirmTest {
     private final ForceToConfirm force = new ForceToConfirm(jdbc);
 
     @Test
-    void isWhatWasAskedLastUntilSomebodyAnswers() {
+    void keepsTheLatestRequestForForceUntilItIsCleared() {
         TestRows.migrate(database, "latest");
 
         force.ask("run", new ForcefulDecision("olga", "{\"choice\":\"destroy\"}"));

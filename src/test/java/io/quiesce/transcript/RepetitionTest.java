@@ -43,7 +43,7 @@ class RepetitionTest {
     }
 
     @Test
-    void whatHostsSaidIsToldFromWhatWeSay() {
+    void theDifferingLinesExcludeReferencesToEarlierOutput() {
         String shortened =
                 Repetition.shortened(volumes("left: 17"), VOLUMES, 4711).orElseThrow();
 

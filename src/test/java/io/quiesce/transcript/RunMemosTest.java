@@ -15,7 +15,7 @@ class RunMemosTest {
 
     /** Steps behind a parallel gateway begin at the same moment. */
     @Test
-    void severalMayWriteFirst() {
+    void concurrentFirstWritesOfAMemoAreAllKept() {
         RunMemos records = RunMemosInMemory.at(Clock.systemUTC());
         ExecutorService threads = Executors.newFixedThreadPool(4);
         List<Target> steps = IntStream.range(0, 4)

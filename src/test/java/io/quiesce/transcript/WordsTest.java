@@ -25,7 +25,7 @@ class WordsTest {
     }
 
     @Test
-    void whatStandsAroundAWordIsNoPartOfIt() {
+    void punctuationAroundAWordIsDropped() {
         assertThat(Words.of("(Failed), \"vx-3\": <left>!")).containsExactly("failed", "vx-3", "left");
     }
 
@@ -53,7 +53,7 @@ class WordsTest {
     }
 
     @Test
-    void ofAFloodOnlyTheBeginningIsKept() {
+    void onlyTheFirstWordsOfAHugeTextAreIndexed() {
         String flood =
                 IntStream.range(0, 5_000).mapToObj(number -> "w" + number).collect(Collectors.joining(" "));
 
@@ -83,13 +83,13 @@ class WordsTest {
                 "/proc/4711/fd",
                 "/a/b/c/d/mnt/myvpool01/vm.raw"
             })
-    void whatIsAskedForIsFoundInATextThatHasIt(String asked) {
+    void aSearchTermMatchesATextThatContainsIt(String asked) {
         assertThat(Words.of("look at ovs-m1 and /a/b/c/d/mnt/myvpool01/vm.raw, the fan, /proc/4711/fd"))
                 .containsAll(Words.searchPrefixes(asked));
     }
 
     @Test
-    void aNumberIsAskedForUnlessItIsPartOfAPath() {
+    void aNumberIsASearchTermUnlessItIsPartOfAPath() {
         assertThat(Words.searchPrefixes("fan 4711 /proc/17/fd")).containsExactly("fan", "4711", "proc", "fd");
     }
 
@@ -100,7 +100,7 @@ class WordsTest {
     }
 
     @Test
-    void nothingIsAskedForByBlanks() {
+    void blanksAndCommasAreNoSearchTerms() {
         assertThat(Words.searchPrefixes("  , ")).isEmpty();
     }
 }

@@ -33,7 +33,7 @@ class CronInZoneTest {
         "0 0/10 * * * ?, 2026-10-25T01:15:00Z, 2026-10-25T01:20:00Z",
         "R3/PT10M, 2026-07-15T00:00:00Z, 2026-07-15T00:10:00Z"
     })
-    void theHoursAreThoseOfPeople(String cycle, Instant now, Instant due) {
+    void cronHoursAreInTheConfiguredTimeZone(String cycle, Instant now, Instant due) {
         assertThat(new CronInZone(ZoneId.of("Europe/Brussels")).resolveDuedate(cycle, Date.from(now), 0))
                 .isEqualTo(Date.from(due));
     }

@@ -19,7 +19,7 @@ class DatabasePastTest {
         "an installation that was just set up, true, false, false, true, false",
         "runs without people, false, true, false, true, false"
     })
-    void ofAnEarlierReleaseIsJudgedByItsContent(
+    void aDatabaseWithoutARecordedOwnerIsJudgedByItsContent(
             String database, boolean people, boolean runs, boolean labAdministrator, boolean file, boolean lab) {
         DatabasePast past = new DatabasePast(Owner.UNKNOWN, people, runs, labAdministrator, file);
 
@@ -28,7 +28,7 @@ class DatabasePastTest {
 
     @ParameterizedTest
     @CsvSource({"LAB, true", "REAL_HOSTS, false"})
-    void ofThisReleaseSaysItself(Owner owner, boolean lab) {
+    void aRecordedOwnerCountsMoreThanTheContent(Owner owner, boolean lab) {
         assertThat(new DatabasePast(owner, true, true, !lab, true).isOfLab()).isEqualTo(lab);
     }
 }

@@ -40,7 +40,7 @@ class FlightTest {
     }
 
     @Test
-    void aCancelAfterItsEndTouchesNobody() {
+    void cancellingFinishedWorkInterruptsNoThread() {
         Flight flight = new Flight("over", ended -> {});
         flight.run();
 

@@ -54,7 +54,7 @@ class IdleTimerIT {
 
     /** The job executor polls less often while it is idle, or while other engines take the jobs first. */
     @Test
-    void isLookedForOftenEnoughHoweverLongTheEngineWasIdle() {
+    void anIdleJobExecutorStillPollsOftenEnough() {
         JobExecutor executor =
                 ((ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration()).getJobExecutor();
 

@@ -41,7 +41,7 @@ class JobLocksTest {
     }
 
     @Test
-    void jobsAreTakenBackFromWhomeverIsNoLivingEngine() {
+    void jobsOfSilentOrUnknownEnginesAreUnlocked() {
         engines("('engine-1', now()), ('engine-2', now()), ('engine-3', now() - interval '13' second)");
         jobs(
                 "('ours', 'engine-1', now()), ('of a living one', 'engine-2', now()), ('of a silent one', 'engine-3', now()),"
@@ -53,7 +53,7 @@ class JobLocksTest {
     }
 
     @Test
-    void whatWasLockedBeforeTheDatabaseWentAwayIsTakenBack() {
+    void ownJobsLockedBeforeADatabaseOutageAreUnlocked() {
         var configuration = new StandaloneInMemProcessEngineConfiguration();
         DefaultJobExecutor executor = new DefaultJobExecutor();
         executor.setLockTimeInMillis(600_000);

@@ -33,7 +33,7 @@ class LabDatabaseTest {
     }
 
     @Test
-    void aNewOneIsTakenAndNothingInItChanged() {
+    void aNewDatabaseIsAcceptedAndLeftUnchanged() {
         labDatabase.require();
 
         String ownTables = "select count(*) from information_schema.tables where lower(table_name) = 'lab_database'";
@@ -61,7 +61,7 @@ class LabDatabaseTest {
     }
 
     @Test
-    void whoStartedLastIsKept() {
+    void theLastStartDecidesWhetherTheDatabaseIsALabs() {
         Flyway.configure()
                 .dataSource(database)
                 .locations("db/migration")

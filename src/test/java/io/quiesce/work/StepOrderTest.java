@@ -20,7 +20,7 @@ class StepOrderTest {
     }
 
     @Test
-    void tellsOnlyByAVariableThatTheStepSets() {
+    void doneWhenNamesAVariableThatTheStepSets() {
         assertThat(CATALOGUE.all())
                 .filteredOn(step -> step.order().doneWhen().isPresent())
                 .isNotEmpty()

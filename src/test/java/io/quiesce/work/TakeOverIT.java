@@ -86,7 +86,7 @@ class TakeOverIT extends EngineWithToldSteps {
     private volatile String stale = "";
 
     @Test
-    void whatADeadEngineLeftIsDoneAgainWithTheSameCommandIds() {
+    void workOfADeadEngineIsRepeatedWithTheSameCommandIds() {
         nodes.when("touch taken-over").prints("").when("cat taken-over").prints("");
         Hang hang = steps.hanging(Outcome.done());
         AtomicInteger times = new AtomicInteger();
@@ -110,7 +110,7 @@ class TakeOverIT extends EngineWithToldSteps {
     }
 
     @Test
-    void whatAnotherLivingEngineIsAtIsLeftAlone() {
+    void workOfAnotherLivingEngineIsLeftAlone() {
         Hang hang = steps.hanging(Outcome.done());
         String run = start("alive", hang);
         hang.awaitBegun(1);
@@ -126,7 +126,7 @@ class TakeOverIT extends EngineWithToldSteps {
     }
 
     @Test
-    void whatThisEngineLeftBeforeItsRestartIsDoneAgainAtOnce() {
+    void ownWorkFromBeforeARestartIsRepeatedAtOnce() {
         Hang hang = steps.hanging(Outcome.done());
         AtomicInteger times = new AtomicInteger();
         String run =
@@ -199,7 +199,7 @@ class TakeOverIT extends EngineWithToldSteps {
     }
 
     @Test
-    void whatIsAnotherEnginesByNowSendsNothingAnyMore() {
+    void aStepSendsNoCommandAfterAnotherEngineTookItOver() {
         nodes.when("touch too late").prints("");
         String run = start("too late", assignment -> {
             set(assignment.rootId(), OF_LIVING_ENGINE);
@@ -217,7 +217,7 @@ class TakeOverIT extends EngineWithToldSteps {
     }
 
     @Test
-    void whatIsAnotherEnginesByNowWritesNothingAnyMore() {
+    void aStepWritesNoRowAfterAnotherEngineTookItOver() {
         Map<String, Runnable> writes = Map.ofEntries(
                 entry("note", () -> transcript.note(stale, "what a stale engine believes")),
                 entry("sample", () -> transcript.recordSample(stale, "flush", new Sample(NOW, 1, 2, "volumes", ""))),
@@ -248,7 +248,7 @@ class TakeOverIT extends EngineWithToldSteps {
     }
 
     @Test
-    void anEngineThatStandsStillWhileItWritesChangesNothingEither() {
+    void aTakeOverDuringAWriteRollsTheWriteBack() {
         AtomicReference<String> outcome = new AtomicReference<>("");
         String run = start("stands still", assignment -> {
             String rootId = assignment.rootId();
@@ -303,7 +303,7 @@ class TakeOverIT extends EngineWithToldSteps {
     }
 
     @Test
-    void whatWasCancelledMayStillSayWhatItHasDone() {
+    void aCancelledStepMayStillWriteANote() {
         Hang hang = steps.hanging(Outcome.done());
         String run = start("says so", assignment -> {
             Outcome outcome = hang.run(assignment);
@@ -350,7 +350,7 @@ class TakeOverIT extends EngineWithToldSteps {
     }
 
     @Test
-    void whatAnOvertakenStepBeganIsEndedBeforeTheNextStep() {
+    void actsOfAnOvertakenStepAreStoppedBeforeTheNextStep() {
         nodes.when("touch overtaken").losesTheLine();
         nodes.when("touch heard").prints("");
         Hang hang = steps.hanging(Outcome.done());
@@ -398,7 +398,7 @@ class TakeOverIT extends EngineWithToldSteps {
     }
 
     @Test
-    void whatWasCancelledIsLeftAsSoonAsItsThreadHasNoticed() {
+    void cancelledWorkLosesItsOwnerOnceItsThreadStops() {
         Hang hang = steps.hanging(Outcome.done());
         String run = start("cancelled elsewhere", hang);
         hang.awaitBegun(1);
@@ -430,7 +430,7 @@ class TakeOverIT extends EngineWithToldSteps {
     }
 
     @Test
-    void whatHostsKeepOfStepsThatADeadEngineEndedIsRemoved() {
+    void filesOfADeadEnginesFinishedActsAreRemovedFromHosts() {
         Named ended = insertActOfDeadEngine("inherited run", "CLOSED", "'exited', 0");
         Named removedBefore = insertActOfDeadEngine("inherited run", "CLOSED", "'exited', 0");
         jdbc.sql("update command set kept = false where command_id = ?")

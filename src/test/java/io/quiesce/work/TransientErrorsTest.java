@@ -52,13 +52,13 @@ class TransientErrorsTest {
 
     @ParameterizedTest
     @MethodSource("passing")
-    void troubleThatPassesIsTriedAgain(Throwable trouble) {
+    void temporaryErrorsAreTransient(Throwable trouble) {
         assertThat(TransientErrors.isTransient(trouble)).isTrue();
     }
 
     @ParameterizedTest
     @MethodSource("staying")
-    void troubleThatWouldComeAgainIsNot(Throwable trouble) {
+    void permanentErrorsAreNotTransient(Throwable trouble) {
         assertThat(TransientErrors.isTransient(trouble)).isFalse();
     }
 

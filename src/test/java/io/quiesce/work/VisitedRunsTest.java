@@ -10,7 +10,7 @@ class VisitedRunsTest {
     private final VisitedRuns known = new VisitedRuns();
 
     @Test
-    void meetsARunOnce() {
+    void aRunIsNewOnlyAtItsFirstVisit() {
         assertThat(known.meet("a")).isTrue();
         assertThat(known.meet("a")).isFalse();
         assertThat(known.meet("b")).isTrue();
@@ -45,7 +45,7 @@ class VisitedRunsTest {
     }
 
     @Test
-    void aRunThatIsMetWhileOthersAreAskedAfterStays() {
+    void keepsARunThatIsAddedWhileEndedRunsAreForgotten() {
         known.meet("a");
 
         known.forgetWhatIsOver(asked -> {
