@@ -170,7 +170,7 @@ class ArakoonCensusTest {
     }
 
     @Test
-    void whoCatchesUpIsNotHealthyThoughItKnowsTheMaster() {
+    void aMemberThatIsCatchingUpIsNotHealthy() {
         reportsState("m3", Fixtures.CATCHES_UP);
 
         assertThat(trouble("m3")).isEqualTo("still catches up with the master (Slave_discovered_other_master)");
@@ -179,7 +179,7 @@ class ArakoonCensusTest {
     }
 
     @Test
-    void whoFollowsAMasterThatIsGoneIsNotHealthy() {
+    void aFollowerOfAStoppedMasterIsNotHealthy() {
         stopOvsdb("m1");
 
         assertThat(cluster("ovsdb").master()).isEmpty();
@@ -189,7 +189,7 @@ class ArakoonCensusTest {
     }
 
     @Test
-    void whoFollowsAMasterThatDoesNotAnswerUsIsHealthy() {
+    void aFollowerOfAMasterThatQuiesceCannotReachIsHealthy() {
         readings.put(at("m1"), unreachable());
 
         assertThat(cluster("ovsdb").master()).contains("m1");

@@ -93,7 +93,7 @@ class BrokerStartTest {
     }
 
     @Test
-    void whoeverRunsWillDoWhetherItWasTheLastOrNot() {
+    void startsTheOtherBrokersWhicheverOneRuns() {
         assertThat(next(DOWN, DOWN, RUNS)).isEqualTo(begins("m3", "m2"));
     }
 
@@ -154,7 +154,7 @@ class BrokerStartTest {
     }
 
     @Test
-    void oneThatWaitsIsGivenCompany() {
+    void startsThePeersOfAWaitingBroker() {
         assertThat(next(NO_BROKER, DOWN, DOWN)).isEqualTo(begins("m2", "m1"));
     }
 
@@ -264,7 +264,7 @@ class BrokerStartTest {
     }
 
     @Test
-    void aPatienceOfNothingIsRefused() {
+    void refusesAWaitingTimeOfZero() {
         assertThatThrownBy(() -> new BrokerPatience(Duration.ofMinutes(1), Duration.ZERO, Duration.ofSeconds(1)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("PT0S");

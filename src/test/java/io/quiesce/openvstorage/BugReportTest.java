@@ -144,7 +144,7 @@ class BugReportTest {
     }
 
     @Test
-    void aTextOfAPersonCallsNobody() {
+    void escapesMentionsIssueNumbersAndMarkup() {
         assertThat(empty("see #12, @root *now*").markdown())
                 .doesNotContain("#12")
                 .doesNotContain("@root")

@@ -75,7 +75,7 @@ class ComparisonTest {
     }
 
     @Test
-    void whatDidNotRunAndDoesNotIsTheSame() {
+    void aServiceThatWasAndStaysStoppedIsNoDifference() {
         now.get("e1").service("ovs-openstack-events-consumer", "stop/waiting");
 
         assertThat(differences()).isEmpty();

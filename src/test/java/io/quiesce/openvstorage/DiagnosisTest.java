@@ -68,7 +68,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void whatCannotBeFoundOutIsNotHealthy() {
+    void aClusterWithASilentNodeIsNotHealthy() {
         cluster.silent("e1");
 
         assertThat(only().severity()).isEqualTo(ProblemSeverity.UNKNOWN);
@@ -110,14 +110,14 @@ class DiagnosisTest {
     }
 
     @Test
-    void whatWaitsBehindAWaitingGateMayPass() {
+    void aServiceBehindAWaitingWatcherMayRecoverByItself() {
         cluster.service("e1", "ovs-watcher-volumedriver", "activating").service("e1", "ovs-dtl_vp1", "inactive");
 
         assertThat(about("e1", "ovs-dtl_vp1").mayPass()).isTrue();
     }
 
     @Test
-    void whatHangsBehindAStoppedGateDoesNotPass() {
+    void aServiceBehindAFailedWatcherCannotRecoverByItself() {
         cluster.service("e1", "ovs-watcher-volumedriver", "failed").service("e1", "ovs-dtl_vp1", "inactive");
 
         assertThat(about("e1", "ovs-dtl_vp1").mayPass()).isFalse();
@@ -125,7 +125,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void whatAWatcherLeftDownIsStartedByHand() {
+    void stoppedServicesBehindARunningWatcherAreStarted() {
         cluster.service("m2", "ovs-workers", "inactive").service("m2", "ovs-webapp-api", "failed");
 
         assertThat(cluster.problems())
@@ -174,7 +174,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void whatIsOptionalOrForeignIsOnlyANotice() {
+    void aStoppedOptionalOrForeignServiceIsOnlyANotice() {
         cluster.nodes.get("m1").services("ovs-openstack-events-consumer", "ovs-something");
         cluster.service("m1", "ovs-openstack-events-consumer", "inactive").service("m1", "ovs-something", "failed");
 
@@ -192,7 +192,7 @@ class DiagnosisTest {
 
     @ParameterizedTest
     @EnumSource(ServiceState.class)
-    void whatRunsOnAnExtraBesideItsRoleIsNoFinding(ServiceState state) {
+    void masterDaemonsAreIgnoredOnAnExtraNode(ServiceState state) {
         Daemons.NAMES.forEach(d -> cluster.daemon("e1", d, state));
         cluster.rabbit.put("e1", read(new Down("nodedown")));
 
@@ -232,7 +232,7 @@ class DiagnosisTest {
     // nodes
 
     @Test
-    void aClockThatIsOffIsAPersonsToSet() {
+    void clockSkewOverFiveSecondsIsReportedButNotRepaired() {
         cluster.nodes.get("e1").skew = Duration.ofSeconds(5);
         assertThat(cluster.problems()).isEmpty();
 
@@ -672,7 +672,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void whatWasSoBeforeIsOnlyANoticeAndStillShutsItsGate() {
+    void aKnownWatcherFaultIsANoticeButBlocksDependentRepairs() {
         cluster.service("m2", "ovs-watcher-framework", "failed").service("m2", "ovs-workers", "failed");
         Diagnosis health = Diagnosis.of(cluster.build(), Set.of()).excusing(Set.of("m2/ovs-watcher-framework"));
 

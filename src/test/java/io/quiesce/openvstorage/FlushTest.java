@@ -93,7 +93,7 @@ class FlushTest {
     }
 
     @Test
-    void aReasonIsBetterThanNone() {
+    void theVolumeStateOwnerDownWinsOverNotLocal() {
         VolumeSample sample = twoNodes(
                 volume("vp1", "a", "", VolumeState.OWNER_DOWN), volume("vp1", "a", "vp1M3", VolumeState.NOT_LOCAL));
 

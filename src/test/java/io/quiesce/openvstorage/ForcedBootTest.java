@@ -45,7 +45,7 @@ class ForcedBootTest {
     }
 
     @Test
-    void stopsOneThatWaitsBeforeSinceSomeVersionsCallItRunning() {
+    void stopsAWaitingBrokerBeforeForcingItsBoot() {
         ScriptedRunner runner = answering(WAITS, OK, INACTIVE, OK, ACTIVE);
 
         force(runner);

@@ -47,7 +47,7 @@ class InquiryTest {
     }
 
     @Test
-    void aHealthyNodeTellsWhatItIsAndKeepsItsLogs() {
+    void collectsFactsButNoLogsFromAHealthyNode() {
         NodeDossier answers = ask();
 
         assertThat(answers.host(inventoried()).role()).isEqualTo("master");
@@ -67,7 +67,7 @@ class InquiryTest {
     }
 
     @Test
-    void whatTheWholeClusterSuffersFromIsLookedUpWhereItIsInstalled() {
+    void collectsLogsOfInstalledServicesForClusterWideProblems() {
         NodeDossier answers = ask(
                 Problem.fault("ovs", Subject.of("Arakoon ovsdb"), "without a master", "led by a master"),
                 Problem.fault("ovs", Subject.of("Arakoon voldrv"), "without a master", "led by a master"),

@@ -66,7 +66,7 @@ class LayerTest {
         "alba-asdmanager",
         "asd-watcher"
     })
-    void someWaitForNothing(String service) {
+    void independentServicesHaveNoGate(String service) {
         assertThat(Layer.gateOf(service)).isEmpty();
     }
 }

@@ -68,7 +68,7 @@ class MaskTest {
                 "m1-backup m10 vm1 m1_x m1.log | node-1-backup m10 vm1 node-1_x node-1.log",
                 "lladdr 52:54:00:12:34:56 up | lladdr 00:00:5E:00:53:01 up"
             })
-    void replacesWhatTellsWhoseClusterItIs(String text, String masked) {
+    void masksNamesAddressesAndIdsOfTheCluster(String text, String masked) {
         assertThat(mask.apply(text)).isEqualTo(masked);
     }
 
@@ -92,7 +92,7 @@ class MaskTest {
     }
 
     @Test
-    void theIdOfANodeThatSaysNothingIsKnownByWhereItStands() {
+    void masksTheIdOfASilentNodeByItsPrefix() {
         Cluster cluster = cluster();
         List<VPool> vpools = List.of(new VPool("vpool1", "/mnt/vpool1", "vpool1.json"));
         Mask silent =
@@ -150,7 +150,7 @@ class MaskTest {
     }
 
     @Test
-    void aFirstNameThatTwoPeopleShareIsNeithers() {
+    void aSharedFirstNameGetsAMaskOfItsOwn() {
         List<PersonToMask> janes =
                 List.of(new PersonToMask("jdoe", "Jane", "Doe", ""), new PersonToMask("jroe", "Jane", "Roe", ""));
         Mask shared = new Mask(cluster(), facts(), new KnownNames(Map.of(), Set.of(), janes));
@@ -159,7 +159,7 @@ class MaskTest {
     }
 
     @Test
-    void theSameStaysTheSameAndOthersStayOthers() {
+    void eachAddressKeepsAMaskOfItsOwn() {
         String first = mask.apply("8.8.8.8 and 8.8.4.4");
 
         assertThat(first).isEqualTo("192.0.2.2 and 192.0.2.3");
@@ -177,7 +177,7 @@ class MaskTest {
     }
 
     @Test
-    void aDomainOfOneWordIsAWordOfTheLanguage() {
+    void aOneWordDomainIsNotMaskedOnItsOwn() {
         Fixtures.NodeBuilder one = Fixtures.node("M1");
         one.hostname = "box7.local";
         Mask local = new Mask(Fixtures.cluster(), Map.of(at("m1"), one.build()), NO_NAMES);

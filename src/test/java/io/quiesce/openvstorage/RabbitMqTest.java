@@ -128,7 +128,7 @@ class RabbitMqTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stopped-self", "stopped-self-json"})
-    void seesThatThereIsNoOneToTalkTo(String name) {
+    void readsAnUnreachableBrokerAsDown(String name) {
         assertThat(recorded(name)).isInstanceOfSatisfying(Down.class, d -> assertThat(d.why())
                 .contains("unable to perform an operation on node"));
     }

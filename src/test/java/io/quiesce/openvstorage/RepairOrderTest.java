@@ -178,7 +178,7 @@ class RepairOrderTest {
     }
 
     @Test
-    void timeComesBeforeARepair() {
+    void waitsForAFreshlyBootedNodeBeforeRepairingIt() {
         cluster.nodes.get("e1").up = Optional.of(Duration.ofSeconds(20));
         cluster.service("e1", "ovs-volumedriver_vp1", "inactive");
         assertThat(next()).isEqualTo(new NextRepairs(List.of(), true));

@@ -122,7 +122,7 @@ class ServerFindingsTest {
     }
 
     @Test
-    void saysWhomToBringBackWhenTheServerMayHaveTheOnlyCopy() {
+    void namesTheNodeToBringBackIfTheServerMayHaveTheOnlyCopy() {
         survey.readings.put(at("e2"), unreachable());
         survey.readings.put(at("b1"), unreachable());
         survey.off.addAll(List.of(at("e2"), at("b1")));

@@ -138,7 +138,7 @@ class ServiceStarterTest {
 
     @ParameterizedTest
     @CsvSource({"START, start", "RESTART, restart"})
-    void leavesBothVerbsToSystemd(Repair.Verb verb, String word) {
+    void startsAndRestartsWithSystemctlUnderSystemd(Repair.Verb verb, String word) {
         host.file("/proc/1/comm", "systemd\n")
                 .file("/state", "inactive")
                 .program("service", "cat /state")
@@ -200,7 +200,7 @@ class ServiceStarterTest {
     }
 
     @Test
-    void afterACutLineTheSecondLookTells() {
+    void checksTheStatusAgainAfterALostConnection() {
         CommandResult lost = new CommandResult.ConnectionLost("reset", Output.EMPTY, Output.EMPTY);
         ScriptedRunner runner = answering(status("x stop/waiting"), lost, status("x start/running, process 4"));
 
@@ -218,7 +218,7 @@ class ServiceStarterTest {
     }
 
     @Test
-    void whatWasNeverSentIsNotLookedAtAgain() {
+    void skipsTheSecondStatusCheckIfTheStartWasNotSent() {
         CommandResult refused = new CommandResult.NotStarted(CommandResult.Reason.CANCELLED, "told to stop");
         ScriptedRunner runner = answering(status("x stop/waiting"), refused);
 

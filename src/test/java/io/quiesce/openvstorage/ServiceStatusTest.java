@@ -191,7 +191,7 @@ class ServiceStatusTest {
     }
 
     @Test
-    void keepsTheLineThatTells() {
+    void keepsTheOutputLineThatShowsTheState() {
         assertThat(recorded("sysv-memcached-status-dead-pidfile").statusLine())
                 .isEqualTo("memcached: memcached is not running thro' the pid file exists");
         assertThat(recorded("sysd-systemctl-status-nginx-failed").statusLine())

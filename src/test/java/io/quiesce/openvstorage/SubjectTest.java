@@ -36,7 +36,7 @@ class SubjectTest {
     }
 
     @Test
-    void hasANameWhereThereAreSeveralAndOnlyThere() {
+    void refusesAMissingOrSuperfluousName() {
         assertThatThrownBy(() -> new Subject(SubjectKind.VPOOL, ""))
                 .hasMessage("the subject 'vPool ' is called '', expected a name");
         assertThatThrownBy(() -> new Subject(SubjectKind.CLOCK, "m1")).hasMessageEndingWith("expected none");

@@ -243,7 +243,7 @@ class SurveyFindingsTest {
     }
 
     @Test
-    void whoUsesTheStorageFromElsewhereNeedsConsent() {
+    void remoteEdgeAndNfsClientsNeedConsent() {
         // 127.0.0.1 is a guest on the node itself
         List<EdgeClient> clients =
                 List.of(new EdgeClient("vp1", "10.0.0.7", "a"), new EdgeClient("vp1", "127.0.0.1", "b"));

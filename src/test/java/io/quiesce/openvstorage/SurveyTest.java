@@ -52,7 +52,7 @@ class SurveyTest {
     }
 
     @Test
-    void nothingIsKnownOfAClusterThatIsWell() {
+    void aHealthyClusterHasNoKnownProblems() {
         assertThat(known()).isEmpty();
     }
 

@@ -180,7 +180,7 @@ class VPoolProbeTest {
     }
 
     @Test
-    void aRemovalThatOnlySaysSoIsNotBelieved() {
+    void reportsFilesThatRemainThoughRmSucceeded() {
         host.program("rm", "exit 0");
 
         assertThat(probe().remainingFiles()).containsExactlyInAnyOrder(RAW, XML);

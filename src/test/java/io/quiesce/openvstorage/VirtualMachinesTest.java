@@ -225,7 +225,7 @@ class VirtualMachinesTest {
     }
 
     @Test
-    void doesNotAskAgainWhoIsShuttingDown() {
+    void sendsNoRequestToAMachineThatIsShuttingDown() {
         host.file("/vms/web01", "in shutdown|enable|no\n");
 
         assertThat(ask("web01").outcome()).isEqualTo(MachineStopOutcome.ASKED);

@@ -98,7 +98,7 @@ class VolumesTest {
     }
 
     @Test
-    void anActThatWasAnsweredDoesWhatIsLeftWhenItIsAskedAgain() {
+    void forgetsAnAnsweredActSoThatItCanBeRepeated() {
         ScriptedRunner runner = answering(exited(137, "", ""), exited(137, "", ""));
 
         assertThat(new Volumes(runner).end(N1, List.of(VP1), SNAPSHOT)).isInstanceOf(Reading.NotRead.class);
@@ -150,7 +150,7 @@ class VolumesTest {
     }
 
     @Test
-    void callsAVolumeAsPeopleDoWhereAVirtualMachineUsesIt() {
+    void namesAVolumeByItsDiskFileAndVirtualMachine() {
         vp1("'a': {'owner': 'vp1M1', 'snapshots': [], 'path': '/db.raw'}, 'b': {'owner': 'vp1M1', 'snapshots': []}");
         host.file(
                         "/domains/db.xml",

@@ -16,7 +16,7 @@ class BeginFlushTest {
     }
 
     @Test
-    void whoTriesAgainWantsWhatWasWrittenSince() {
+    void recognisesARetryOfAFlushThatHasBegun() {
         assertThat(BeginFlush.isRetry(BEGUN, last("retry"))).isTrue();
     }
 

@@ -63,7 +63,7 @@ class HealthRecordTest {
     }
 
     @Test
-    void isReadAsTheReleasedMainWroteIt() {
+    void readsTheJsonOfAnEarlierRelease() {
         HealthRecord record = Json.read(
                 "the record",
                 """

@@ -85,7 +85,7 @@ class LeftOutOfPlanTest {
     }
 
     @Test
-    void whatIsTheMatterWithANodeBlocksNothingOnceItIsLeftOut() {
+    void findingsOfALeftOutNodeDoNotBlock() {
         assertThat(WHOLE.without(Set.of("e2")).unknown()).isEmpty();
         assertThat(findings("e2", Finding.blocks("e2", "It is silent."), Finding.blocks("m1", "It is odd.")))
                 .extracting(Finding::subject)

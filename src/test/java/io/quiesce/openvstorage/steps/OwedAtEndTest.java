@@ -58,7 +58,7 @@ class OwedAtEndTest {
     }
 
     @Test
-    void whatWasLeftWhenPeopleWentOnIsNotFlushed() {
+    void aVolumeLeftInTheLastSampleCountsAsUnflushed() {
         List<Debt> debts = after(OFF).all(true, left(1), List.of(row("vp2/c", "700 MiB")));
 
         assertThat(words(debts)).containsExactly("1 volume was not flushed");

@@ -47,7 +47,7 @@ class PlannedFlushTest {
     }
 
     @Test
-    void whatOnlyASilentNodeOwnsIsNotKnownAndHidesNothingOfTheOthers() {
+    void onlyTheVolumesOfASilentNodeAreShownAsUnknown() {
         VolumeSample sample = sample(
                 Map.of("a", "e1", "b", "e1"),
                 volume("a", VolumeState.FLUSHED),
@@ -116,7 +116,7 @@ class PlannedFlushTest {
     }
 
     @Test
-    void whoLeavesOutASilentNodeIsNotAskedAboutItsVolumes() {
+    void leavingOutASilentNodeLeavesOutItsVolumes() {
         VolumeSample sample = sample(Map.of("a", "e1", "c", "e1"), volume("d", VolumeState.OWNER_DOWN));
 
         assertThat(PlannedFlush.leftOut(PLAN, sample, List.of("e2"))).containsExactly("e2", "vp1/d");

@@ -127,7 +127,7 @@ class PowerOffDebtsTest {
     }
 
     @Test
-    void whoSkipsASilentNodeLeavesTheNodesOnAndGivesUpNoFlush() {
+    void skippingTheFailureOfASilentNodeLeavesTheNodesOn() {
         VolumeSample silent = new VolumeSample(
                 List.of(), Map.of(), Map.of(), Set.of(), Map.of(new Target("ovs", "e1"), "no answer within 120 s"));
 

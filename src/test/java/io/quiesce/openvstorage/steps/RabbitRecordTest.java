@@ -31,7 +31,7 @@ class RabbitRecordTest {
     }
 
     @Test
-    void whatWasDoneIsDueNoMore() {
+    void aTriedRepairIsNoLongerDue() {
         RabbitRecord record = RabbitRecord.EMPTY.afterLook(List.of(START), "m3").withTried(List.of(START), EARLY);
 
         assertThat(record.due()).isEmpty();

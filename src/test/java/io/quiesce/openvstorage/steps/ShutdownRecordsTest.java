@@ -63,7 +63,7 @@ class ShutdownRecordsTest {
 
     /** The next shutdown finds these machines off and does not record them. The restart must still start them. */
     @Test
-    void whatAShutdownHadStoppedThatWasBrokenOffIsKnown() {
+    void includesMachinesStoppedByBrokenOffShutdowns() {
         DatedShutdownRecord last = shutdown("last", Duration.ZERO, BOTH, machine("e2", "moved"));
         DatedShutdownRecord inTheFlush = run(
                 "in the flush",
@@ -98,7 +98,7 @@ class ShutdownRecordsTest {
     }
 
     @Test
-    void whatWasStoppedLongBeforeOrForAnotherReasonIsNot() {
+    void ignoresMachinesStoppedByOldOrUnrelatedRuns() {
         DatedShutdownRecord last = shutdown("last", Duration.ZERO, BOTH);
         DatedShutdownRecord longAgo = run("long ago", Duration.ofHours(25), List.of(), machine("e1", "web01"));
         DatedShutdownRecord oneServer = run("one server", Duration.ofHours(1), List.of("e1"), machine("e1", "web02"));

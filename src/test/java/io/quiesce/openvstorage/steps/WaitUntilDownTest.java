@@ -20,7 +20,7 @@ class WaitUntilDownTest {
     private static final Target N2 = new Target("ovs", "n2");
 
     @Test
-    void findsOutWhichNodesNoWaitingTellsMoreAbout() {
+    void findsNodesWhosePowerControlRefusesTheLogin() {
         Sighting lockedOut = seen(new PowerUnknown("the controller refused the login (401)", true));
 
         assertThat(WaitUntilDown.lockedOut(Map.of(N1, lockedOut, N2, seen(new On()))))
