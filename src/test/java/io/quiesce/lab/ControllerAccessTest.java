@@ -58,7 +58,7 @@ class ControllerAccessTest {
     }
 
     @Test
-    void vouchesForLoopbackAndForItself() throws Exception {
+    void hasASelfSignedCertificateForLoopback() throws Exception {
         X509Certificate certificate =
                 (X509Certificate) SelfSigned.readCertificate(new ControllerAccess(directory).certificate());
 

@@ -219,7 +219,7 @@ class ControllerIT {
     }
 
     @Test
-    void doesLateWhatNobodyWaitsForAnyMore() throws IOException {
+    void aSlowControllerPowersOffAfterTheClientTimedOut() throws IOException {
         n1.power();
         fault("n1", "bmc-slow", "{\"delay\": 120000}");
 
@@ -230,7 +230,7 @@ class ControllerIT {
     }
 
     @Test
-    void forgetsInAResetWhatASlowOneHasNotDoneYet() throws IOException {
+    void aLabResetDropsThePendingRequestOfASlowController() throws IOException {
         fault("n1", "bmc-slow", "{\"delay\": 30000}");
         assertThatThrownBy(() -> n1.reset("ForceOff", Duration.ofMillis(200))).isInstanceOf(HttpTimeoutException.class);
 

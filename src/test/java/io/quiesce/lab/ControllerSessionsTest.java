@@ -59,7 +59,7 @@ class ControllerSessionsTest {
     }
 
     @Test
-    void hasOnlyAFew() {
+    void refusesSessionsBeyondItsLimit() {
         for (int i = 0; i < ControllerSessions.MOST; i++) {
             assertThat(sessions.begin()).isPresent();
         }

@@ -52,7 +52,7 @@ class ControllerTest {
     }
 
     @Test
-    void saysWithoutALoginOnlyWhereThingsAre() {
+    void servesTheServiceRootWithoutALogin() {
         assertThat(ask("GET", "/redfish", Map.of(), "")
                         .body()
                         .orElseThrow()
@@ -68,7 +68,7 @@ class ControllerTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"/redfish/v1/Systems", SYSTEM, "/redfish/v1/SessionService", SESSIONS, "/redfish/v1/Nothing"})
-    void showsNothingElseToStrangers(String path) {
+    void requiresALoginBeyondTheServiceRoot(String path) {
         ControllerAnswer answer = ask("GET", path, Map.of(), "");
 
         assertThat(answer.status()).isEqualTo(401);
@@ -135,7 +135,7 @@ class ControllerTest {
         "POWERING_OFF, ForceOff,         OFF",
         "OFF,          GracefulShutdown, OFF"
     })
-    void refusesAResetToWhatIsAlreadySo(LabPowerState power, String type, String already) {
+    void refusesAResetToTheCurrentPowerState(LabPowerState power, String type, String already) {
         machine.power = power;
 
         ControllerAnswer answer = reset("{\"ResetType\": \"" + type + "\"}");
@@ -297,7 +297,7 @@ class ControllerTest {
     }
 
     @Test
-    void saysYesAndDoesNothingWithTheFaultForIt() {
+    void acceptsButIgnoresPowerOnWhileThePowerIsStuckOff() {
         machine.faults().switchOn("power-stuck-off", StateFile.object());
         machine.power = LabPowerState.OFF;
 

@@ -27,7 +27,7 @@ class LabPowerStateTest {
                 "{'power': 'off', 'offAt': 999.9, 'bootingSince': 999.95, 'bootingUntil': 1009.95}   | PoweringOn",
                 "{}                                                                                  | On"
             })
-    void isThatOfTheSupplyAndNotOfTheSystem(String power, String state) throws JsonProcessingException {
+    void reflectsThePowerSupplyAndNotTheOperatingSystem(String power, String state) throws JsonProcessingException {
         assertThat(LabPowerState.of(StateFile.JSON.readTree(power.replace('\'', '"')), NOW, BETWEEN)
                         .redfish())
                 .isEqualTo(state);

@@ -28,7 +28,7 @@ class AskedQuestionTest {
     }
 
     @Test
-    void isItsOwnWhereQuiesceKnowsNothingLikeIt() {
+    void fallsBackToTheTaskIdForAnUnknownQuestion() {
         assertThat(AskedQuestion.of("Task_Weather", "weather", List.of("sun", "rain")))
                 .isEqualTo("Task_Weather");
         assertThat(AskedQuestion.of("Task_AskForUsers", "ask-a-person", List.of("yes", "no")))

@@ -29,7 +29,7 @@ class ChoicesTest {
     }
 
     @Test
-    void refusesACommentForAChoiceThatIsNone() {
+    void refusesToRequireACommentForAnUnknownChoice() {
         assertThatThrownBy(() -> Choices.of("Task_X", Map.of("choices", "wait", "commentFor", "destroy")))
                 .hasMessageContaining("[destroy]");
     }

@@ -46,7 +46,7 @@ class DeploymentCheckTest {
     }
 
     @Test
-    void letsPassWhatTheEngineReadsAgainLongAfterItWasDeployed() {
+    void doesNotCheckAnExistingDeploymentAgain() {
         assertThatCode(() -> strict.deploy(deployment(false))).doesNotThrowAnyException();
     }
 
@@ -62,7 +62,7 @@ class DeploymentCheckTest {
     }
 
     @Test
-    void namesAllThatARunbookNeedsBesideItAndNotOnlyWhatItNamesItself() {
+    void namesAllMissingFilesIncludingThoseOfCalledPhases() {
         String assess = SHIPPED.readDiagrams().texts().get("vxvm-assess-recovery.bpmn");
 
         assertThatThrownBy(() -> new DeploymentCheck(Shipped::broken, SHIPPED).deploy(deployment(true, assess)))

@@ -15,7 +15,7 @@ class DeploymentNeedTest {
 
     @ParameterizedTest
     @EnumSource(Door.class)
-    void anUnchangedFolderChangesNothingWhoseverVersionIsActive(Door door) {
+    void anUnchangedFolderIsNotDeployedAgain(Door door) {
         assertThat(DeploymentNeed.of(door, NOW, Optional.of(NOW), Active.THIS_DOOR))
                 .isEqualTo(DeploymentNeed.LEAVE);
         assertThat(DeploymentNeed.of(door, NOW, Optional.of(NOW), Active.ANOTHER))
@@ -33,7 +33,7 @@ class DeploymentNeedTest {
 
     @ParameterizedTest
     @EnumSource(Door.class)
-    void anotherInventoryReachesOnlyWhatCameByTheSameDoor(Door door) {
+    void aChangedInventoryRedeploysOnlyVersionsFromTheSameSource(Door door) {
         Optional<Digests> before = Optional.of(new Digests("files", "content with other lists"));
 
         assertThat(DeploymentNeed.of(door, NOW, before, Active.THIS_DOOR)).isEqualTo(DeploymentNeed.DEPLOY);
@@ -42,7 +42,7 @@ class DeploymentNeedTest {
 
     @ParameterizedTest
     @EnumSource(Door.class)
-    void whatIsNotThereAnyMoreIsDeployedAgain(Door door) {
+    void aRunbookWithoutAnActiveVersionIsDeployedAgain(Door door) {
         assertThat(DeploymentNeed.of(door, NOW, Optional.of(NOW), Active.NONE)).isEqualTo(DeploymentNeed.DEPLOY);
     }
 

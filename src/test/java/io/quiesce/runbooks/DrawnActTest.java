@@ -20,7 +20,7 @@ class DrawnActTest {
     }
 
     @Test
-    void standInTheOrderOfTheFlowsWithWhatLeadsToThem() {
+    void areListedInFlowOrderWithTheirConditions() {
         String diagram = Bpmn.convertToString(Bpmn.createExecutableProcess("ceph-x")
                 .startEvent()
                 .serviceTask("First")

@@ -11,7 +11,7 @@ class FileNamesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"x.bpmn", "Prüfung.bpmn", "50% + 1.form", "日本語.bpmn"})
-    void areAsPeopleWroteThem(String name) {
+    void keepTheirCharactersUnchanged(String name) {
         assertThat(FileNames.of(Path.of("/runbooks", name))).isEqualTo(name);
     }
 

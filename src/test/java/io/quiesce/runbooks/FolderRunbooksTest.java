@@ -19,7 +19,7 @@ class FolderRunbooksTest {
     private final Map<String, FolderFileContent> folder = new TreeMap<>();
 
     @Test
-    void areThoseWhoseDiagramLiesThereWithWhatTheyNeedFromElsewhere() {
+    void areCompletedWithShippedPhasesAndForms() {
         put("night.bpmn", diagram(ASSESS).replace("\"" + ASSESS + "\"", "\"" + ASSESS + "-night\""));
 
         FolderRunbook found = only();
@@ -36,7 +36,7 @@ class FolderRunbooksTest {
     }
 
     @Test
-    void takeWhatLiesBesideThemInPlaceOfWhatIsShipped() {
+    void preferFilesInTheFolderToShippedFiles() {
         put("processes/" + ASSESS + ".bpmn", diagram(ASSESS));
         put("watch.bpmn", diagram("watch-recovery").replace("Watch recovery", "Look on"));
         put("forms/decide-long-recovery.form", FORMS.get("decide-long-recovery.form") + " ");
@@ -113,7 +113,7 @@ class FolderRunbooksTest {
     }
 
     @Test
-    void tellOfWhatNoRunbookThereUsesUnlessItIsShippedTheSame() {
+    void reportAnUnusedFileUnlessItEqualsTheShippedOne() {
         put(ASSESS + ".bpmn", diagram(ASSESS));
         put("flush-volumes.bpmn", diagram("flush-volumes") + "<!-- changed -->");
         put("approve-plan.form", FORMS.get("approve-plan.form"));
@@ -126,7 +126,7 @@ class FolderRunbooksTest {
     }
 
     @Test
-    void mayBeNone() {
+    void anEmptyFolderHasNoRunbooksAndNoFaults() {
         assertThat(found().runbooks()).isEmpty();
         assertThat(faults()).isEmpty();
     }

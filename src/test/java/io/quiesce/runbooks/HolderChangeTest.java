@@ -30,7 +30,7 @@ class HolderChangeTest {
     }
 
     @Test
-    void saysNothingOfTheOwnTask() {
+    void writesNoNoteUnlessAnotherPersonIsAffected() {
         assertThat(byOlga(null, "olga")).isEmpty();
         assertThat(byOlga("olga", null)).isEmpty();
         assertThat(byOlga("bert", "bert")).isEmpty();

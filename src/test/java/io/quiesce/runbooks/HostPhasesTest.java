@@ -14,7 +14,7 @@ class HostPhasesTest {
         "ceph-shutdown, shut-down-hosts, shutDownHosts, waitUntilHostsAreOff",
         "ceph-restart, switch-on-hosts, switchOnHosts, waitUntilHostsAnswer"
     })
-    void whoGoesOnWithoutAHostWaitsForTheOthers(String runbook, String phase, String act, String wait) {
+    void skippingAFailedHostStillWaitsForTheOtherHosts(String runbook, String phase, String act, String wait) {
         try (DryRun run = new DryRun(Shipped.runbook(runbook))) {
             run.fail(act)
                     .start(phase, Map.of("nodes", "all"))

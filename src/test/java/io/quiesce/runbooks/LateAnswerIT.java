@@ -126,7 +126,7 @@ class LateAnswerIT {
     }
 
     @Test
-    void isToldTheSameLongAfterwards() {
+    void isRefusedAsTooLateOnceTheTaskIsCompleted() {
         complete();
 
         isTooLate(catchThrowable(this::complete), "it has been answered already");
@@ -134,7 +134,7 @@ class LateAnswerIT {
     }
 
     @Test
-    void isTheEnginesBusinessWhereThereNeverWasSuchATask() {
+    void getsTheEnginesOwnErrorForAnUnknownTask() {
         assertThatThrownBy(() -> tasks.complete("no-such-task", ABANDON))
                 .isInstanceOf(NullValueException.class)
                 .hasMessageContaining("no-such-task");

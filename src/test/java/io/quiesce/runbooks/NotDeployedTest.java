@@ -38,7 +38,7 @@ class NotDeployedTest {
     }
 
     @Test
-    void isKeptDoorByDoor() {
+    void keepsRefusalsOfShippedAndWatchedFilesApart() {
         notDeployed.replace(Door.WATCHED, List.of(X));
         notDeployed.replace(Door.SHIPPED, List.of(Y));
         assertThat(notDeployed.now()).containsExactly(Y, X);

@@ -19,7 +19,7 @@ class OfferedChoicesTest {
     }
 
     @Test
-    void sayWhatTheFormSaysAndNeedWhatTheDiagramNeeds() {
+    void takeLabelsFromTheFormAndRequirementsFromTheDiagram() {
         assertThat(offered(
                         Optional.of(DRAWN),
                         new FormChoice("destroy", "Force off", "Disks are kept."),
@@ -38,7 +38,7 @@ class OfferedChoicesTest {
     }
 
     @Test
-    void areNoneThatTheDiagramRefuses() {
+    void omitFormChoicesThatTheDiagramDoesNotAllow() {
         assertThat(offered(Optional.of(DRAWN), new FormChoice("explode", "Explode", "")))
                 .extracting(OfferedChoice::value)
                 .containsExactly("wait", "destroy");

@@ -16,7 +16,7 @@ class PlainInsertsTest {
     }
 
     @Test
-    void doesSoWhereTheWholeTextIsAnExpression() {
+    void escapesATextThatIsASingleExpression() {
         assertThat(PlainInserts.plain("=force.comment")).isEqualTo("=" + PLAIN_COMMENT);
     }
 
@@ -41,7 +41,7 @@ class PlainInsertsTest {
     }
 
     @Test
-    void leavesWhatIsNoForm() {
+    void leavesFilesOtherThanFormsUnchanged() {
         assertThat(PlainInserts.in("<form>{{x}}</form>")).isEqualTo("<form>{{x}}</form>");
         assertThat(PlainInserts.in("{\"a\": \"{{x}}\"}")).isEqualTo("{\"a\": \"{{x}}\"}");
     }

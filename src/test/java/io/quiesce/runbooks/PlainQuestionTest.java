@@ -61,12 +61,12 @@ class PlainQuestionTest {
 
     @ParameterizedTest
     @CsvSource({"'', Confirm force", "Plan: Rack 9, Plan: Rack 9"})
-    void saysWhatThereIsOfAnEditorsOwnForm(String title, String sentence) {
+    void buildsItsSentenceFromTheTitleOfACustomForm(String title, String sentence) {
         assertThat(sentence(title)).isEqualTo(sentence);
     }
 
     @Test
-    void saysFirstWhatTheFormSaysFirst() {
+    void takesItsDetailFromTheFirstPartsOfTheForm() {
         FormPart text = new FormPart(FormPartKind.text, "", List.of("What it costs: new data", "Is it?"));
         List<String> row = List.of("db7.raw", "", "ovs-e1", "vpool1/5e1c3f0a");
         FormPart table = new FormPart(

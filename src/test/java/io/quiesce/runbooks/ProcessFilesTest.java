@@ -38,7 +38,7 @@ class ProcessFilesTest {
     }
 
     @Test
-    void keepWhatCannotBeReadForTheCheckToNameIt() {
+    void keepAnUnreadableDiagramForTheDeploymentCheck() {
         assertThat(ProcessFiles.among(Map.of("x.bpmn", "<bpmn"), FOLDER).diagrams())
                 .containsOnlyKeys("x.bpmn");
     }

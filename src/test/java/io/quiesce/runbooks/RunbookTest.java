@@ -33,7 +33,7 @@ class RunbookTest {
     }
 
     @Test
-    void whatAnotherRunbookCallsComesAfterIt() {
+    void aCalledRunbookIsListedAfterItsCaller() {
         List<String> order = RUNBOOKS.stream().map(Runbook::id).toList();
 
         assertThat(order).endsWith("open-vstorage-health-check").contains("open-vstorage-restart");

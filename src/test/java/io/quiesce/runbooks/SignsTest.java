@@ -20,13 +20,13 @@ class SignsTest {
 
     /** Behind the mark a page would show "gpj.exe" as "exe.jpg". */
     @Test
-    void standForMarksThatTurnTheOrderAround() {
+    void replaceTextDirectionMarks() {
         assertThat(Signs.in("a\u202Egpj.exe")).isEqualTo("a[U+202E]gpj.exe");
         assertThat(Signs.in("\u2066x\u2069\u200F")).isEqualTo("[U+2066]x[U+2069][U+200F]");
     }
 
     @Test
-    void standForWhatNobodySees() {
+    void replaceInvisibleAndControlCharacters() {
         assertThat(Signs.in("ovs\u200B-m1\uFEFF\u00AD")).isEqualTo("ovs[U+200B]-m1[U+FEFF][U+00AD]");
         assertThat(Signs.in("\u001b[31m\r\u0000\u007f\u0085")).isEqualTo("\u241b[31m\u240d\u2400\u2421[U+0085]");
         assertThat(Signs.in("\uDB40\uDC41")).as("a tag, beyond 16 bits").isEqualTo("[U+E0041]");

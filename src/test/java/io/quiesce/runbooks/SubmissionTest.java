@@ -88,7 +88,7 @@ class SubmissionTest {
     // ---- tenants
 
     @Test
-    void isForNoTenant() {
+    void isRefusedIfItNamesATenant() {
         assertThat(Shipped.broken(new Submission(texts(runbook), Optional.of("acme"))))
                 .singleElement()
                 .extracting(Breach::rule, Breach::remedy)

@@ -20,7 +20,7 @@ class TemplateRunbookTest {
     }
 
     @Test
-    void comesByEachQuestionToItsEnd() {
+    void runsThroughEveryQuestionToItsEnd() {
         try (DryRun run = new DryRun(FILES)) {
             run.sets("runCommand", "users", "2")
                     .sets("sampleCommand", "drained", true)

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class TurnedDownAttemptTest {
 
     @Test
-    void isToldBySentenceHoweverDeepTheEngineHidesIt() {
+    void findsTheRefusalInsideAnEngineException() {
         DecisionRefused refused = new DecisionRefused("The decision 'x' is unknown.").in("run");
         RuntimeException wrapped = new ProcessEngineException("while invoking the listener", refused);
 
@@ -21,7 +21,7 @@ class TurnedDownAttemptTest {
     }
 
     @Test
-    void tellsOthersWhatWasAskedFor() {
+    void namesTheRequestBeforeTheReason() {
         assertThat(TurnedDownAttempt.of(new NotNow()))
                 .contains(new TurnedDownAttempt(RequestTarget.RUN, "", "Shut down, ovs-lab: Not now."));
     }
@@ -60,7 +60,7 @@ class TurnedDownAttemptTest {
     }
 
     @Test
-    void isNoneWhenSomethingBroke() {
+    void anUnexpectedExceptionIsNotARefusedAttempt() {
         assertThat(TurnedDownAttempt.of(new IllegalStateException("broken"))).isEmpty();
     }
 

@@ -166,7 +166,7 @@ class WatchedFolderIT {
     }
 
     @Test
-    void whatIsStillBeingWrittenWaitsForTheLookAfterTheLastChange() throws IOException {
+    void aFileIsDeployedOnlyAfterItHasStoppedChanging() throws IOException {
         String id = ASSESS + "-growing";
         WatchedFolder look = started();
 
@@ -224,7 +224,7 @@ class WatchedFolderIT {
     }
 
     @Test
-    void aFaultOfTheProgramIsToldOfTheRunbookThatMeetsIt() {
+    void anInternalErrorIsReportedAsAnUndeployableRunbook() {
         StartForms broken = new StartForms(null);
 
         DeploymentOutcome outcome = new RunbookDeployments(repository, broken, memory, transactions)

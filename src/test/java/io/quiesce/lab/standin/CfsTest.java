@@ -132,7 +132,7 @@ class CfsTest {
     }
 
     @Test
-    void aPrimaryCannotBeUnmountedByHandBeforeAnotherIsIt() {
+    void unmountFailsOnThePrimaryUntilTheRoleHasMoved() {
         PretendedCluster bare = PretendedCluster.vxLabBare(directory.resolve("bare"));
         assertThat(bare.output("vb-2", "fsclustadm -v showprimary /data; fsclustadm -v listmount /data"))
                 .isEqualTo("vb-1\nvb-1\nvb-2\n");

@@ -215,7 +215,7 @@ class CvmTest {
     }
 
     @Test
-    void comesBackWithAJoinOfAWhile() {
+    void aRejoiningNodePassesThroughTheJoiningState() {
         lab.closeAll("vx-4");
         lab.leave("vx-4");
         lab.begin("vx-4", "vxclustadm -m vcs -t gab startnode");

@@ -124,7 +124,7 @@ class DangerousProgramsTest {
     }
 
     @Test
-    void noneLeadsToTheMachinesOwn() throws IOException {
+    void noDangerousProgramLinksOutsideTheLab() throws IOException {
         for (String program : DANGEROUS.split(" ")) {
             Path real = lab.node("ovs-m1").resolve("bin").resolve(program).toRealPath();
 

@@ -27,7 +27,7 @@ class PackagesTest {
     }
 
     @Test
-    void saysWhatItHasNotAndFails() {
+    void failsAndNamesAPackageThatIsNotInstalled() {
         var answer = lab.on("ovs-b1", QUERY + "'openvstorage*' rabbitmq-server");
 
         assertThat(answer.code()).isEqualTo(1);

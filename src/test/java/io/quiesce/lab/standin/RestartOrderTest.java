@@ -87,7 +87,7 @@ class RestartOrderTest {
         }
 
         @Test
-        void afterAPowerCutOfAllNoneOfThemIsTheLast() {
+        void afterAFullPowerCutBootingOneByOneStartsNoBroker() {
             for (String master : masters) {
                 past.boots(master, 1000);
                 past.losesPower(master, 2000);
@@ -102,7 +102,7 @@ class RestartOrderTest {
         }
 
         @Test
-        void afterAPowerCutOfAllTogetherIsTheWayBack() {
+        void afterAFullPowerCutBootingTogetherRestoresEverything() {
             for (String master : masters) {
                 past.losesPower(master, 2000);
                 past.boots(master, 3000);
@@ -241,7 +241,7 @@ class RestartOrderTest {
         }
 
         @Test
-        void aForcedBootNeedsNobody() {
+        void aForceBootedBrokerStartsWithoutItsPeers() {
             past.boots("os-m1", 9000);
             lab.on("os-m1", "rabbitmqctl force_boot");
 
@@ -252,7 +252,7 @@ class RestartOrderTest {
         }
 
         @Test
-        void theOthersJoinOneThatWasForcedWhoeverWentLast() {
+        void brokersJoinAForceBootedPeerRegardlessOfStopOrder() {
             past.boots("os-m1", 9000);
             lab.on("os-m1", "rabbitmqctl force_boot; systemctl start rabbitmq-server");
 

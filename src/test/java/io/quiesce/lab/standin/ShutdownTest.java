@@ -25,7 +25,7 @@ class ShutdownTest {
     }
 
     @Test
-    void givesTheNodeATailAndStopsItsServices() throws IOException {
+    void stopsServicesAtOnceAndSchedulesThePowerOff() throws IOException {
         double before = System.currentTimeMillis() / 1000.0;
         assertThat(lab.exitCode("ovs-e1", "nohup sh -c 'sleep 0.1; shutdown -h now' >/dev/null 2>&1 </dev/null"))
                 .isZero();

@@ -105,7 +105,7 @@ class VcsTest {
     }
 
     @Test
-    void unmountsWithForceAndWhoeverWasThereExits() {
+    void aForcedUnmountEndsTheProcessesThatUseTheMount() {
         lab.faults(
                 "vx-4", "{\"process-holder\": {\"target\": \"/oradata\", \"command\": \"rsync\", \"user\": \"root\"}}");
 
@@ -143,7 +143,7 @@ class VcsTest {
     }
 
     @Test
-    void findsALeaveBehindItsBackAFault() {
+    void aLeaveThatBypassesVcsFaultsTheCvmGroup() {
         lab.closeAll("vx-4");
         lab.leave("vx-4");
 
@@ -258,7 +258,7 @@ class VcsTest {
     }
 
     @Test
-    void knowsNoOtherNames() {
+    void failsForUnknownGroupsSystemsAndResources() {
         assertThat(lab.exitCode("vx-1", "hagrp -state nope")).isEqualTo(1);
         assertThat(lab.exitCode("vx-1", "hagrp -offline oradb -sys nope")).isEqualTo(1);
         assertThat(lab.exitCode("vx-1", "hares -state nope")).isEqualTo(1);

@@ -111,7 +111,7 @@ class VolumedriverClientTest {
     }
 
     @Test
-    void holdsThatAnHourlySnapshotIsInTheWay() {
+    void aPendingSnapshotFaultBlocksNewSnapshotsForAWhile() {
         lab.faults("ovs-m3", "{\"previous-snapshot-pending\": {\"seconds\": 100}}");
         String make = "try: c.create_snapshot(v('build01-root'), 'mine'); print('made')\n"
                 + "except src.PreviousSnapshotNotOnBackendException: print('retry')\nprint(len(c.list_snapshots(v('build01-root'))))";

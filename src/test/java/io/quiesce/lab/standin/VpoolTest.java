@@ -113,7 +113,7 @@ class VpoolTest {
     }
 
     @Test
-    void holdsWhoeverLooksBehindAHungMountUntilHeIsKilled() {
+    void aHungMountBlocksCommandsUntilTheyAreKilled() {
         lab.faults("ovs-m1", "{\"hung-fuse\": {\"vpool\": \"vpool1\"}}");
 
         assertThat(

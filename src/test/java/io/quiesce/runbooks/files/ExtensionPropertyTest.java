@@ -13,7 +13,7 @@ class ExtensionPropertyTest {
 
     /** Camunda Modeler writes a name without a value. */
     @Test
-    void oneThatWasClearedIsNotFilled() {
+    void aPropertyWithoutAValueDoesNotCountAsFilled() {
         EndEvent end = Bpmn.createProcess().startEvent().endEvent("End").done().getModelElementById("End");
         assertThat(ExtensionProperty.of(end, "nextName")).isEmpty();
         CamundaProperty property = end.getModelInstance().newInstance(CamundaProperty.class);

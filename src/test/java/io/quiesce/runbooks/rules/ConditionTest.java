@@ -20,7 +20,7 @@ class ConditionTest {
     }
 
     @Test
-    void isOpenWhereOnlyARunKnows() {
+    void hasNoValueIfItCannotBeEvaluatedBeforeARun() {
         assertThat(Condition.of("${other == 'x'}").value(Map.of())).isEmpty();
         assertThat(Condition.of("${count > 2}").value(Map.of("count", "3"))).isEmpty();
         assertThat(Condition.of("${unreadable").value(Map.of())).isEqualTo(Optional.empty());

@@ -29,7 +29,7 @@ class DateExpressionTest {
                 "${dateTime().plusHuors(4).toDate()}",
                 "${execution.getVariable('x')}"
             })
-    void isCodeOtherwise(String expression) {
+    void doesNotMatchOtherExpressions(String expression) {
         assertThat(DateExpression.matches(expression)).isFalse();
     }
 }

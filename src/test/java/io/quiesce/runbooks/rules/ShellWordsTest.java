@@ -21,7 +21,7 @@ class ShellWordsTest {
                 "sh -c 'rm -rf /tmp/x'",
                 "LANG=C virsh destroy vm1"
             })
-    void anActIsKnown(String line) {
+    void aChangingCommandIsRecognisedAsAnAct(String line) {
         assertThat(ShellWords.act(line)).isPresent();
     }
 
@@ -41,7 +41,7 @@ class ShellWordsTest {
                 "sudo -u halt id",
                 "hagrp -state"
             })
-    void aReadIsNone(String line) {
+    void aReadOnlyCommandIsNotAnAct(String line) {
         assertThat(ShellWords.act(line)).isEmpty();
     }
 }
