@@ -36,30 +36,31 @@ final class HostKeyCheck implements HostKeyVerifier {
     public boolean verify(String hostname, int port, PublicKey key) {
         HostKey shown = hostKey(key);
         HostKeyVerdict verdict = known.check(endpoint.host(), endpoint.port(), shown);
-        if (verdict instanceof HostKeyVerdict.KeyTrusted) {
-            return true;
-        }
         String shownKey = shown.type() + " key " + shown.fingerprint();
         if (verdict instanceof HostKeyVerdict.KeyChanged changed) {
-            String expected = changed.revoked()
-                    ? "which %s says is revoked".formatted(file)
-                    : "but %s knows it by %s".formatted(file, String.join(", ", changed.expected()));
-            refusal = new NotStarted(
-                    Reason.HOST_KEY_CHANGED,
-                    "the host key of %s has changed: it shows the %s, %s; nothing was sent"
-                            .formatted(endpoint, shownKey, expected));
+            refusal = new NotStarted(Reason.HOST_KEY_CHANGED, sentence(changed, shownKey));
         } else if (verdict instanceof HostKeyVerdict.KeyUnknown unknown) {
-            String name = KnownHosts.name(endpoint.host(), endpoint.port());
-            String authorities = unknown.authorities().isEmpty()
-                    ? ""
-                    : " (certificates are not supported, so its @cert-authority in line %d does not help)"
-                            .formatted(unknown.authorities().get(0));
-            refusal = new NotStarted(
-                    Reason.HOST_KEY_UNKNOWN,
-                    "the host key of %s is unknown: it shows the %s, and %s has no key for %s%s; nothing was sent"
-                            .formatted(endpoint, shownKey, file, name, authorities));
+            refusal = new NotStarted(Reason.HOST_KEY_UNKNOWN, sentence(unknown, shownKey));
         }
-        return false;
+        return verdict instanceof HostKeyVerdict.KeyTrusted;
+    }
+
+    private String sentence(HostKeyVerdict.KeyChanged changed, String shownKey) {
+        String expected = changed.revoked()
+                ? "which %s says is revoked".formatted(file)
+                : "but %s knows it by %s".formatted(file, String.join(", ", changed.expected()));
+        return "the host key of %s has changed: it shows the %s, %s; nothing was sent"
+                .formatted(endpoint, shownKey, expected);
+    }
+
+    private String sentence(HostKeyVerdict.KeyUnknown unknown, String shownKey) {
+        String name = KnownHosts.name(endpoint.host(), endpoint.port());
+        String authorities = unknown.authorities().isEmpty()
+                ? ""
+                : " (certificates are not supported, so its @cert-authority in line %d does not help)"
+                        .formatted(unknown.authorities().get(0));
+        return "the host key of %s is unknown: it shows the %s, and %s has no key for %s%s; nothing was sent"
+                .formatted(endpoint, shownKey, file, name, authorities);
     }
 
     /** For a certificate, returns the key inside it. People can compare that key and add it to known_hosts. */

@@ -85,7 +85,7 @@ record ControllerFindings(
     private List<Finding> silentControllers(String consequence) {
         List<Finding> findings = new ArrayList<>();
         silent.forEach((target, why) -> {
-            String text = ControllerSentences.silent(places.get(target), why, consequence);
+            String text = ControllerSentences.controllerTellsNothing(places.get(target), why, consequence);
             findings.add(needsConsent(target.node(), text).ofKind("controller"));
         });
         return findings;

@@ -34,7 +34,7 @@ final class ControllerSentences {
         return "the controller at %s belongs to %s, so a person has to switch %s on".formatted(place, owner, node);
     }
 
-    static String silent(@Nullable String place, String why, String consequence) {
+    static String controllerTellsNothing(@Nullable String place, String why, String consequence) {
         return "The controller at %s tells nothing: %s. So %s.".formatted(place, why, consequence);
     }
 

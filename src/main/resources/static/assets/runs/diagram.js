@@ -60,9 +60,9 @@ export class RunDiagram {
 
   // Opens the process that this activity called last, if any.
   openCalledProcess(activity) {
-    const called = this.calledBy(this.canvas.dataset.instance).filter(each => each.calledFrom === activity);
-    if (called.length > 0) {
-      this.chosenId = called.at(-1).id;
+    const called = this.calledBy(this.canvas.dataset.instance).findLast(each => each.calledFrom === activity);
+    if (called) {
+      this.chosenId = called.id;
       this.render();
     }
   }
@@ -135,7 +135,12 @@ export class RunDiagram {
     this.canvas.dataset.instance = instance.id;
     const position = instance.id + instance.active.join();
     if (this.shownPosition !== position && this.canvas.clientWidth > 0) {
-      this.adjustView(this.viewer.get('canvas'), this.shownPosition === null);
+      const canvas = this.viewer.get('canvas');
+      const isNewDiagram = this.shownPosition === null;
+      if (isNewDiagram) {
+        this.resetView(canvas);
+      }
+      this.goToToken(canvas, isNewDiagram);
       this.shownPosition = position;
     }
   }
@@ -218,13 +223,6 @@ export class RunDiagram {
       .map(incident => `${label(incident.activity)} is stuck: ${incident.text || 'the reason is not known.'}`);
     setText(this.summary, [positionSentence(instance, steps.map(label)), ...failures].join(' '));
     this.summary.classList.toggle('q-failed', failures.length > 0);
-  }
-
-  adjustView(canvas, isNewDiagram) {
-    if (isNewDiagram) {
-      this.resetView(canvas);
-    }
-    this.goToToken(canvas, isNewDiagram);
   }
 
   resetView(canvas) {

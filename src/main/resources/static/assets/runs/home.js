@@ -1,7 +1,7 @@
 // Keeps the front page up to date: fetches it regularly and swaps its content without a reload.
 
 import { byId, element, setText } from './elements.js';
-import { startClock, localizeTimes, minute } from './words.js';
+import { showTimes, localizeTimes, minute } from './words.js';
 
 const POLL_MILLIS = 5000;
 const TIMEOUT_MILLIS = 10000;
@@ -91,6 +91,5 @@ if (notifyButton && 'Notification' in window && Notification.permission === 'def
 }
 
 main.prepend(trouble);
-localizeTimes(main);
-startClock();
+showTimes();
 setTimeout(poll, POLL_MILLIS);

@@ -12,7 +12,7 @@ import { renderValue } from './shown.js';
 import { PORTION, RecordSource, RunSource } from './source.js';
 import { Steps } from './steps.js';
 import { Times } from './times.js';
-import { startClock, duration, localizeTimes, moment } from './words.js';
+import { showTimes, duration, moment } from './words.js';
 
 const TYPING_PAUSE_MILLIS = 300;
 
@@ -288,6 +288,5 @@ setInterval(() => {
     steps.update(latest);
   }
 }, 1000);
-localizeTimes();
-startClock();
+showTimes();
 source.follow(showRun, showTrouble);

@@ -1,6 +1,6 @@
 // The list of runs: formats the times, and keeps empty search fields out of the URL.
 
-import { startClock, localizeTimes, minute } from './words.js';
+import { showTimes, minute } from './words.js';
 
 const form = document.getElementById('search');
 
@@ -14,5 +14,4 @@ form.addEventListener('submit', event => {
   location.assign(`${form.action}?${new URLSearchParams(fields.filter(([, value]) => value !== ''))}`);
 });
 
-localizeTimes();
-startClock();
+showTimes();

@@ -11,8 +11,9 @@ const BAR = new Intl.DateTimeFormat('en-GB', {
   timeZone, timeZoneName: 'short',
 });
 
-// Runs the clock in the top bar on the server's time. The clock names the time zone of the page.
-export function startClock() {
+// Localizes the page's times, and runs the clock in the top bar on the server's time. The clock names the time zone.
+export function showTimes() {
+  localizeTimes(document);
   const bar = document.getElementById('clock');
   if (bar) {
     const serverOffset = Date.parse(bar.dateTime) - Date.now();
@@ -50,7 +51,7 @@ export function bytes(count) {
 }
 
 // Rewrites each <time> in the time zone of the page.
-export function localizeTimes(root = document) {
+export function localizeTimes(root) {
   root.querySelectorAll('time[datetime]:not(#clock)').forEach(time => {
     time.textContent = moment(time.dateTime);
     time.title = time.dateTime;

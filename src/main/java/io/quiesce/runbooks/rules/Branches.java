@@ -19,13 +19,13 @@ final class Branches {
      * @param ends the paths at the non-terminating ends of branches
      * @param forks the branches of each fork, by its id
      */
-    static List<Path> finishedPaths(List<Path> ends, Map<String, Set<Branch>> forks) {
-        Map<Branch, List<Path>> byBranch = new HashMap<>();
+    static List<Path> finishedPaths(List<Path> ends, Map<String, Set<ParallelBranch>> forks) {
+        Map<ParallelBranch, List<Path>> byBranch = new HashMap<>();
         ends.forEach(
                 path -> path.branches().forEach(branch -> byBranch.computeIfAbsent(branch, any -> new ArrayList<>())
                         .add(path)));
         return ends.stream()
-                .filter(path -> path.branches().stream().noneMatch(Branch::isOfEvent))
+                .filter(path -> path.branches().stream().noneMatch(ParallelBranch::isOfEvent))
                 .flatMap(path -> withOthers(path, byBranch, forks).stream())
                 .toList();
     }
@@ -38,10 +38,10 @@ final class Branches {
     }
 
     private static Optional<Path> withOthers(
-            Path path, Map<Branch, List<Path>> byBranch, Map<String, Set<Branch>> forks) {
+            Path path, Map<ParallelBranch, List<Path>> byBranch, Map<String, Set<ParallelBranch>> forks) {
         Path all = path;
-        for (Branch branch : path.branches()) {
-            for (Branch other : forks.getOrDefault(branch.origin(), Set.of())) {
+        for (ParallelBranch branch : path.branches()) {
+            for (ParallelBranch other : forks.getOrDefault(branch.origin(), Set.of())) {
                 List<Path> ends = byBranch.getOrDefault(other, List.of());
                 if (ends.isEmpty()) {
                     return Optional.empty();

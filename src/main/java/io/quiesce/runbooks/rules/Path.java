@@ -23,7 +23,7 @@ record Path(
         Set<String> done,
         Set<String> undone,
         Map<String, String> known,
-        Set<Branch> branches,
+        Set<ParallelBranch> branches,
         Set<String> failed,
         @Nullable String asked,
         @Nullable GivenAnswer answer) {
@@ -106,7 +106,7 @@ record Path(
         return new Path(done, undone, less, branches, failed, asked, answer);
     }
 
-    Path on(Set<Branch> branches) {
+    Path on(Set<ParallelBranch> branches) {
         return new Path(done, undone, known, branches, failed, asked, answer);
     }
 
@@ -130,7 +130,7 @@ record Path(
      * Enters a branch and drops the undone facts, which all branches share. Keeps the negative results of probes,
      * because any branch may ask about them.
      */
-    Path forked(Branch branch) {
+    Path forked(ParallelBranch branch) {
         Set<String> notSeen = new HashSet<>(undone);
         notSeen.removeIf(fact -> !fact.startsWith(NOT_SEEN));
         return new Path(done, notSeen, known, union(branches, Set.of(branch)), failed, asked, answer);
@@ -162,7 +162,7 @@ record Path(
         Set<String> either = union(other.undone, undone);
         Map<String, String> same = new HashMap<>(known);
         same.entrySet().retainAll(other.known.entrySet());
-        Set<Branch> branch = intersection(branches, other.branches);
+        Set<ParallelBranch> branch = intersection(branches, other.branches);
         return new Path(both, either, same, branch, Set.of(), Objects.equals(asked, other.asked) ? asked : null, null);
     }
 
@@ -174,7 +174,7 @@ record Path(
         gone.removeIf(fact -> fact.startsWith(NOT_SEEN) && either.contains(fact.substring(NOT_SEEN.length())));
         Map<String, String> values = new HashMap<>(other.known);
         values.putAll(known);
-        Set<Branch> shared = intersection(branches, other.branches);
+        Set<ParallelBranch> shared = intersection(branches, other.branches);
         return new Path(either, gone, values, shared, failed, asked, answer);
     }
 

@@ -145,7 +145,7 @@ final class Walk {
         private final Map<FlowNode, Map<String, List<Path>>> joins = new LinkedHashMap<>();
         private final Map<FlowNode, Integer> joinedHashes = new HashMap<>();
         private final Deque<Map.Entry<FlowNode, Path>> open = new ArrayDeque<>();
-        private final Map<String, Set<Branch>> forks = new HashMap<>();
+        private final Map<String, Set<ParallelBranch>> forks = new HashMap<>();
         private boolean mayFork;
         private final List<Path> ended = new ArrayList<>();
         private final List<Path> terminated = new ArrayList<>();
@@ -358,7 +358,7 @@ final class Walk {
         }
 
         private Path pathAt(BoundaryEvent event, Path path) {
-            return event.cancelActivity() ? path : path.forked(new Branch(event.getId(), null));
+            return event.cancelActivity() ? path : path.forked(new ParallelBranch(event.getId(), null));
         }
 
         private Around around(FlowNode activity) {
@@ -463,7 +463,7 @@ final class Walk {
             mayFork |= !isSure && flows.size() > 1;
             Path forked = isSure ? effects.afterFork(diagram, node, path) : path;
             for (SequenceFlow flow : flows) {
-                Branch branch = new Branch(node.getId(), flow.getId());
+                ParallelBranch branch = new ParallelBranch(node.getId(), flow.getId());
                 if (isSure) {
                     forks.computeIfAbsent(node.getId(), any -> new HashSet<>()).add(branch);
                 }

@@ -6,7 +6,9 @@ const SUBMIT_PATH = /\/(process-definition|task)\/(?:key\/)?([^/]+)\/(?:submit-f
 
 async function openRunPage(kind, id, responseText) {
   const run = kind === 'task' ? (await fetchJson(urlOf(`runs/of-task/${id}`))).run : JSON.parse(responseText).id;
-  location.assign(new RunSource(run).address());
+  if (run) {
+    location.assign(new RunSource(run).address());
+  }
 }
 
 // Tasklist has no plugin event for a submitted form, so this watches its requests.

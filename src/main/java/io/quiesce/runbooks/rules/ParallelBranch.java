@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param origin the id of the fork, or of the non-interrupting event, that started the branch
  * @param flow the id of the flow out of the fork; null after an event
  */
-record Branch(String origin, @Nullable String flow) {
+record ParallelBranch(String origin, @Nullable String flow) {
 
     boolean isOfEvent() {
         return flow == null;
