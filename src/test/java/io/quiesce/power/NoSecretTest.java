@@ -120,7 +120,7 @@ class NoSecretTest {
         askEverything(control);
 
         assertThat(ipmitool.environment()).contains("IPMI_PASSWORD=s3cret");
-        assertThat(ipmitool.calls()).hasSize(15);
+        assertThat(ipmitool.calls()).hasSize(3 * PowerRequest.values().length);
         seen.addAll(ipmitool.calls());
         nothingSecretWasSeen("s3cret");
     }
@@ -147,7 +147,7 @@ class NoSecretTest {
         onTheManagementHost = () -> new CommandResult.NotStarted(Reason.UNREACHABLE, "mgmt cannot be reached");
         askEverything(control);
 
-        assertThat(remote).hasSize(30).allSatisfy(command -> {
+        assertThat(remote).hasSize(6 * PowerRequest.values().length).allSatisfy(command -> {
             assertThat(command.input()).isEqualTo("s3cret");
             assertThat(command.line())
                     .startsWith("unset IPMITOOL_PASSWORD; IPMI_PASSWORD=$(cat) ipmitool -I lanplus -H 10.1.1.1 ");
