@@ -128,8 +128,8 @@ class DownAndBackIT extends SharedRunIT {
         pages.sees(By.id("state"), "Environment is off");
         pages.waitUntil(page -> pages.text(By.id("command-count")).endsWith(Long.toString(commands(shutdown))));
         // if the flush ends before the first sample, the page shows no drain
-        pages.waitUntil(
-                page -> pages.text(By.id("drain-section")).matches("(?s).*(volumes? \\(|There was nothing to wait for \\().*"));
+        pages.waitUntil(page ->
+                pages.text(By.id("drain-section")).matches("(?s).*(volumes? \\(|There was nothing to wait for \\().*"));
         pages.waitUntil(page -> page.findElements(By.cssSelector(".q-canvas .djs-connection.q-taken"))
                         .size()
                 > 5);
