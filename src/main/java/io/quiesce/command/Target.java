@@ -1,5 +1,8 @@
 package io.quiesce.command;
 
+import java.util.Collection;
+import java.util.List;
+
 /**
  * Where a command goes: one node of one cluster, by the names the inventory gives them.
  *
@@ -14,6 +17,11 @@ public record Target(String cluster, String node) implements Comparable<Target> 
                     "a target needs a cluster and a node, but cluster is '%s' and node is '%s'"
                             .formatted(cluster, node));
         }
+    }
+
+    /** Returns one target for each of the nodes, in the same order. */
+    public static List<Target> listOf(String cluster, Collection<String> nodes) {
+        return nodes.stream().map(node -> new Target(cluster, node)).toList();
     }
 
     @Override

@@ -41,6 +41,10 @@ public record Cluster(
         return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
     }
 
+    public List<String> nodeNames() {
+        return nodes.stream().map(Node::name).toList();
+    }
+
     public List<Node> nodes(Role role) {
         return nodes.stream().filter(node -> node.roles().contains(role)).toList();
     }

@@ -43,7 +43,7 @@ final class SelectorSentences {
 
     static BadSelector unknownNode(String name, Optional<String> nearest, Cluster cluster) {
         String hint = nearest.map(", perhaps '%s' is meant"::formatted).orElse("");
-        String nodes = cluster.nodes().stream().map(Node::name).sorted().collect(Collectors.joining(", "));
+        String nodes = cluster.nodeNames().stream().sorted().collect(Collectors.joining(", "));
         return new BadSelector(
                 "The cluster '%s' has no node '%s'%s; it has %s.".formatted(cluster.name(), name, hint, nodes));
     }

@@ -118,7 +118,7 @@ public final class ArakoonCensus {
                 .toList();
         matched.addAll(silent);
         return Stream.concat(
-                        cluster.nodes().stream().map(Node::name).filter(matched::contains),
+                        cluster.nodeNames().stream().filter(matched::contains),
                         unmatched.stream().skip(silent.size()).map(ArakoonPeer::id))
                 .toList();
     }

@@ -27,9 +27,7 @@ public final class OpenVStorage {
     private OpenVStorage() {}
 
     /** Returns one target for each node, in the order of the inventory. */
-    static List<Target> targets(Cluster cluster) {
-        return cluster.nodes().stream()
-                .map(node -> new Target(cluster.name(), node.name()))
-                .toList();
+    public static List<Target> targets(Cluster cluster) {
+        return Target.listOf(cluster.name(), cluster.nodeNames());
     }
 }

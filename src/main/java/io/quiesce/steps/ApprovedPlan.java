@@ -26,8 +26,6 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ApprovedPlan {
 
-    private static final int MOST_ROWS = 200;
-
     private final Leases leases;
     private final Plans plans;
     private final ObjectProvider<RuntimeService> runtime;
@@ -103,15 +101,15 @@ public final class ApprovedPlan {
         });
         ArrayNode steps = form.withArray("steps");
         boolean hasStackSteps = !steps.isEmpty();
-        own.rows().stream().limit(MOST_ROWS).forEach(row -> {
+        FormRows.first(own.rows()).forEach(row -> {
             ObjectNode step = steps.addObject();
             if (!hasStackSteps) {
                 step.put("order", steps.size());
             }
             step.put("node", row.where()).put("what", row.description(hasStackSteps));
         });
-        if (own.rows().size() > MOST_ROWS) {
-            String more = Naming.counted(own.rows().size() - MOST_ROWS, "more step");
+        if (own.rows().size() > FormRows.MOST) {
+            String more = Naming.counted(own.rows().size() - FormRows.MOST, "more step");
             String hint = "Not shown here, but covered by the approval: %s of the diagram.".formatted(more);
             steps.addObject().put("node", "").put("what", hint);
         }

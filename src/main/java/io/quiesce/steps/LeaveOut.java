@@ -3,7 +3,6 @@ package io.quiesce.steps;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Node;
 import io.quiesce.inventory.VPool;
 import io.quiesce.lease.Lease;
 import io.quiesce.plan.Finding;
@@ -63,7 +62,7 @@ public record LeaveOut(Set<String> names) {
         if (node.filter(names::contains).isPresent()) {
             return Optional.of("The run is about the node '%s', so it cannot be left out.".formatted(node.get()));
         }
-        List<String> nodes = cluster.nodes().stream().map(Node::name).toList();
+        List<String> nodes = cluster.nodeNames();
         return !nodes.isEmpty() && names.containsAll(nodes)
                 ? Optional.of("All nodes of the cluster '%s' are left out, and nothing remains to be done."
                         .formatted(cluster.name()))
@@ -73,7 +72,7 @@ public record LeaveOut(Set<String> names) {
     /** Lists the names that a person may leave out, by their kind. */
     private static Map<String, List<String>> candidates(Cluster cluster) {
         Map<String, List<String>> byKind = new LinkedHashMap<>();
-        byKind.put("nodes", cluster.nodes().stream().map(Node::name).toList());
+        byKind.put("nodes", cluster.nodeNames());
         byKind.put("vPools", cluster.vpools().stream().map(VPool::name).toList());
         byKind.put(
                 "applications",

@@ -11,9 +11,7 @@ import java.util.List;
  */
 public record NodesView(String headline, String since, String updated, List<AwaitedNodeRow> rows) {
 
-    private static final int MOST_ROWS = 200;
-
     public NodesView {
-        rows = rows.stream().limit(MOST_ROWS).toList();
+        rows = FormRows.first(rows);
     }
 }

@@ -33,8 +33,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class RenewOldPlan implements Step {
 
-    private static final int MOST_ROWS = 200;
-
     private final Plans plans;
     private final NodeMachines machines;
     private final Map<String, PlanSurvey> surveys;
@@ -118,7 +116,7 @@ final class RenewOldPlan implements Step {
         Map<String, Object> shown = new HashMap<>(surveyed.shown());
         ObjectNode view = (ObjectNode) Json.treeOf(shown.get("planView"));
         view.put("agreedBy", agreed.by());
-        view.set("changes", Json.treeOf(changes.stream().limit(MOST_ROWS).toList()));
+        view.set("changes", Json.treeOf(FormRows.first(changes)));
         shown.put("planView", view);
         return new Outcome.Done(surveyed.variables(), shown);
     }

@@ -46,7 +46,7 @@ record RunScope(Lease lease, Cluster cluster) {
     }
 
     List<Target> targets(List<String> nodes) {
-        return nodes.stream().map(name -> new Target(cluster.name(), name)).toList();
+        return Target.listOf(cluster.name(), nodes);
     }
 
     List<Application> remainingApplications() {
@@ -56,8 +56,6 @@ record RunScope(Lease lease, Cluster cluster) {
     }
 
     static List<Target> allTargets(Cluster cluster) {
-        return cluster.nodes().stream()
-                .map(node -> new Target(cluster.name(), node.name()))
-                .toList();
+        return Target.listOf(cluster.name(), cluster.nodeNames());
     }
 }

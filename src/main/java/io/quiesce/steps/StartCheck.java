@@ -2,7 +2,6 @@ package io.quiesce.steps;
 
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.Node;
 import io.quiesce.runbooks.DeployedStart;
 import io.quiesce.runbooks.rules.StartConditions;
 import java.util.Map;
@@ -66,7 +65,7 @@ final class StartCheck {
         if (node.isEmpty() || cluster.node(node.get()).isPresent()) {
             return Optional.empty();
         }
-        String nodes = cluster.nodes().stream().map(Node::name).collect(Collectors.joining(", "));
+        String nodes = String.join(", ", cluster.nodeNames());
         return Optional.of(
                 "The cluster '%s' has no node '%s'; it has %s.".formatted(cluster.name(), node.get(), nodes));
     }

@@ -36,8 +36,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class SurveyHosts implements PlanSurvey {
 
-    private static final int MOST_ROWS = 200;
-
     private final ChosenNodes nodes;
     private final DeployedDiagram diagrams;
     private final HostInspection inspection;
@@ -87,6 +85,6 @@ final class SurveyHosts implements PlanSurvey {
                 lease.reason(),
                 lease.person(),
                 Durations.text(Duration.parse(lease.setting("drainLimit"))),
-                plan.findings().stream().limit(MOST_ROWS).map(ShownFinding::of).toList());
+                FormRows.first(plan.findings()).stream().map(ShownFinding::of).toList());
     }
 }

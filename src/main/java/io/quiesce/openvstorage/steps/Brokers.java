@@ -29,7 +29,7 @@ final class Brokers {
 
     /** Returns the brokers in the order in which the masters are switched on. */
     List<Broker> look(RestartPlan plan, String rootId, CommandRunner runner) {
-        List<Target> masters = NodeTargets.of(plan.cluster(), expected(plan.masters(), skipped.of(rootId)));
+        List<Target> masters = Target.listOf(plan.cluster(), expected(plan.masters(), skipped.of(rootId)));
         return List.copyOf(fanOut.over(masters, new BrokerLook(runner)::look).values());
     }
 

@@ -11,6 +11,7 @@ import io.quiesce.openvstorage.BugReportHost;
 import io.quiesce.openvstorage.Inquiry;
 import io.quiesce.openvstorage.Inquiry.NodeDossier;
 import io.quiesce.openvstorage.Inquiry.WantedLogs;
+import io.quiesce.openvstorage.OpenVStorage;
 import io.quiesce.openvstorage.Problem;
 import io.quiesce.plan.Moments;
 import io.quiesce.transcript.Transcript;
@@ -46,9 +47,10 @@ final class BugReportAuthor {
     }
 
     Map<Target, NodeDossier> askNodes(Cluster cluster, List<Problem> problems, CommandRunner runner) {
-        Set<String> nodes = new LinkedHashSet<>(NodeTargets.names(cluster));
+        Set<String> nodes = new LinkedHashSet<>(cluster.nodeNames());
         Map<Target, WantedLogs> wanted = new LinkedHashMap<>();
-        NodeTargets.all(cluster).forEach(target -> wanted.put(target, WantedLogs.of(target.node(), problems, nodes)));
+        OpenVStorage.targets(cluster)
+                .forEach(target -> wanted.put(target, WantedLogs.of(target.node(), problems, nodes)));
         int kibPerLog = Inquiry.kibPerLog((int) wanted.values().stream()
                 .filter(logs -> logs.concerned() || !logs.anywhere().isEmpty())
                 .count());
@@ -76,7 +78,7 @@ final class BugReportAuthor {
                 hosts,
                 record.problems(),
                 decisions(rootId),
-                commands.of(rootId, record.problems(), new LinkedHashSet<>(NodeTargets.names(cluster))),
+                commands.of(rootId, record.problems(), new LinkedHashSet<>(cluster.nodeNames())),
                 logs,
                 missing);
     }

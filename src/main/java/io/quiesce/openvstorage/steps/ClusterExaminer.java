@@ -11,6 +11,7 @@ import io.quiesce.openvstorage.Diagnosis;
 import io.quiesce.openvstorage.MountStatus;
 import io.quiesce.openvstorage.NodeAnswers;
 import io.quiesce.openvstorage.NodeExaminer;
+import io.quiesce.openvstorage.OpenVStorage;
 import io.quiesce.openvstorage.QueueSample;
 import io.quiesce.openvstorage.VPoolProbe;
 import io.quiesce.openvstorage.VPoolProbeOutcome;
@@ -61,7 +62,7 @@ final class ClusterExaminer {
         healthRecords.change(rootId, record -> record.begunAt(Instant.now(clock)));
         NodeExaminer examiner = new NodeExaminer(assignment.runner(), clock);
         ClusterAnswers current = new ClusterAnswers(
-                cluster, fanOut.over(NodeTargets.all(cluster), target -> examiner.look(target, cluster.vpools())));
+                cluster, fanOut.over(OpenVStorage.targets(cluster), target -> examiner.look(target, cluster.vpools())));
         HealthRecord earlier = healthRecords.of(rootId);
         Instant now = Instant.now(clock);
         healthRecords.change(rootId, record -> record.withQueues(current.queues(), Instant.now(clock)));

@@ -5,6 +5,7 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.openvstorage.Comparison;
 import io.quiesce.openvstorage.Comparison.Difference;
+import io.quiesce.openvstorage.OpenVStorage;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.openvstorage.StateBeforeShutdown;
 import io.quiesce.plan.DebtKind;
@@ -95,7 +96,7 @@ final class CompareWithBefore implements Step {
         List.of(plan.backends(), plan.masters(), plan.extras(), plan.leftAlone())
                 .forEach(names::addAll);
         plan.machines().forEach(machine -> names.add(machine.node()));
-        return NodeTargets.all(inventory.require(plan.cluster())).stream()
+        return OpenVStorage.targets(inventory.require(plan.cluster())).stream()
                 .filter(target -> names.contains(target.node()))
                 .toList();
     }

@@ -4,6 +4,7 @@ import io.quiesce.openvstorage.Comparison.Difference;
 import io.quiesce.plan.Moments;
 import io.quiesce.plan.Naming;
 import io.quiesce.steps.Excerpt;
+import io.quiesce.steps.FormRows;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,6 @@ import java.util.Optional;
 /** The differences from the state before a shutdown, worded and shortened for the form. */
 record DifferencesView(String headline, List<DifferenceRow> rows) {
 
-    private static final int MOST_ROWS = 200;
     private static final int LONGEST_STATE = 400;
 
     record DifferenceRow(String where, String subject, String before, String now) {}
@@ -30,7 +30,7 @@ record DifferencesView(String headline, List<DifferenceRow> rows) {
         String when = shutdown.map(moment -> " of " + Moments.text(moment)).orElse("");
         return new DifferencesView(
                 summary(differences.size(), all) + " from before the shutdown" + when + ".",
-                differences.stream().limit(MOST_ROWS).map(DifferencesView::row).toList());
+                FormRows.first(differences).stream().map(DifferencesView::row).toList());
     }
 
     private static String summary(int missing, List<Difference> all) {

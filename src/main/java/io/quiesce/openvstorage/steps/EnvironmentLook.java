@@ -57,7 +57,7 @@ final class EnvironmentLook {
 
     Survey survey(Cluster cluster, CommandRunner runner) {
         Map<Target, SurveyReadings> visits =
-                fanOut.over(NodeTargets.all(cluster), target -> visit(cluster, target, runner));
+                fanOut.over(OpenVStorage.targets(cluster), target -> visit(cluster, target, runner));
         return new Survey(
                 cluster,
                 readings(visits, visit -> Optional.of(visit.node().map(NodeBasics::facts))),

@@ -43,7 +43,7 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
         }
         Set<Target> nodes = new TreeSet<>(byNode.keySet());
         List.of(plan.backends(), plan.masters(), plan.extras(), plan.leftAlone())
-                .forEach(group -> nodes.addAll(NodeTargets.of(plan.cluster(), group)));
+                .forEach(group -> nodes.addAll(Target.listOf(plan.cluster(), group)));
         return new GuestsToRestart(byNode, nodes);
     }
 

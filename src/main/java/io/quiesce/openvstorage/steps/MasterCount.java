@@ -11,6 +11,7 @@ import io.quiesce.openvstorage.ArakoonCensus;
 import io.quiesce.openvstorage.MemberState;
 import io.quiesce.openvstorage.NodeExaminer;
 import io.quiesce.openvstorage.NodeFacts;
+import io.quiesce.openvstorage.OpenVStorage;
 import io.quiesce.openvstorage.QuorumGuard;
 import io.quiesce.openvstorage.QuorumVerdict;
 import io.quiesce.openvstorage.Survey;
@@ -46,10 +47,11 @@ final class MasterCount {
 
         Map<Target, Reading<NodeFacts>> nodes = new TreeMap<>();
         Map<Target, Reading<Map<String, MemberState>>> masters = new TreeMap<>();
-        fanOut.over(NodeTargets.all(cluster), target -> read(target, runner)).forEach((target, readings) -> {
-            nodes.put(target, readings.node());
-            readings.masters().ifPresent(reading -> masters.put(target, reading));
-        });
+        fanOut.over(OpenVStorage.targets(cluster), target -> read(target, runner))
+                .forEach((target, readings) -> {
+                    nodes.put(target, readings.node());
+                    readings.masters().ifPresent(reading -> masters.put(target, reading));
+                });
         return QuorumGuard.decide(ArakoonCensus.count(cluster, nodes, masters), server.node());
     }
 

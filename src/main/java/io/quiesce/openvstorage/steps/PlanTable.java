@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.steps.FormRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -7,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the steps of a plan for its form. Steps that happen together share a number. */
 final class PlanTable {
-
-    private static final int MOST_ROWS = 200;
 
     private final List<PlanTableRow> rows = new ArrayList<>();
     private int number = 1;
@@ -27,10 +26,6 @@ final class PlanTable {
     }
 
     List<PlanTableRow> rows() {
-        return shortened(rows);
-    }
-
-    static <T> List<T> shortened(List<T> rows) {
-        return rows.stream().limit(MOST_ROWS).toList();
+        return FormRows.first(rows);
     }
 }

@@ -53,6 +53,6 @@ final class RestartSelection {
                         throw PowerOffSelection.refusal(
                                 "The group is '%s', expected backends, masters or extras.".formatted(group), SKIPPING);
                 };
-        return NodeTargets.of(plan.cluster(), nodes);
+        return Target.listOf(plan.cluster(), nodes);
     }
 }

@@ -12,6 +12,7 @@ import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.openvstorage.steps.PlanTable.PlanTableRow;
 import io.quiesce.plan.Moments;
 import io.quiesce.plan.Naming;
+import io.quiesce.steps.FormRows;
 import io.quiesce.steps.ShownFinding;
 import java.time.Duration;
 import java.util.List;
@@ -46,10 +47,10 @@ record RestartView(
                 before.map(record -> "Back to what it was before " + description(record))
                         .orElse("No record of a shutdown: from the inventory alone"),
                 steps(cluster, plan, states, ofServers.isPresent()),
-                PlanTable.shortened(surveyed.findings()).stream()
+                FormRows.first(surveyed.findings()).stream()
                         .map(ShownFinding::of)
                         .toList(),
-                PlanTable.shortened(plan.machines()));
+                FormRows.first(plan.machines()));
     }
 
     private static String titleAfter(PastShutdown stop) {

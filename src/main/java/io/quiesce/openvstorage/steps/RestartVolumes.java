@@ -10,6 +10,7 @@ import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.Flush;
 import io.quiesce.openvstorage.NodeExaminer;
 import io.quiesce.openvstorage.NodeFacts;
+import io.quiesce.openvstorage.OpenVStorage;
 import io.quiesce.openvstorage.VPoolAccess;
 import io.quiesce.openvstorage.Volume;
 import io.quiesce.openvstorage.VolumeReport;
@@ -116,7 +117,7 @@ final class RestartVolumes implements Step {
     private Map<Target, List<VPoolAccess>> poolsByNode(Cluster cluster, Assignment assignment) {
         NodeExaminer examiner = new NodeExaminer(assignment.runner(), clock);
         Map<Target, NodeFacts> nodes = new TreeMap<>();
-        fanOut.over(NodeTargets.all(cluster), examiner::facts)
+        fanOut.over(OpenVStorage.targets(cluster), examiner::facts)
                 .forEach((target, reading) -> reading.asOptional().ifPresent(facts -> nodes.put(target, facts)));
         return Flush.accessesByNode(nodes, cluster.vpools());
     }

@@ -6,6 +6,7 @@ import io.quiesce.openvstorage.SubjectKind;
 import io.quiesce.plan.Moments;
 import io.quiesce.plan.Naming;
 import io.quiesce.steps.Excerpt;
+import io.quiesce.steps.FormRows;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,6 @@ import java.util.stream.Stream;
 /** The problems that a health check found, worded and shortened for the form. */
 record ServicesView(String headline, String at, List<ProblemRow> rows, String logs) {
 
-    private static final int MOST_ROWS = 200;
     private static final int LONGEST_STATE = 400;
     private static final int LONGEST_LOGS = 12_000;
 
@@ -24,7 +24,7 @@ record ServicesView(String headline, String at, List<ProblemRow> rows, String lo
         return new ServicesView(
                 headline(problems),
                 Moments.text(at),
-                problems.stream().limit(MOST_ROWS).map(ServicesView::row).toList(),
+                FormRows.first(problems).stream().map(ServicesView::row).toList(),
                 Excerpt.of(logs, LONGEST_LOGS));
     }
 

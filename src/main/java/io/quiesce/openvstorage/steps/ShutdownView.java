@@ -8,6 +8,7 @@ import io.quiesce.openvstorage.PoolToFlush;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.steps.PlanTable.PlanTableRow;
 import io.quiesce.plan.Naming;
+import io.quiesce.steps.FormRows;
 import io.quiesce.steps.ShownFinding;
 import java.time.Duration;
 import java.util.HashMap;
@@ -40,10 +41,10 @@ record ShutdownView(
                 Durations.text(Duration.parse(lease.setting("drainLimit"))),
                 fateOfOtherNodes(lease, plan),
                 steps(plan),
-                PlanTable.shortened(surveyed.findings()).stream()
+                FormRows.first(surveyed.findings()).stream()
                         .map(ShownFinding::of)
                         .toList(),
-                PlanTable.shortened(plan.machines()).stream()
+                FormRows.first(plan.machines()).stream()
                         .map(ShutdownView::machineRow)
                         .toList());
     }

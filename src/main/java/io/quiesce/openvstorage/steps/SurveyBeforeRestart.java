@@ -4,6 +4,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.openvstorage.OpenVStorage;
 import io.quiesce.openvstorage.PastShutdown;
 import io.quiesce.openvstorage.PresenceBeforeRestart;
 import io.quiesce.openvstorage.RestartFindings;
@@ -70,7 +71,7 @@ final class SurveyBeforeRestart implements PlanSurvey {
         Cluster cluster = inventory.require(lease.cluster());
         Map<String, PresenceBeforeRestart> states = new TreeMap<>();
         stillThere
-                .ask(NodeTargets.all(cluster), assignment.runner())
+                .ask(OpenVStorage.targets(cluster), assignment.runner())
                 .forEach((target, seen) ->
                         states.put(target.node(), new PresenceBeforeRestart(seen.presence(), seen.state())));
         Optional<PastShutdown> before = lastShutdown.of(cluster.name());

@@ -65,7 +65,7 @@ final class WaitForBackend implements Step {
         NodeLook look = new NodeLook(assignment.runner(), clock);
         Set<String> oldProblems = Set.copyOf(plan.known());
         Map<String, String> obstacles = new TreeMap<>();
-        List<Target> backends = NodeTargets.of(plan.cluster(), plan.backends());
+        List<Target> backends = Target.listOf(plan.cluster(), plan.backends());
         fanOut.over(backends, target -> Reading.readable(() -> look.look(target)))
                 .forEach((target, reading) -> {
                     if (reading instanceof Reading.NotRead<?> failed) {

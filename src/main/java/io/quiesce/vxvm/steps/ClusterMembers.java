@@ -63,8 +63,7 @@ final class ClusterMembers {
             String cluster, Collection<String> nodes, Function<Target, Reading<T>> probe) {
         Map<String, Reading<T>> readings = new TreeMap<>();
         if (!nodes.isEmpty()) {
-            List<Target> targets =
-                    nodes.stream().map(node -> new Target(cluster, node)).toList();
+            List<Target> targets = Target.listOf(cluster, nodes);
             fanOut.over(targets, target -> Reading.readable(() -> probe.apply(target)))
                     .forEach((target, reading) -> readings.put(target.node(), reading));
         }

@@ -4,6 +4,7 @@ import io.quiesce.basics.Durations;
 import io.quiesce.command.Reading;
 import io.quiesce.lease.Lease;
 import io.quiesce.plan.PlannedAct;
+import io.quiesce.steps.FormRows;
 import io.quiesce.steps.ShownFinding;
 import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.vxvm.Openness;
@@ -23,8 +24,6 @@ record LeaveView(
         List<ShownFinding> findings,
         List<HeldVolume> volumes) {
 
-    private static final int MOST_ROWS = 200;
-
     /** One step: where, and what happens there. */
     record LeaveViewStep(int order, String node, String what) {}
 
@@ -32,9 +31,9 @@ record LeaveView(
     record HeldVolume(String volume, String holder, String kind) {}
 
     LeaveView {
-        steps = steps.stream().limit(MOST_ROWS).toList();
-        findings = findings.stream().limit(MOST_ROWS).toList();
-        volumes = volumes.stream().limit(MOST_ROWS).toList();
+        steps = FormRows.first(steps);
+        findings = FormRows.first(findings);
+        volumes = FormRows.first(volumes);
     }
 
     static LeaveView of(Lease lease, SurveyedLeave surveyed, Reading<Openness> openness) {

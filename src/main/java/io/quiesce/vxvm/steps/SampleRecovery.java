@@ -3,7 +3,6 @@ package io.quiesce.vxvm.steps;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.Node;
 import io.quiesce.lease.Leases;
 import io.quiesce.steps.Drains;
 import io.quiesce.transcript.Transcript;
@@ -62,7 +61,7 @@ final class SampleRecovery implements Step {
     }
 
     private Outcome sample(Assignment assignment, Cluster cluster) {
-        List<String> nodes = cluster.nodes().stream().map(Node::name).toList();
+        List<String> nodes = cluster.nodeNames();
         Recovery recovery = Recovery.of(members.lookAtAll(cluster.name(), assignment.runner()));
         if (recovery.volumes().isEmpty() && !recovery.isWhole(nodes)) {
             String silent = recovery.silentNodes().keySet().stream().findFirst().orElse(nodes.get(0));

@@ -6,7 +6,6 @@ import io.quiesce.hosts.Applications;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.Node;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.steps.ApprovedPlan;
@@ -100,7 +99,7 @@ final class SurveyMember implements PlanSurvey {
             }
         }
         Reading<Member> leaving = looks.remove(node);
-        List<String> nodes = cluster.nodes().stream().map(Node::name).toList();
+        List<String> nodes = cluster.nodeNames();
         Map<String, Reading<Membership>> later = members.memberships(cluster.name(), nodes, assignment.runner());
         return new LeaveSurvey(node, leaving, openness, looks, later, running, unknown);
     }
