@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.camunda.spin.plugin.variable.SpinValues;
 import org.springframework.stereotype.Component;
@@ -174,20 +173,8 @@ final class DecisionCheck {
                 .put("comment", comment)
                 .put("cost", GivenByCall.to(task.getExecution(), Set.of("cost")).getOrDefault("cost", choices.cost()))
                 .put("question", choices.question().orElse(task.getName()))
-                .set("what", forceTargets(task))
+                .set("what", withDisks(ShownValues.forceTargets(task)))
                 .toString();
-    }
-
-    /** Returns a row for each target of the force: the rest of a drain, hanging nodes, or the broker to boot. */
-    private static JsonNode forceTargets(TaskEntity task) {
-        return Stream.of(
-                        ShownValues.variable(task, "drain").path("rows"),
-                        ShownValues.variable(task, "nodes").path("rows"),
-                        ShownValues.variable(task, "rabbit").path("what"))
-                .filter(JsonNode::isArray)
-                .findFirst()
-                .map(DecisionCheck::withDisks)
-                .orElseGet(Json::array);
     }
 
     /** Puts the disk's name before each volume. Both people who decide know a volume by its disk. */

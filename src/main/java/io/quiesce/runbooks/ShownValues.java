@@ -34,6 +34,9 @@ final class ShownValues {
     private static final List<String> OF_STEPS =
             List.of("drain", "failure", "force", "planView", "services", "controlsSaid", "planHash");
 
+    /** The lists from which a request for force takes its targets. The first that exists counts. */
+    private static final List<String> TARGETS_OF_FORCE = List.of("drain.rows", "nodes.rows", "rabbit.what");
+
     /** The key of the form's columns in the record. The run pages reduce the recorded rows to these. */
     static final String TABLES = "tables";
 
@@ -45,7 +48,9 @@ final class ShownValues {
 
     /** Copies the evidence that fields of an answer are about to overwrite. The copies end with the transaction. */
     static void saveEvidence(VariableScope task, Set<String> answeredFields) {
-        for (String name : OF_STEPS) {
+        Set<String> ofSteps = new TreeSet<>(OF_STEPS);
+        TARGETS_OF_FORCE.forEach(path -> ofSteps.add(TaskForm.variableOf(path)));
+        for (String name : ofSteps) {
             if (answeredFields.contains(name)) {
                 String evidence = variable(task, name).toString();
                 task.setVariableLocal(name + BEFORE_ANSWER, Variables.stringValue(evidence, /* isTransient= */ true));
@@ -63,6 +68,15 @@ final class ShownValues {
         }
         form.ifPresent(present -> addPrinted(present, task, shown));
         return shown;
+    }
+
+    /** Returns a row for each target of the force: the rest of a drain, hanging nodes, or the broker to boot. */
+    static JsonNode forceTargets(VariableScope task) {
+        return TARGETS_OF_FORCE.stream()
+                .map(path -> variable(task, TaskForm.variableOf(path)).at(pointer(path).tail()))
+                .filter(JsonNode::isArray)
+                .findFirst()
+                .orElseGet(Json::array);
     }
 
     static JsonNode variable(VariableScope task, String name) {

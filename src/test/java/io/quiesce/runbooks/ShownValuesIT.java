@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.InEngine;
 import io.quiesce.Runs;
 import io.quiesce.transcript.Transcript;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.camunda.bpm.engine.ProcessEngine;
@@ -15,6 +16,8 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.camunda.spin.plugin.variable.SpinValues;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 
 @InEngine
@@ -29,8 +32,16 @@ class ShownValuesIT {
     @Autowired
     Transcript transcript;
 
+    private final Map<String, Object> variables = new HashMap<>(Map.of(
+            "rack", "r9",
+            "nodes", json("{'headline': 'one is off', 'updated': '12:00'}"),
+            "ticket", json("{'number': 7, 'pin': 'secret'}"),
+            "logins", json("[{'user': 'olga', 'password': 'secret'}]"),
+            "drain", json("{'left': 1, 'rows': []}"),
+            "failure", json("{}"),
+            "force", json("{}")));
+
     private String run = "";
-    private String failure = "{}";
 
     @AfterEach
     void close() {
@@ -96,10 +107,27 @@ class ShownValuesIT {
 
     @Test
     void holdEvidenceThatIsLongerThanAColumnOfTheEngine() {
-        failure = "{'output':'%s'}".formatted("x".repeat(5000));
+        String failure = "{'output':'%s'}".formatted("x".repeat(5000));
+        variables.put("failure", json(failure));
 
         assertThat(recordedAfter(Map.of("decision", "wait", "failure", "a cable"), "{'key': 'failure'}"))
                 .contains(failure);
+    }
+
+    /** An editor has added a field for "which nodes did you look at?", and does not know that steps use its key. */
+    @ParameterizedTest
+    @CsvSource({"drain, rows", "nodes, rows", "rabbit, what"})
+    void nameTheTargetsOfForceThoughAFieldHasTheirName(String variable, String list) {
+        variables.remove("drain");
+        variables.put(variable, json("{'%s': [{'node': 'n1'}]}".formatted(list)));
+
+        recordedAfter(
+                Map.of("decision", "destroy", "comment", "it hangs", variable, "all of them"),
+                "{'key': '%s'}".formatted(variable));
+
+        assertThat(engine.getRuntimeService().getVariable(run, "force"))
+                .asString()
+                .contains("\"what\":[{\"node\":\"n1\"}]");
     }
 
     private String recordedWith(String... components) {
@@ -124,21 +152,6 @@ class ShownValuesIT {
                 .getDeployedProcessDefinitions()
                 .get(0)
                 .getId();
-        Map<String, Object> variables = Map.of(
-                "rack",
-                "r9",
-                "nodes",
-                json("{'headline': 'one is off', 'updated': '12:00'}"),
-                "ticket",
-                json("{'number': 7, 'pin': 'secret'}"),
-                "logins",
-                json("[{'user': 'olga', 'password': 'secret'}]"),
-                "drain",
-                json("{'left': 1, 'rows': []}"),
-                "failure",
-                json(failure),
-                "force",
-                json("{}"));
         run = engine.getRuntimeService()
                 .startProcessInstanceById(process, variables)
                 .getId();
