@@ -27,10 +27,12 @@ final class FormText {
                 .toList();
     }
 
+    /** A template that begins with {@code =} is one FEEL expression, as in Camunda Forms. */
     static String filled(String template, Feel feel) {
-        if (template.startsWith("=")) {
-            return feel.text(template.substring(1));
-        }
+        return template.startsWith("=") ? feel.text(template.substring(1)) : withTagsFilled(template, feel);
+    }
+
+    private static String withTagsFilled(String template, Feel feel) {
         StringBuilder text = new StringBuilder();
         Matcher tag = TAG.matcher(template);
         int from = 0;
@@ -39,9 +41,9 @@ final class FormText {
             String expression = tag.group(1).strip();
             from = tag.end();
             if (expression.startsWith("#")) {
-                int bodyEnd = closingTagStart(template, from);
-                text.append(block(expression, template.substring(from, bodyEnd), feel));
-                from = tag.find(bodyEnd) ? tag.end() : template.length();
+                ClosingTag closing = closingTag(template, from);
+                text.append(block(expression, template.substring(from, closing.start()), feel));
+                from = closing.end();
             } else if (!expression.startsWith("/")) {
                 text.append(feel.text(expression));
             }
@@ -54,17 +56,19 @@ final class FormText {
         String[] parts = head.split("\\s+", 2);
         String expression = parts.length < 2 ? "null" : parts[1];
         if (parts[0].equals("#if")) {
-            return feel.isTrue(expression) ? filled(body, feel) : "";
+            return feel.isTrue(expression) ? withTagsFilled(body, feel) : "";
         }
         StringBuilder all = new StringBuilder();
         if (feel.value(expression) instanceof Iterable<?> items) {
-            items.forEach(item -> all.append(filled(body, feel.with("this", item))));
+            items.forEach(item -> all.append(withTagsFilled(body, feel.with("this", item))));
         }
         return all.toString();
     }
 
-    /** Returns the index of the block's closing tag, or the length of the template if there is none. */
-    private static int closingTagStart(String template, int from) {
+    private record ClosingTag(int start, int end) {}
+
+    /** A block that is never closed ends with the template. */
+    private static ClosingTag closingTag(String template, int from) {
         Matcher tag = TAG.matcher(template).region(from, template.length());
         int open = 1;
         while (tag.find()) {
@@ -75,10 +79,10 @@ final class FormText {
                 open--;
             }
             if (open == 0) {
-                return tag.start();
+                return new ClosingTag(tag.start(), tag.end());
             }
         }
-        return template.length();
+        return new ClosingTag(template.length(), template.length());
     }
 
     private static String plain(String markup) {

@@ -49,6 +49,13 @@ class FormTextTest {
         assertThat(paragraphs("{{#loop rows}}{{this.name}};{{/loop}}")).containsExactly("a;b;");
     }
 
+    /** Only a whole template that begins with "=" is an expression. */
+    @Test
+    void aBlockThatBeginsWithAnEqualsSignIsText() {
+        assertThat(paragraphs("Left {{#if true}}= {{drain.left}} volumes{{/if}}"))
+                .containsExactly("Left = 3 volumes");
+    }
+
     @Test
     void showsNothingForWhatIsNotThereOrCannotBeRead() {
         assertThat(paragraphs("Left: {{nothing.at.all}}{{1 +}}.")).containsExactly("Left: .");
