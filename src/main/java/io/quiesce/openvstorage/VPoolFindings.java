@@ -37,7 +37,7 @@ final class VPoolFindings {
             rules.checkOldSnapshots(vpool, volumes);
             rules.checkTransactionLogs(vpool, volumes);
         });
-        leaving.forEach(rules::checkClientsAreKnown);
+        leaving.forEach(rules::reportUnlistedClients);
         leaving.forEach(rules::checkOutsideClients);
         return rules.findings;
     }
@@ -83,7 +83,8 @@ final class VPoolFindings {
         }
     }
 
-    private void checkClientsAreKnown(Target target) {
+    /** Reports where a node cannot list its clients: a volumedriver is too old, or the NFS clients were not read. */
+    private void reportUnlistedClients(Target target) {
         for (String vpool : survey.volumesOn(target).map(VolumeReport::tooOld).orElse(Set.of())) {
             findings.add(informs(vpool, VPoolSentences.TOO_OLD_TO_LIST_CLIENTS));
         }
@@ -93,7 +94,7 @@ final class VPoolFindings {
         }
     }
 
-    /** Guests elsewhere reach the storage over the Edge protocol, or over NFS as those of ESXi do. */
+    /** Asks for consent if machines outside the cluster use this node's storage, over the Edge protocol or NFS. */
     private void checkOutsideClients(Target target) {
         Map<String, Set<String>> usesByAddress = new TreeMap<>();
         for (EdgeClient client : survey.edgeClients(target)) {

@@ -20,8 +20,8 @@ import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the errors that the engine's own parser finds in the diagrams of a deployment. The engine alone would report
- * only the first faulty file, and only once all rules pass.
+ * Collects the errors that the engine's own parser finds in the diagrams of a deployment. Without this class, the
+ * engine would parse the diagrams only after all rules pass. It would also stop at the first faulty file.
  */
 final class EngineFaults {
 
@@ -43,7 +43,7 @@ final class EngineFaults {
                 .filter(file -> found.stream().noneMatch(breach -> isUnreadable(breach, file.getKey())))
                 .flatMap(file -> faults(
                         parser, deployment, file.getKey(), file.getValue().text()))
-                .filter(fault -> found.stream().noneMatch(breach -> isAtSamePlace(breach, fault)))
+                .filter(fault -> found.stream().noneMatch(breach -> covers(breach, fault)))
                 .toList();
     }
 
@@ -51,7 +51,8 @@ final class EngineFaults {
         return breach.rule() == Rule.UNREADABLE_FILE && breach.file().equals(file);
     }
 
-    private static boolean isAtSamePlace(Breach breach, Breach fault) {
+    /** A fault that names no element counts as covered by any breach in its file. */
+    private static boolean covers(Breach breach, Breach fault) {
         return breach.file().equals(fault.file())
                 && (fault.element().isEmpty() || breach.element().equals(fault.element()));
     }

@@ -8,9 +8,9 @@ import java.util.Optional;
  * withdraw the request, which forces nothing. The same rule applies to approving a plan that loses data.
  *
  * @param task the name of the task
- * @param asked the person who asked for the force or started the run; empty if there is none
+ * @param requester who asked for the force; for a plan, who started the run; empty if there is nobody
  */
-record SecondPerson(String task, Optional<String> asked) {
+record SecondPerson(String task, Optional<String> requester) {
 
     static final String CONFIRM = "confirm";
 
@@ -20,12 +20,12 @@ record SecondPerson(String task, Optional<String> asked) {
     private static final String APPROVER = "approver";
 
     boolean isWhoAsked(String person) {
-        return asked.filter(person::equals).isPresent();
+        return requester.filter(person::equals).isPresent();
     }
 
     /** Returns why this person's answer is refused, as a sentence; empty if the answer counts. */
     Optional<String> refusal(String choice, String person, Collection<String> groups) {
-        if (asked.isEmpty()) {
+        if (requester.isEmpty()) {
             return Optional.of(
                     "Nobody has asked for force in this run, so there is nothing to confirm at '%s'.".formatted(task));
         }

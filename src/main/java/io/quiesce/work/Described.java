@@ -25,7 +25,7 @@ public @interface Described {
     /** The description of the step, in plain sentences. */
     String text();
 
-    /** Classes that read inputs or set variables for several steps, each with its {@link Part}. */
+    /** The shared classes that the step uses. Each declares its own inputs and variables in a {@link Part}. */
     Class<?>[] parts() default {};
 
     /** Validates the inputs in combination. */
@@ -44,8 +44,8 @@ public @interface Described {
     boolean raisesStepFailed() default true;
 
     /**
-     * Whether the step fails only by refusing a plan that differs from the approved one. Only an administrator can
-     * resolve that, so no boundary event is required. The run stops with an incident.
+     * Whether the step fails for one reason only: the plan differs from the approved one. Such a step needs no boundary
+     * event, because only an administrator can resolve that. The run stops with an incident.
      */
     boolean refusesOnly() default false;
 
@@ -57,17 +57,18 @@ public @interface Described {
 
     /**
      * The bean names of the steps that must precede this one on every path. Names joined by {@code or} are
-     * alternatives. {@code force:proceed} stands for that choice, confirmed by a second person.
+     * alternatives. A name such as {@code force:proceed} means a decision, not a step: one person chose
+     * {@code proceed}, and a second person confirmed it.
      */
     String[] needs() default {};
 
     /** The bean names of steps, one of which must follow this step before the run ends. */
     String[] owes() default {};
 
-    /** The beans of steps that have to be done again if this one comes after them. */
+    /** The bean names of the steps whose work this step undoes. The run must repeat them before a step needs them. */
     String[] undoes() default {};
 
-    /** The name of an input whose choices the diagram must go through in their declared order. */
+    /** The name of one of the step's inputs. The diagram must use its {@link Input#choices} in the listed order. */
     String inOrder() default "";
 
     /**
@@ -111,8 +112,9 @@ public @interface Described {
         boolean variable() default false;
 
         /**
-         * Whether the call activity of the step's phase may supply the input. The value comes from the deployed
-         * diagram, never from a variable, which a user could overwrite. A value on the task takes precedence.
+         * Whether an editor may also set the input on the call activity that calls the step's diagram. A value on the
+         * task takes precedence. Quiesce reads the value from the deployed diagram. It never reads it from a variable,
+         * because a user could overwrite that.
          */
         boolean ofCall() default false;
 

@@ -9,11 +9,12 @@ import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
 import java.util.List;
 
-/** Assertions on the findings of a leave or a join. "Only" disregards the findings that just inform. */
+/** Assertions on the findings of a leave or a join. The {@code assertOnly} methods ignore findings that inform. */
 abstract class VxvmFindingAssertions {
 
     abstract List<Finding> findings();
 
+    /** Returns the findings that block or need consent. */
     List<Finding> graver() {
         return findings().stream()
                 .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
