@@ -22,8 +22,8 @@ final class OutputBudget {
     }
 
     /**
-     * One output may use a quarter of the budget. Decoding it to text needs up to seven times its length, mostly in
-     * large arrays that the garbage collector cannot move.
+     * One output may use only a quarter of the budget, because Quiesce needs up to seven times as much memory to decode
+     * it to text. Most of that memory lies in large arrays, which the garbage collector cannot move.
      */
     long bytesOfOneAnswer() {
         return bytesOfOneAnswer;

@@ -1,4 +1,4 @@
 package io.quiesce.watch;
 
-/** @param unit such as "volumes" */
+/** How much is left of a cluster's running drains, summed for one unit such as "volumes". */
 record DrainCount(String cluster, String unit, long number) {}

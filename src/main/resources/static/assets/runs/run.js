@@ -74,14 +74,15 @@ async function showRun(live) {
   await showCommands(live);
 }
 
+// While the reader searches, the page repeats the search only if the grid has changed.
 async function showCommands(live) {
-  const state = JSON.stringify(live.grid);
+  const gridNow = JSON.stringify(live.grid);
   if (!isSearch()) {
     await commands.take(live);
     showCommandCount();
-  } else if (state !== gridAtLastSearch) {
+  } else if (gridNow !== gridAtLastSearch) {
     await runSearch();
-    gridAtLastSearch = state;
+    gridAtLastSearch = gridNow;
   }
 }
 
@@ -207,9 +208,10 @@ async function runSearch() {
   const requested = JSON.stringify(searchFilter());
   const answer = await source.commands(searchFilter());
   if (requested !== JSON.stringify(searchFilter())) {
-    return;
+    return; // The reader has changed the search meanwhile.
   }
-  if (requested === lastFilter && commands.known.size > PORTION) {
+  const hasLoadedOlder = commands.known.size > PORTION;
+  if (requested === lastFilter && hasLoadedOlder) {
     commands.count = answer.count;
     commands.update(answer.commands);
   } else {

@@ -16,6 +16,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 class PlansTest {
 
     private static final Instant NOON = Instant.parse("2026-01-31T12:00:00Z");
+    private static final String SURVEY_STEP = "look";
 
     private final DataSource database = database();
     private final FluentConfiguration migrations = Flyway.configure().dataSource(database);
@@ -34,17 +35,17 @@ class PlansTest {
     void rememberTheLastPlanThatAPersonAgreedTo() {
         migrations.load().migrate();
 
-        plans.keep("run", "ovs", "1", "first", "look");
+        plans.keep("run", "ovs", "1", "first", SURVEY_STEP);
         assertThat(kept().madeAt()).isEqualTo(NOON);
-        assertThat(kept().survey()).isEqualTo("look");
+        assertThat(kept().survey()).isEqualTo(SURVEY_STEP);
         assertThat(kept().lastAgreed()).isEmpty();
 
         plans.approve("run", "olga");
         assertThat(kept().lastAgreed()).contains(new AgreedPlan("first", "olga"));
 
-        plans.keep("run", "ovs", "2", "second", "look");
-        // the engine was killed, and the step looks once more
-        plans.keep("run", "ovs", "3", "third", "look");
+        plans.keep("run", "ovs", "2", "second", SURVEY_STEP);
+        // the engine was killed, so the step runs again and replaces a plan that nobody has approved
+        plans.keep("run", "ovs", "3", "third", SURVEY_STEP);
         assertThat(kept().approvedBy()).isNull();
         assertThat(kept().lastAgreed()).contains(new AgreedPlan("first", "olga"));
 

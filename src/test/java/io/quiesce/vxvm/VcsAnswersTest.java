@@ -39,7 +39,7 @@ class VcsAnswersTest {
     }
 
     @Test
-    void flagsMayHaveBarsAroundOrBetweenAndBlanksInside() {
+    void readsFlagsWithoutOuterBarsAndFlagsOfSeveralWords() {
         states = states.replace("|ONLINE|STOPPING|", "ONLINE|STOPPING").replace("|OFFLINE|", "OFFLINE|FAULTED");
 
         assertThat(read().group("ora_sg").orElseThrow().states())
@@ -124,13 +124,13 @@ class VcsAnswersTest {
     }
 
     @Test
-    void onlyWhatMustBeOnlineFirstIsRequired() {
+    void aGroupDoesNotRequireAChildThatMustBeOffline() {
         dependencies = dependencies.replace("online local firm", "offline local");
         assertThat(read().group("ora_sg").orElseThrow().requires()).isEmpty();
     }
 
     @Test
-    void refusesAnUnknownChildAndAnErrorAsDependencies() {
+    void refusesDependenciesThatNameAnUnknownGroupOrHoldAnError() {
         dependencies = "#Parent Child Relationship\nora_sg other online global soft\n";
         assertUnreadable(this::read).hasMessageContaining("other");
 

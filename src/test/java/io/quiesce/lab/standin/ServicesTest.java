@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Service managers, RabbitMQ, Arakoon and ovs against recorded outputs and the field notes 1.3, 3.3, 6.1, 6.2 and 6.4. */
+/**
+ * Checks the lab's service managers, RabbitMQ, Arakoon and {@code ovs} command. The expected answers come from recorded
+ * outputs and from the field notes 1.3, 3.3, 6.1, 6.2 and 6.4.
+ */
 @ExtendWith(WhenTheLabChanges.class)
 class ServicesTest {
 
@@ -30,12 +33,12 @@ class ServicesTest {
 
         @Test
         void systemctlAnswersAsRecorded() {
-            says("systemctl is-active memcached nginx rabbitmq-server nosuchd", "sysd-systemctl-is-active");
-            says("systemctl status nosuchd --no-pager", "sysd-systemctl-status-unknown");
-            says("service nosuchd status", "sysd-service-unknown");
-            says("systemctl stop memcached", "sysd-memcached-stop");
-            says("systemctl is-active memcached", "sysd-is-active-stopped");
-            says("systemctl start memcached", "sysd-memcached-start");
+            assertRecorded("systemctl is-active memcached nginx rabbitmq-server nosuchd", "sysd-systemctl-is-active");
+            assertRecorded("systemctl status nosuchd --no-pager", "sysd-systemctl-status-unknown");
+            assertRecorded("service nosuchd status", "sysd-service-unknown");
+            assertRecorded("systemctl stop memcached", "sysd-memcached-stop");
+            assertRecorded("systemctl is-active memcached", "sysd-is-active-stopped");
+            assertRecorded("systemctl start memcached", "sysd-memcached-start");
             Answer show = hosts.on("node1", "systemctl show -p ActiveState,SubState,MainPID,Result memcached");
             assertThat(show.out().replaceAll("=\\d+", "=323"))
                     .isEqualTo(recorded("sysd-show").out());
@@ -48,39 +51,39 @@ class ServicesTest {
                             .findFirst());
             assertThat(status.out()).startsWith("● memcached.service - ");
             hosts.faults("node1", "{\"service-will-not-start\": {\"service\": \"nginx\"}}");
-            says("systemctl is-active nginx", "sysd-is-active-failed");
-            says("systemctl is-failed nginx", "sysd-is-failed");
-            says("systemctl restart nginx", "sysd-nginx-restart-badconf");
+            assertRecorded("systemctl is-active nginx", "sysd-is-active-failed");
+            assertRecorded("systemctl is-failed nginx", "sysd-is-failed");
+            assertRecorded("systemctl restart nginx", "sysd-nginx-restart-badconf");
         }
 
-        private void says(String line, String output) {
-            assertThat(hosts.on("node1", line)).as(line).isEqualTo(recorded(output));
+        private void assertRecorded(String line, String recording) {
+            assertThat(hosts.on("node1", line)).as(line).isEqualTo(recorded(recording));
         }
 
         @Test
         void rabbitmqctlAnswersAsRecorded() throws Exception {
-            says("rabbitmqctl cluster_status", "rabbit-cluster_status-healthy");
-            sameMembers("node1", "rabbit-cluster_status-healthy-json-q");
+            assertRecorded("rabbitmqctl cluster_status", "rabbit-cluster_status-healthy");
+            assertRecordedJsonStatus("node1", "rabbit-cluster_status-healthy-json-q");
             hosts.faults("node3", "{\"partition\": {}}");
-            says("rabbitmqctl cluster_status", "rabbit-cluster_status-partitioned");
-            sameMembers("node1", "rabbit-cluster_status-partitioned-json");
-            sameMembers("node3", "rabbit-cluster_status-partitioned-node3-json");
+            assertRecorded("rabbitmqctl cluster_status", "rabbit-cluster_status-partitioned");
+            assertRecordedJsonStatus("node1", "rabbit-cluster_status-partitioned-json");
+            assertRecordedJsonStatus("node3", "rabbit-cluster_status-partitioned-node3-json");
             hosts.faults("node3", "{}");
             hosts.faults("node2", "{\"rabbitmq-down\": {}}");
-            says("rabbitmqctl cluster_status", "rabbit-cluster_status-1down");
+            assertRecorded("rabbitmqctl cluster_status", "rabbit-cluster_status-1down");
             Answer stopped = hosts.on("node2", "rabbitmqctl cluster_status");
             assertThat(stopped).isEqualTo(recorded("rabbit-cluster_status-stopped-self"));
         }
 
-        private void sameMembers(String node, String output) throws Exception {
+        private void assertRecordedJsonStatus(String node, String recording) throws Exception {
             ObjectMapper json = new ObjectMapper();
-            JsonNode mine = json.readTree(hosts.output(node, "rabbitmqctl -q cluster_status --formatter json"));
-            JsonNode real = json.readTree(recorded(output).out());
-            assertThat(mine.fieldNames()).toIterable().containsExactlyElementsOf(() -> real.fieldNames());
-            assertThat(mine.get("running_nodes")).hasSameElementsAs(real.get("running_nodes"));
+            JsonNode pretended = json.readTree(hosts.output(node, "rabbitmqctl -q cluster_status --formatter json"));
+            JsonNode real = json.readTree(recorded(recording).out());
+            assertThat(pretended.fieldNames()).toIterable().containsExactlyElementsOf(() -> real.fieldNames());
+            assertThat(pretended.get("running_nodes")).hasSameElementsAs(real.get("running_nodes"));
             for (String key :
                     new String[] {"partitions", "disk_nodes", "versions", "listeners", "feature_flags", "alarms"}) {
-                assertThat(mine.get(key)).as(key).isEqualTo(real.get(key));
+                assertThat(pretended.get(key)).as(key).isEqualTo(real.get(key));
             }
         }
     }
@@ -91,7 +94,7 @@ class ServicesTest {
         private final PretendedCluster lab = PretendedCluster.ovsLab(directory.resolve("ovsLab"));
 
         @Test
-        void upstartSaysZeroForAStoppedJob() {
+        void upstartStatusExitsWithZeroEvenForAStoppedJob() {
             assertThat(lab.output("ovs-m1", "status ovs-snmp")).matches("ovs-snmp start/running, process \\d+\n");
             assertThat(lab.on("ovs-m1", "stop ovs-snmp; service ovs-snmp status"))
                     .isEqualTo(new Answer(0, "ovs-snmp stop/waiting\novs-snmp stop/waiting\n", ""));
@@ -103,7 +106,7 @@ class ServicesTest {
         }
 
         @Test
-        void theFieldNotesOneLinerReadsBothInitSystems() {
+        void oneLineFromTheFieldNotesListsUpstartAndSystemdServices() {
             String line = "if [ \"$(cat /proc/1/comm)\" = systemd ]; then"
                     + " for u in $(systemctl list-unit-files --full --type=service --no-legend --no-pager"
                     + " | awk '$1 ~ /^(ovs-|alba-|asd-)/{print $1}'); do"
@@ -124,9 +127,13 @@ class ServicesTest {
             String ask = "arakoon --who-master -config /opt/OpenvStorage/config/arakoon/ovsdb/ovsdb.cfg";
 
             assertThat(lab.on("ovs-m1", ask)).isEqualTo(new Answer(0, "3K6zCllKaoL5gXUY\n", ""));
+
+            // Two of three nodes elect a new master. The first question runs at real speed, to see the gap.
             lab.power("ovs-m1", OFF);
             assertThat(lab.atPace(1).on("ovs-m2", ask).err()).contains("No Master");
             await().untilAsserted(() -> assertThat(lab.output("ovs-m2", ask)).isEqualTo("Bj5FS3YEXrgE3y0z\n"));
+
+            // One node alone elects no master. The watchers then wait, and the workers stop.
             lab.faults("ovs-m3", "{\"arakoon-down\": {}}");
             assertThat(lab.on("ovs-m2", ask))
                     .isEqualTo(new Answer(2, "", "Fatal error: exception Failure(\"No Master\")\n"));
